@@ -15,7 +15,7 @@ unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
 export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
 
 .DEFAULT_GOAL := build
-.PHONY: build run test operations evaluation chaos simulate bench replay faults fuzz crash dist clean help
+.PHONY: build run test operations evaluation chaos simulate bench replay faults fuzz crash dist packages clean help
 
 build: ## Build a runnable Parley in target/parley (the default)
 	@scripts/install_tools.sh
@@ -71,13 +71,17 @@ crash: build
 # An earlier build may have left other versions of libraries.
 dist: ## Make target/parley-VERSION.tar.gz and .deb, each with all that a host or a user needs
 	rm -rf $(HOME_BUILT)/lib
-	@$(MAKE) --no-print-directory build
-	tar -czf target/parley-$(VERSION).tar.gz --owner=0 --group=0 \
+	@$(MAKE) --no-print-directory build packages
+
+# Everybody may read what is unpacked, whatever the umask of the build was.
+packages: PACKAGE = $(dir $(HOME_BUILT))parley-$(VERSION)
+packages:
+	tar -czf $(PACKAGE).tar.gz --owner=0 --group=0 --mode=u=rwX,go=rX \
 	  --transform 's|^parley|parley-$(VERSION)|' \
-	  --exclude install_tools.sh --exclude scripts/debian --exclude cluster.p12 -C target \
+	  --exclude install_tools.sh --exclude scripts/debian --exclude cluster.p12 -C $(dir $(HOME_BUILT)) \
 	  parley/lib parley/scripts parley/zk-conf parley/design parley/README.md
-	@echo target/parley-$(VERSION).tar.gz
-	@scripts/debian/build.sh $(HOME_BUILT) $(VERSION) target/parley-$(VERSION).deb
+	@echo $(PACKAGE).tar.gz
+	@scripts/debian/build.sh $(HOME_BUILT) $(VERSION) $(PACKAGE).deb
 
 clean: ## Remove everything built; data stays
 	$(MVN) -q clean

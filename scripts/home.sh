@@ -69,11 +69,24 @@ name_left_out() {
 
 read_java_options
 
+# Sets java to the JVM's program, and lib to the folder with the jars. $1: the module that the caller runs.
+find_program() {
+  local jars
+  [[ $home != *:* ]] || die "Java cannot use a folder whose path has a colon: $home; move Parley to another one"
+  java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+  command -v "$java" >/dev/null \
+    || die "there is no $java; install a Java runtime, 17 or newer, or set JAVA_HOME"
+  lib=$home/lib
+  [[ -d $lib ]] || lib=$home/target/parley/lib
+  jars=("$lib/parley-$1"-*.jar)
+  [[ -e ${jars[0]} ]] || die "there are no jars in $lib; run make first"
+}
+
 # Sets archive_flags, with which a JVM starts from the archive of its classes, in half the time. They are empty if there is
 # no archive. ClassArchive.java makes it, and derives its name ($archive) in the same way. $1: the folder of the archive.
 find_archive() {
   java=$(readlink -f "$(command -v "$java")")
-  archive=$(stat -L --format '%n %s %Y' "$java" "$lib"/*.jar | md5sum)
+  archive=$(stat -L -c '%n %s %Y' "$java" "$lib"/*.jar | md5sum)
   archive=$1/${archive%% *}
   archive_flags=()
   [[ ! -e $archive.jsa ]] || archive_flags=(-XX:SharedArchiveFile="$archive.jsa")
@@ -90,31 +103,29 @@ archive_afterwards() {
   local line=$1 file=$2
   shift 2
   # shellcheck disable=SC2016 # expands where it runs
-  setsid nice bash -c 'tail --pid="$1" -f /dev/null; [[ -z $2 ]] || grep -q "$2" "$3" || exit; exec "${@:4}"' \
+  setsid nice bash -c 'while [[ -e /proc/$1 ]]; do sleep 1; done; [[ -z $2 ]] || grep -q "$2" "$3" || exit; exec "${@:4}"' \
     bash $$ "$line" "$file" "$java" -XX:+UseSerialGC -Xmx64m -cp "$lib/*" parley.coordinator.app.HostCommand "$@" \
     </dev/null >/dev/null 2>&1 8>&- &
 }
 
+# Ends with one line if a tool that hosts need is missing. BusyBox has tools of the same names, which lack some options.
+check_tools() {
+  local tool
+  for tool in flock setpriv df; do
+    "$tool" --version >/dev/null 2>&1 \
+      || die "there is no complete $tool; install the packages util-linux and coreutils"
+  done
+}
+
 # Sets small_jvm, the command for a short-lived JVM. If something is missing, says so in one line, and ends.
 find_java() {
-  local tool version
-  for tool in flock setsid; do
-    command -v "$tool" >/dev/null || die "there is no $tool; install the package util-linux"
-  done
-
-  java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-  command -v "$java" >/dev/null \
-    || die "there is no $java; install a Java runtime, 17 or newer, or set JAVA_HOME"
+  local version
+  find_program frontend
   version=$("$java" "${java_options[@]}" -version 2>&1) \
     || die "$java does not start${java_options:+ with PARLEY_JAVA_OPTIONS=$PARLEY_JAVA_OPTIONS}: ${version%%$'\n'*}"
   version=$(sed -n 's/.* version "\([0-9]*\).*/\1/p' <<<"$version")
   ((${version:-0} >= 17)) \
     || die "$java is of version ${version:-unknown}; Parley needs 17 or newer, see JAVA_HOME"
-
-  lib=$home/lib
-  [[ -d $lib ]] || lib=$home/target/parley/lib
-  compgen -G "$lib/parley-frontend-*.jar" >/dev/null \
-    || die "there are no jars in $lib; run make first"
 
   find_archive "${lib%/*}/cache"
   # shellcheck disable=SC2034 # used by the calling script

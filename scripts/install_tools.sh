@@ -8,6 +8,11 @@ say() {
   echo "parley: $1" >&2
 }
 
+if [[ $PWD == *:* ]]; then
+  say "Java cannot use a folder whose path has a colon: $PWD; move Parley to another one"
+  exit 1
+fi
+
 missing=() # by their Debian names
 need() {
   command -v "$1" >/dev/null || missing+=("$2")

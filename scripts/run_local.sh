@@ -29,6 +29,7 @@ while (($# > 0)); do
   shift
 done
 
+check_tools
 mkdir -p "$data"
 exec 8>>"$data/run_local.lock"
 flock --nonblock 8 || die "these hosts run already, in another terminal: stop them there, or take another --data DIR"

@@ -19,18 +19,24 @@ explain_if_asked "$@"
 
 # Becomes the owner of the data folder. Files of root would later keep that user from starting the host.
 become_owner() {
-  local data=$home/data i owner groups=--clear-groups
+  local data=$home/data i owner become words groups=--clear-groups
+  local ports=(--inh-caps +net_bind_service --ambient-caps +net_bind_service)
   for ((i = 1; i < $#; i++)); do
     [[ ${!i} != --data ]] || data=${*:i+1:1}
   done
-  owner=$(stat -L --format %u -- "$data" 2>/dev/null) || return 0 # it will be made
+  owner=$(stat -L -c %u -- "$data" 2>/dev/null) || return 0 # it will be made
   ((owner != 0)) || return 0
   ! getent passwd "$owner" >/dev/null || groups=--init-groups
-  # Keep the right to open ports below 1024, which the service has, too.
-  exec setpriv --reuid "$owner" --regid "$(stat -L --format %g -- "$data")" "$groups" \
-    --inh-caps +net_bind_service --ambient-caps +net_bind_service -- "$0" "$@"
+  become=(setpriv --reuid "$owner" --regid "$(stat -L -c %g -- "$data")" "$groups")
+  # Keep the right to open ports below 1024, which the service has, too. Root of a container may lack it, and other rights.
+  if ! "${become[@]}" "${ports[@]}" true 2>/dev/null; then
+    ports=()
+    words=$("${become[@]}" true 2>&1) || die "start this as user $owner, who owns $data; root may not become that user here ($words)"
+  fi
+  exec "${become[@]}" "${ports[@]}" -- "$0" "$@"
 }
 
+check_tools
 ((EUID != 0)) || become_owner "$@"
 find_java
 name_left_out

@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import parley.client.base.DaemonThreads;
+import parley.common.HostNameResolver;
 
 /** Opens gRPC channels with settings that detect a dead or silent server within seconds. */
 public final class Channels {
@@ -57,12 +58,10 @@ public final class Channels {
   }
 
   private static NettyChannelBuilder builder(ServerAddress address, Trust trust) {
-    return NettyChannelBuilder.forAddress(address.host(), address.port(), trust.credentials())
+    return NettyChannelBuilder.forTarget(
+            HostNameResolver.target(address.toString()), trust.credentials())
         .eventLoopGroup(network())
         .channelType(NioSocketChannel.class)
-        // A proxy in Java's settings is for the web. It would cut streams, and does not know the
-        // hosts.
-        .proxyDetector(target -> null)
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
         .keepAliveTime(KEEP_ALIVE_S, TimeUnit.SECONDS)
         .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_S, TimeUnit.SECONDS)

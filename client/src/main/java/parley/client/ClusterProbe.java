@@ -86,7 +86,9 @@ public final class ClusterProbe implements AutoCloseable {
 
   /** Commits a write through each frontend. The write changes nothing that users see. */
   public List<Write> write(Duration within) {
-    UpdateUserRequest nothing = UpdateUserRequest.newBuilder().setName(NOBODY).build();
+    // Without a picture, hosts of some releases look for the user's own one, and commit nothing.
+    UpdateUserRequest nothing =
+        UpdateUserRequest.newBuilder().setName(NOBODY).setPicture(0).build();
     List<Write> writes = new ArrayList<>();
     askAll(within, stub -> stub.updateUser(nothing))
         .forEach(

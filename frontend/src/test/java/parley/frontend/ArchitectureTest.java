@@ -13,6 +13,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
+import parley.frontend.replicas.Reader;
 
 /** The packages of the frontend depend only on those that they may know. */
 @AnalyzeClasses(packages = "parley.frontend", importOptions = DoNotIncludeTests.class)
@@ -35,7 +36,8 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.grpc..", "com.google.protobuf..", "parley.proto..")
-          .because("rules of delivery and presence are tested without a network; adapt in .store");
+          .because(
+              "rules of delivery and presence are tested without a network; adapt in .replicas");
 
   @ArchTest
   static final ArchRule innerPackagesKnowOnlyTheJdk =
@@ -115,7 +117,7 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage("parley.proto.store..")
-          .because("commands and outcomes have plain types in .store");
+          .because("commands and outcomes have plain types in .replicas");
 
   @ArchTest
   static final ArchRule appsMadeForMastodonAreServedThroughParleysOwnInterface =
@@ -133,6 +135,22 @@ class ArchitectureTest {
               "parley.frontend.replicas..",
               "parley.frontend.v1..")
           .because("what it needs, any client may ask of parley.v1");
+
+  /**
+   * A question by the host itself sees posts that the user behind it may not see. So nothing of its
+   * answer may reach users, but whether a command of theirs is possible.
+   */
+  @ArchTest
+  static final ArchRule onlyFewQuestionsHaveNoUserAsReader =
+      noClasses()
+          .that()
+          .haveNameNotMatching(
+              ".*\\.(Reader|Principal.*|OlderPosts|PostReferences.*"
+                  + "|PictureDeletion|PostMethods|ResentPostLookup|UploadedPictures|UserNames)")
+          .should()
+          .accessField(Reader.class, "HOST")
+          .because(
+              "a question that users see the answer of needs its reader: PendingCall.reader()");
 
   @ArchTest
   static final ArchRule onlyTheAppKnowsTheProcess =

@@ -7,6 +7,51 @@ import java.util.Optional;
 /** A request to change the timeline. */
 public sealed interface Command {
 
+  /**
+   * Finds an answer for each kind of command. So a new kind compiles only once every such place
+   * knows it.
+   */
+  interface Cases<R> {
+    R of(Register register);
+
+    R of(RaiseFormat raise);
+
+    R of(CreateUser create);
+
+    R of(Follow follow);
+
+    R of(Unfollow unfollow);
+
+    R of(Post post);
+
+    R of(RemovedPost post);
+
+    R of(RemovePost remove);
+
+    R of(RemoveUser remove);
+
+    R of(SetProfile set);
+
+    R of(SetPassword set);
+
+    R of(AddToken add);
+
+    R of(RemoveToken remove);
+
+    R of(MarkRead read);
+
+    R of(React react);
+
+    R of(Mute mute);
+
+    R of(AddPicture add);
+
+    R of(RemovePicture remove);
+  }
+
+  /** Returns the answer for this kind of command. */
+  <R> R passTo(Cases<R> cases);
+
   /** Returns the users in the command, in the order of its components. */
   List<String> users();
 
@@ -29,6 +74,11 @@ public sealed interface Command {
   /** The entry's producer is new, and fences {@code replaces} on its host (R11). */
   record Register(int host, long replaces) implements Command {
     @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
     public List<String> users() {
       return List.of();
     }
@@ -39,6 +89,11 @@ public sealed interface Command {
    * hosts know it. The primary writes this command itself, without a producer.
    */
   record RaiseFormat(int format) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     @Override
     public List<String> users() {
       return List.of();
@@ -52,6 +107,11 @@ public sealed interface Command {
    * @param timeMs as in {@link Post}
    */
   record CreateUser(String name, Profile profile, String password, long timeMs) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     /** Creates a user without a profile and without a password. */
     public CreateUser(String name) {
       this(name, Profile.EMPTY, "", 0);
@@ -74,6 +134,11 @@ public sealed interface Command {
    * @param timeMs as in {@link Post}; also 0 for follows from before format 2 of the log
    */
   record Follow(String follower, String followee, long timeMs) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     /** Creates a follow that the primary has not received yet. */
     public Follow(String follower, String followee) {
       this(follower, followee, 0);
@@ -92,6 +157,11 @@ public sealed interface Command {
 
   /** Ends a follow from this entry's index on. */
   record Unfollow(String follower, String followee) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     @Override
     public List<String> users() {
       return List.of(follower, followee);
@@ -118,6 +188,10 @@ public sealed interface Command {
       long timeMs,
       ByteString more)
       implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
 
     /** The years 1 to 9999. google.protobuf.Timestamp and its JSON allow no others. */
     private static final long SECONDS_MIN = -62_135_596_800L;
@@ -176,6 +250,11 @@ public sealed interface Command {
    */
   record RemovedPost(String author, PostKey key) implements Command {
     @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
     public List<String> users() {
       return List.of(author);
     }
@@ -188,6 +267,11 @@ public sealed interface Command {
    * @param keepsPictures whether the author wants to show its pictures in another post
    */
   record RemovePost(String author, long index, boolean keepsPictures) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     /** Deletes a post and its pictures. */
     public RemovePost(String author, long index) {
       this(author, index, false);
@@ -205,6 +289,11 @@ public sealed interface Command {
    */
   record RemoveUser(String name) implements Command {
     @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
     public List<String> users() {
       return List.of(name);
     }
@@ -212,6 +301,11 @@ public sealed interface Command {
 
   /** Replaces a user's profile. */
   record SetProfile(String name, Profile profile) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     @Override
     public List<String> users() {
       return List.of(name);
@@ -225,6 +319,11 @@ public sealed interface Command {
    */
   record SetPassword(String name, String password) implements Command {
     @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
     public List<String> users() {
       return List.of(name);
     }
@@ -232,6 +331,11 @@ public sealed interface Command {
 
   /** Signs a user in. A client with the token may act as the user. */
   record AddToken(String name, Token token) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     @Override
     public Command at(long newTimeMs) {
       return new AddToken(
@@ -255,6 +359,11 @@ public sealed interface Command {
    * @param digest that of the token; empty for all tokens of the user
    */
   record RemoveToken(String name, ByteString digest) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     /** Tells whether all tokens of the user end. */
     public boolean isForAll() {
       return digest.isEmpty();
@@ -280,6 +389,11 @@ public sealed interface Command {
    */
   record MarkRead(String name, long index, long notificationsIndex, long clearedIndex)
       implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     /** Stores how far a user has read the home timeline. */
     public MarkRead(String name, long index) {
       this(name, index, 0, 0);
@@ -304,6 +418,10 @@ public sealed interface Command {
   record React(
       String name, String author, long index, Kind kind, long ends, long writer, long timeMs)
       implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
 
     /** The kinds of reactions, in the order of their numbers on the wire, from 1. */
     public enum Kind {
@@ -344,6 +462,11 @@ public sealed interface Command {
       }
     }
 
+    /** Returns the key by which a repeated command is known. */
+    public PostKey key() {
+      return new PostKey(writer, 1);
+    }
+
     /** Tells whether the command ends a reaction. */
     public boolean isEnd() {
       return ends != 0;
@@ -360,8 +483,22 @@ public sealed interface Command {
     }
   }
 
-  /** Hides a user from another one, or, if {@code off}, shows the user again. */
-  record Mute(String name, String muted, boolean off) implements Command {
+  /**
+   * Hides a user from another one, or, if {@code off}, shows the user again.
+   *
+   * @param untilMs when the mute ends, by the cluster's clock since 1970; 0 for never
+   */
+  record Mute(String name, String muted, boolean off, long untilMs) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    /** Begins a mute that has no end, or ends one. */
+    public Mute(String name, String muted, boolean off) {
+      this(name, muted, off, 0);
+    }
+
     @Override
     public List<String> users() {
       return List.of(name, muted);
@@ -379,6 +516,11 @@ public sealed interface Command {
    */
   record AddPicture(String name, Picture picture, long again, boolean removed, long timeMs)
       implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     /** Creates a command that the primary has not received yet. */
     public AddPicture(String name, Picture picture, long again) {
       this(name, picture, again, false, 0);
@@ -400,6 +542,11 @@ public sealed interface Command {
    * belongs to this user. The file is deleted, too, unless a post or profile shows it.
    */
   record RemovePicture(String name, long index) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
     @Override
     public List<String> users() {
       return List.of(name);

@@ -5,24 +5,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import parley.proto.store.AddPicture;
-import parley.proto.store.AddToken;
-import parley.proto.store.CreateUser;
 import parley.proto.store.Entries;
-import parley.proto.store.Follow;
-import parley.proto.store.MarkRead;
-import parley.proto.store.Mute;
 import parley.proto.store.Post;
-import parley.proto.store.RaiseFormat;
 import parley.proto.store.React;
-import parley.proto.store.Register;
-import parley.proto.store.RemovePicture;
-import parley.proto.store.RemovePost;
-import parley.proto.store.RemoveToken;
-import parley.proto.store.RemoveUser;
-import parley.proto.store.SetPassword;
-import parley.proto.store.SetProfile;
-import parley.proto.store.Unfollow;
 
 /**
  * Encodes and decodes entries as the log and the wire hold them ({@code parley/store/log.proto}),
@@ -35,9 +20,9 @@ public final class EntryCodec {
    * The newest format of the log that this release knows. A release that adds a command or a field,
    * or changes the effect of one, adds 1 here. No host may propose it before {@link
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0, 2 is
-   * {@link #CONVERSATION_FORMAT}, and 3 is {@link #PICTURE_FORMAT}.
+   * {@link #CONVERSATION_FORMAT}, 3 is {@link #PICTURE_FORMAT}, and 4 is {@link #AUDIENCE_FORMAT}.
    */
-  public static final int FORMAT = 3;
+  public static final int FORMAT = 4;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -46,6 +31,11 @@ public final class EntryCodec {
 
   /** The first format with pictures. */
   public static final int PICTURE_FORMAT = 3;
+
+  /**
+   * The first format with unlisted posts, hidden pictures, blurred previews, and mutes that end.
+   */
+  public static final int AUDIENCE_FORMAT = 4;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;
@@ -97,8 +87,9 @@ public final class EntryCodec {
   }
 
   /**
-   * Encodes a batch in an older format. Leaves out the time of a follow if the format has none. The
-   * batch must not have anything else that the format does not know.
+   * Encodes a batch in an older format. Leaves out the time of a follow, the language of a post and
+   * the preview of an uploaded picture if the format has none. The batch must not have anything
+   * else that the format does not know.
    */
   public static byte[] encode(List<Entry> entries, int format) {
     Entries.Builder message = Entries.newBuilder();
@@ -174,6 +165,7 @@ public final class EntryCodec {
       More whole = More.decodeWhole(more);
       checkSize("a post", whole.mentions().size(), "mentions", TextLinks.EACH_MAX);
       checkSize("a post", whole.pictures().size(), "pictures", Picture.EACH_MAX);
+      checkSize("the language of a post", whole.language().length(), More.LANGUAGE_CHARS_MAX);
       whole.pictures().forEach(EntryCodec::check);
     } catch (InvalidProtocolBufferException e) {
       throw new MalformedEntries("what belongs to a post cannot be decoded", e);
@@ -182,6 +174,7 @@ public final class EntryCodec {
 
   private static void check(Picture picture) {
     checkSize("a picture's description", picture.about().length(), Picture.ABOUT_CHARS_MAX);
+    checkSize("a picture's preview", picture.blurhash().length(), Picture.BLURHASH_CHARS_MAX);
     if (picture.file().size() != Picture.FILE_BYTES) {
       throw new MalformedEntries(
           "%d bytes are no SHA-256 of a picture".formatted(picture.file().size()));
@@ -345,7 +338,8 @@ public final class EntryCodec {
           new Command.Mute(
               message.getMute().getName(),
               message.getMute().getMuted(),
-              message.getMute().getOff());
+              message.getMute().getOff(),
+              message.getMute().getUntilMs());
       case COMMAND_NOT_SET ->
           throw new MalformedEntries(
               "entry "
@@ -391,6 +385,10 @@ public final class EntryCodec {
 
   /** Converts a post to a message. */
   public static Post message(Command.Post post) {
+    return message(post, Integer.MAX_VALUE);
+  }
+
+  static Post message(Command.Post post, int format) {
     Post.Builder message =
         Post.newBuilder()
             .setAuthor(post.author())
@@ -401,7 +399,7 @@ public final class EntryCodec {
             .setWriter(post.key().writer())
             .setSequence(post.key().sequence())
             .setTimeMs(post.timeMs());
-    if (!post.more().isEmpty()) {
+    if (!post.more().isEmpty() && format >= CONVERSATION_FORMAT) {
       message.setMore(post.more());
     }
     return message.build();
@@ -420,29 +418,8 @@ public final class EntryCodec {
         .build();
   }
 
-  private static AddPicture message(Command.AddPicture add) {
-    AddPicture.Builder message =
-        AddPicture.newBuilder()
-            .setName(add.name())
-            .setPicture(add.picture().withAbout("").message())
-            .setAgain(add.again())
-            .setTimeMs(add.timeMs());
-    return add.removed()
-        ? message.setRemovedAbout(ByteString.EMPTY).build()
-        : message.setAbout(add.picture().about()).build();
-  }
-
-  private static Follow message(Command.Follow follow, int format) {
-    Follow.Builder message =
-        Follow.newBuilder().setFollower(follow.follower()).setFollowee(follow.followee());
-    if (format >= CONVERSATION_FORMAT) {
-      message.setTimeMs(follow.timeMs());
-    }
-    return message.build();
-  }
-
   /**
-   * Converts a message to an entry.
+   * Converts an entry to a message.
    *
    * @throws MalformedEntries if this release does not know the command
    */
@@ -451,86 +428,6 @@ public final class EntryCodec {
   }
 
   private static parley.proto.store.Entry message(Entry entry, int format) {
-    parley.proto.store.Entry.Builder message =
-        parley.proto.store.Entry.newBuilder()
-            .setProducerId(entry.producerId())
-            .setSequence(entry.sequence())
-            .setAuthenticated(entry.authenticated());
-    Command command = entry.command();
-    if (command instanceof Command.Post post) {
-      message.setPost(message(post));
-    } else if (command instanceof Command.RemovedPost post) {
-      message.setPost(
-          Post.newBuilder()
-              .setAuthor(post.author())
-              .setWriter(post.key().writer())
-              .setSequence(post.key().sequence())
-              .setRemovedText(ByteString.EMPTY));
-    } else if (command instanceof Command.RemovePost remove) {
-      message.setRemovePost(
-          RemovePost.newBuilder()
-              .setAuthor(remove.author())
-              .setIndex(remove.index())
-              .setKeepPictures(remove.keepsPictures()));
-    } else if (command instanceof Command.RemoveUser remove) {
-      message.setRemoveUser(RemoveUser.newBuilder().setName(remove.name()));
-    } else if (command instanceof Command.CreateUser create) {
-      message.setCreateUser(
-          CreateUser.newBuilder()
-              .setName(create.name())
-              .setDisplayName(create.profile().displayName())
-              .setAbout(create.profile().about())
-              .setPassword(create.password())
-              .setTimeMs(create.timeMs()));
-    } else if (command instanceof Command.SetProfile set) {
-      message.setSetProfile(
-          SetProfile.newBuilder()
-              .setName(set.name())
-              .setDisplayName(set.profile().displayName())
-              .setAbout(set.profile().about())
-              .setPicture(set.profile().picture().encode()));
-    } else if (command instanceof Command.SetPassword set) {
-      message.setSetPassword(
-          SetPassword.newBuilder().setName(set.name()).setPassword(set.password()));
-    } else if (command instanceof Command.AddToken add) {
-      message.setAddToken(
-          AddToken.newBuilder()
-              .setName(add.name())
-              .setDigest(add.token().digest())
-              .setDevice(add.token().device())
-              .setTimeMs(add.token().createdMs())
-              .setExpiresMs(add.token().expiresMs()));
-    } else if (command instanceof Command.RemoveToken remove) {
-      message.setRemoveToken(
-          RemoveToken.newBuilder().setName(remove.name()).setDigest(remove.digest()));
-    } else if (command instanceof Command.MarkRead read) {
-      message.setMarkRead(
-          MarkRead.newBuilder()
-              .setName(read.name())
-              .setIndex(read.index())
-              .setNotificationsIndex(read.notificationsIndex())
-              .setClearedIndex(read.clearedIndex()));
-    } else if (command instanceof Command.React react) {
-      message.setReact(message(react));
-    } else if (command instanceof Command.AddPicture add) {
-      message.setAddPicture(message(add));
-    } else if (command instanceof Command.RemovePicture remove) {
-      message.setRemovePicture(
-          RemovePicture.newBuilder().setName(remove.name()).setIndex(remove.index()));
-    } else if (command instanceof Command.Mute mute) {
-      message.setMute(
-          Mute.newBuilder().setName(mute.name()).setMuted(mute.muted()).setOff(mute.off()));
-    } else if (command instanceof Command.Follow follow) {
-      message.setFollow(message(follow, format));
-    } else if (command instanceof Command.Unfollow unfollow) {
-      message.setUnfollow(
-          Unfollow.newBuilder().setFollower(unfollow.follower()).setFollowee(unfollow.followee()));
-    } else if (command instanceof Command.Register register) {
-      message.setRegister(
-          Register.newBuilder().setHost(register.host()).setReplaces(register.replaces()));
-    } else if (command instanceof Command.RaiseFormat raise) {
-      message.setRaiseFormat(RaiseFormat.newBuilder().setFormat(raise.format()));
-    }
-    return message.build();
+    return entry.command().passTo(new EntryMessage(entry, format)).build();
   }
 }

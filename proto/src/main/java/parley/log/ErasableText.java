@@ -11,15 +11,16 @@ import parley.proto.store.AddPicture;
 import parley.proto.store.AddToken;
 import parley.proto.store.CreateUser;
 import parley.proto.store.Entry;
+import parley.proto.store.Picture;
 import parley.proto.store.Post;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetProfile;
 
 /**
  * The place of a text in an encoded batch that can be overwritten there. Such texts are those of
- * posts, profiles, password hashes, names of devices, and descriptions of pictures.
+ * posts, profiles, password hashes, names of devices, and descriptions and previews of pictures.
  *
- * @param tagAt the offset of the field's tag, which has one byte
+ * @param tagAt the offset of the last byte of the field's tag
  * @param erasedTag the tag that marks an erased text; the present one if the command has no mark
  * @param at the offset of the text
  */
@@ -104,12 +105,9 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
       if (field == USER_FIELD_NUMBER) {
         user = in.readString();
       } else if (fields.contains(field)) {
-        int tagAt = start + in.getTotalBytesRead() - 1;
-        int length = in.readRawVarint32();
-        found.add(
-            new ErasableText(
-                tagAt, erasedTag(fields, tag), start + in.getTotalBytesRead(), length));
-        in.skipRawBytes(length);
+        found.add(read(in, start, erasedTag(fields, tag)));
+      } else if (isUpload(fields) && field == AddPicture.PICTURE_FIELD_NUMBER) {
+        findPreview(in, start, found);
       } else {
         in.skipField(tag);
       }
@@ -119,12 +117,40 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
     }
   }
 
+  private static boolean isUpload(Set<Integer> fields) {
+    return fields.contains(AddPicture.REMOVED_ABOUT_FIELD_NUMBER);
+  }
+
+  private static void findPreview(CodedInputStream in, int start, List<ErasableText> found)
+      throws IOException {
+    int limit = in.pushLimit(in.readRawVarint32());
+    for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+      if (WireFormat.getTagFieldNumber(tag) == Picture.BLURHASH_FIELD_NUMBER) {
+        byte lastTagByte = (byte) (tag >>> 7);
+        found.add(read(in, start, lastTagByte));
+      } else {
+        in.skipField(tag);
+      }
+    }
+    in.popLimit(limit);
+  }
+
+  /** Reads the text whose tag was just read. */
+  private static ErasableText read(CodedInputStream in, int start, byte erasedTag)
+      throws IOException {
+    int tagAt = start + in.getTotalBytesRead() - 1;
+    int length = in.readRawVarint32();
+    ErasableText text = new ErasableText(tagAt, erasedTag, start + in.getTotalBytesRead(), length);
+    in.skipRawBytes(length);
+    return text;
+  }
+
   /**
    * Returns the tag for an erased text. Only posts and pictures need a mark, because nobody may see
    * them any more.
    */
   private static byte erasedTag(Set<Integer> fields, int tag) {
-    if (fields.contains(AddPicture.REMOVED_ABOUT_FIELD_NUMBER)) {
+    if (isUpload(fields)) {
       return (byte)
           (AddPicture.REMOVED_ABOUT_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED);
     }

@@ -14,9 +14,18 @@ import java.util.List;
  * @param width in pixels, as {@code height}
  * @param about the user's description; may be empty
  * @param bytes the length of the file
+ * @param blurhash a blurred preview (blurha.sh); may be empty
+ * @param animated whether it moves
  */
 public record Picture(
-    long upload, ByteString file, int width, int height, String about, int bytes) {
+    long upload,
+    ByteString file,
+    int width,
+    int height,
+    String about,
+    int bytes,
+    String blurhash,
+    boolean animated) {
 
   /** For a profile without a picture. */
   public static final Picture NONE = new Picture(0, ByteString.EMPTY, 0, 0, "", 0);
@@ -33,7 +42,15 @@ public record Picture(
   /** The longest description, in characters. */
   public static final int ABOUT_CHARS_MAX = 1_500;
 
+  /** The length of the longest blurhash, which has 9 × 9 components. */
+  static final int BLURHASH_CHARS_MAX = 166;
+
   static final int FILE_BYTES = 32;
+
+  /** Creates a still picture without a preview. */
+  public Picture(long upload, ByteString file, int width, int height, String about, int bytes) {
+    this(upload, file, width, height, about, bytes, "", false);
+  }
 
   /** Tells whether there is no picture. */
   public boolean isNone() {
@@ -62,12 +79,17 @@ public record Picture(
 
   /** The same picture with another description. */
   public Picture withAbout(String other) {
-    return new Picture(upload, file, width, height, other, bytes);
+    return new Picture(upload, file, width, height, other, bytes, blurhash, animated);
+  }
+
+  /** Returns what formats before {@link EntryCodec#AUDIENCE_FORMAT} hold of the picture. */
+  Picture reduced() {
+    return new Picture(upload, file, width, height, about, bytes);
   }
 
   /** Returns the same picture with the index that identifies it for clients. */
   public Picture withUpload(long index) {
-    return new Picture(index, file, width, height, about, bytes);
+    return new Picture(index, file, width, height, about, bytes, blurhash, animated);
   }
 
   /** Converts the picture to a message between hosts. */
@@ -79,6 +101,8 @@ public record Picture(
         .setHeight(height)
         .setAbout(about)
         .setBytes(bytes)
+        .setBlurhash(blurhash)
+        .setAnimated(animated)
         .build();
   }
 
@@ -90,7 +114,9 @@ public record Picture(
         message.getWidth(),
         message.getHeight(),
         message.getAbout(),
-        message.getBytes());
+        message.getBytes(),
+        message.getBlurhash(),
+        message.getAnimated());
   }
 
   /** Encodes the picture of a profile for the log. Empty for {@link #NONE}. */

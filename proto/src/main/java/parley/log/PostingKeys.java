@@ -11,7 +11,7 @@ import parley.log.Command.React;
 public final class PostingKeys {
 
   /** Raise this with each change of the rule. Replicas then build their posting index again. */
-  public static final int VERSION = 1;
+  public static final int VERSION = 2;
 
   private static final long[] NONE = {};
   private static final int NOBODY = -1;
@@ -96,7 +96,9 @@ public final class PostingKeys {
       keys.add(PostingKind.REPLIES.key(more.replyTo()));
     }
     noticesOf(post, ids).forEach(keys);
-    tags.forEach(tag -> keys.add(PostingKind.tag(tag)));
+    if (!more.unlisted()) {
+      tags.forEach(tag -> keys.add(PostingKind.tag(tag)));
+    }
     picturesOf(post).forEach(keys);
     return keys.build().distinct().toArray();
   }

@@ -37,7 +37,7 @@ public enum PostingKind {
   BOOSTED,
   /** The same for bookmarks. */
   BOOKMARKED,
-  /** The posts with a hashtag. The id is a hash of {@link TextLinks#tag}. */
+  /** The listed posts with a hashtag. The id is a hash of {@link TextLinks#tag}. */
   TAG,
   /** The uploads of a file, and the posts and profiles that show it. See {@link #picture}. */
   PICTURE,

@@ -44,6 +44,8 @@ class EntryCodecTest {
           new Entry(5, 18, new Command.Mute("ann", "bob", true)),
           new Entry(5, Long.MAX_VALUE, new Command.Post("", "x".repeat(200), 0, 0, false)));
 
+  private static final Picture BLURRED = blurred("höi", "LEHV6nWB2yk8");
+
   private static final List<Entry> ALL_KINDS =
       Stream.concat(
               FORMER_KINDS.stream(),
@@ -54,11 +56,23 @@ class EntryCodecTest {
                   new Entry(5, 23, new Command.RemovePicture("ann", 20)),
                   new Entry(5, 24, reply("ann", "", More.NONE.withPictures(List.of(CAT, CAT)))),
                   new Entry(5, 25, new Command.SetProfile("ann", new Command.Profile("", "", CAT))),
-                  new Entry(5, 26, new Command.RemovePost("ann", 24, true))))
+                  new Entry(5, 26, new Command.RemovePost("ann", 24, true)),
+                  new Entry(5, 27, new Command.AddPicture("ann", BLURRED, 0)),
+                  new Entry(5, 28, reply("ann", "höi", limited())),
+                  new Entry(5, 29, new Command.Mute("ann", "bob", false, 1L << 41))))
           .toList();
+
+  private static Picture blurred(String about, String blurhash) {
+    return new Picture(
+        4, ByteString.copyFrom(new byte[32]), 2048, 1536, about, 900_000, blurhash, true);
+  }
 
   private static Picture picture(int fileBytes, String about) {
     return new Picture(4, ByteString.copyFrom(new byte[fileBytes]), 2048, 1536, about, 900_000);
+  }
+
+  private static More limited() {
+    return new More(4, "bob", List.of(), "", List.of(BLURRED), true, true, "de");
   }
 
   private static Command.Post reply(String author, String text, More more) {
@@ -83,7 +97,11 @@ class EntryCodecTest {
       Picture gone = Picture.decode(ByteString.copyFrom(new byte[1]));
       left = new Command.SetProfile("ann", new Command.Profile("", "", gone));
     } else if (left instanceof Command.AddPicture add) {
-      Picture undescribed = add.picture().withAbout("");
+      String blurhash = add.picture().blurhash();
+      Picture undescribed =
+          blurhash.isEmpty()
+              ? add.picture().withAbout("")
+              : blurred("", "\0".repeat(blurhash.length()));
       left = new Command.AddPicture("ann", undescribed, add.again(), true, add.timeMs());
     } else if (left instanceof Command.SetPassword) {
       left = new Command.SetPassword("bob", "\0\0\0");
@@ -166,6 +184,16 @@ class EntryCodecTest {
     EntryCodec.writeTimes(old, 77);
     assertThat(old).isEqualTo(before).hasSizeLessThan(EntryCodec.encode(follow).length);
     assertThat(EntryCodec.decode(old)).isEqualTo(follow);
+
+    More german = new More(0, "", List.of(), "", List.of(), false, false, "de");
+    List<Entry> post = List.of(new Entry(5, 3, reply("ann", "höi", german)));
+    List<Entry> bare = List.of(new Entry(5, 3, reply("ann", "höi", More.NONE)));
+    assertThat(EntryCodec.encode(post, 1)).isEqualTo(EntryCodec.encode(bare));
+    assertThat(EntryCodec.decode(EntryCodec.encode(post, 2))).isEqualTo(post);
+
+    List<Entry> blurred = List.of(new Entry(5, 3, new Command.AddPicture("ann", BLURRED, 0)));
+    List<Entry> plain = List.of(new Entry(5, 3, new Command.AddPicture("ann", CAT, 0)));
+    assertThat(EntryCodec.encode(blurred, 3)).isEqualTo(EntryCodec.encode(plain));
   }
 
   @Test
@@ -184,7 +212,10 @@ class EntryCodecTest {
   void refusesWhatBelongsToNoPost() {
     List<String> many = Collections.nCopies(21, "bob");
     for (ByteString more :
-        List.of(new More(0, "", many, "").encode(), ByteString.copyFromUtf8("no message"))) {
+        List.of(
+            new More(0, "", many, "").encode(),
+            new More(0, "", List.of(), "", List.of(), false, false, "x".repeat(31)).encode(),
+            ByteString.copyFromUtf8("no message"))) {
       Command.Post post = new Command.Post("ann", "", 0, 0, false, Command.PostKey.NONE, 0, more);
       byte[] bytes = EntryCodec.encode(List.of(new Entry(5, 1, post)));
       assertThatThrownBy(() -> EntryCodec.check(bytes, 5, 1, 1))
@@ -201,6 +232,7 @@ class EntryCodecTest {
             new Command.AddPicture("ann", unnamed, 0),
             new Command.AddPicture("ann", Picture.NONE, 0),
             new Command.AddPicture("ann", longWinded, 0),
+            new Command.AddPicture("ann", blurred("", "x".repeat(167)), 0),
             new Command.AddPicture("ann", CAT, 0, true, 0),
             new Command.SetProfile("ann", new Command.Profile("", "", unnamed)),
             new Command.SetProfile("ann", new Command.Profile("", "", longWinded)),
@@ -211,7 +243,8 @@ class EntryCodecTest {
           .as(command.toString())
           .isInstanceOf(MalformedEntries.class);
     }
-    byte[] right = EntryCodec.encode(ALL_KINDS.subList(FORMER_KINDS.size(), ALL_KINDS.size() - 5));
+    byte[] right =
+        EntryCodec.encode(ALL_KINDS.subList(FORMER_KINDS.size(), FORMER_KINDS.size() + 2));
     EntryCodec.check(right, 5, 20, 2);
   }
 
@@ -252,7 +285,7 @@ class EntryCodecTest {
     byte[] all = EntryCodec.withoutTexts(bytes, (position, author) -> true);
     assertThat(all).hasSameSizeAs(bytes);
     assertThat(new String(all, StandardCharsets.UTF_8))
-        .doesNotContain("höi", "x", "Böb", "old", "$2", "phone");
+        .doesNotContain("höi", "x", "Böb", "old", "$2", "phone", BLURRED.blurhash());
     List<Entry> left = new ArrayList<>(ALL_KINDS);
     left.replaceAll(EntryCodecTest::erased);
     assertThat(EntryCodec.decode(all)).isEqualTo(left);

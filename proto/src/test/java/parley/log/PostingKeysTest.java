@@ -36,6 +36,13 @@ class PostingKeysTest {
   }
 
   @Test
+  void anUnlistedPostStandsInNoListOfATag() {
+    More more = new More(0, "", List.of("bob"), "", List.of(), false, true, "");
+    assertThat(of(post("alice", "Green #tea, @bob", more)))
+        .containsExactly(PostingKind.POSTS.key(0), PostingKind.NOTICES.key(1));
+  }
+
+  @Test
   void nobodyIsToldOfWhatHeDidHimself() {
     assertThat(of(new React("bob", "bob", 7, React.Kind.LIKE, 0, 1, 0)))
         .containsExactly(

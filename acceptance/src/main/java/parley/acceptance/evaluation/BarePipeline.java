@@ -3,6 +3,7 @@ package parley.acceptance.evaluation;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
+import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -10,10 +11,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -24,8 +22,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
@@ -34,11 +34,12 @@ import parley.acceptance.cluster.RawBytes;
 
 /**
  * One process of the yardstick for Parley's speed: a frontend, a primary or a standby that does the
- * least that a replicated post takes on this machine. It passes byte arrays on along gRPC streams;
- * replicas append them to a file and sync it; a majority's word goes back. No Paxos, no state, no
- * recovery.
+ * least that a replicated post takes on this machine. It passes byte arrays on along gRPC streams.
+ * Replicas append them to a file and sync it, once for all that wait. A majority's word goes back.
+ * There is no Paxos, no state and no recovery.
  *
- * <p>Arguments: the port to listen at, the log file or {@code -}, and the ports of those behind it.
+ * <p>Arguments: the number of the process, the log file or {@code -}, and the numbers of those
+ * behind it.
  */
 final class BarePipeline {
   private static final MethodDescriptor<byte[], byte[]> PASS =
@@ -54,9 +55,14 @@ final class BarePipeline {
 
   private static final int FILE_BYTES = 64 << 20;
 
+  private static final int PORT = 4_000;
+
+  /** A post that has come on a stream, and is not stored yet. */
+  private record Waiting(byte[] post, Pass stream) {}
+
   private final FileChannel log;
   private final List<ManagedChannel> behind;
-  private long written;
+  private final BlockingQueue<Waiting> waiting = new LinkedBlockingQueue<>();
 
   private BarePipeline(FileChannel log, List<ManagedChannel> behind) {
     this.log = log;
@@ -71,22 +77,33 @@ final class BarePipeline {
       log.force(true);
     }
     List<ManagedChannel> behind =
-        Arrays.stream(args).skip(2).map(port -> connect(Integer.parseInt(port))).toList();
+        Arrays.stream(args).skip(2).map(node -> connect(Integer.parseInt(node))).toList();
     BarePipeline node = new BarePipeline(log, behind);
-    NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", Integer.parseInt(args[0])))
-        .directExecutor()
-        .addService(
-            ServerServiceDefinition.builder("bare.Pipeline")
-                .addMethod(
-                    PASS, ServerCalls.asyncBidiStreamingCall(before -> node.new Pass(before)))
-                .build())
-        .build()
-        .start()
-        .awaitTermination();
+    Server server =
+        NettyServerBuilder.forAddress(
+                new InetSocketAddress(address(Integer.parseInt(args[0])), PORT))
+            .directExecutor()
+            .addService(
+                ServerServiceDefinition.builder("bare.Pipeline")
+                    .addMethod(
+                        PASS, ServerCalls.asyncBidiStreamingCall(before -> node.new Pass(before)))
+                    .build())
+            .build()
+            .start();
+    if (log == null) {
+      server.awaitTermination();
+    } else {
+      node.store();
+    }
   }
 
-  private static ManagedChannel connect(int port) {
-    return NettyChannelBuilder.forAddress("127.0.0.1", port)
+  /** Returns an address of its own for each process, where no connection can take the port. */
+  private static String address(int node) {
+    return "127.93.0." + (1 + node);
+  }
+
+  private static ManagedChannel connect(int node) {
+    return NettyChannelBuilder.forAddress(address(node), PORT)
         .usePlaintext()
         .directExecutor()
         .build();
@@ -99,7 +116,7 @@ final class BarePipeline {
         new StreamObserver<>() {
           @Override
           public void onNext(byte[] word) {
-            onSafe.accept(ByteBuffer.wrap(word).getLong());
+            onSafe.accept(number(word));
           }
 
           @Override
@@ -114,14 +131,25 @@ final class BarePipeline {
         });
   }
 
-  private synchronized void store(byte[] post) {
-    try {
-      log.write(ByteBuffer.wrap(post), written % (FILE_BYTES - POST_BYTES));
+  /** Stores posts for ever, with one write and one sync for all that wait, as any log does. */
+  private void store() throws IOException, InterruptedException {
+    List<Waiting> taken = new ArrayList<>();
+    long end = 0;
+    while (true) {
+      taken.add(waiting.take());
+      waiting.drainTo(taken);
+      ByteBuffer posts = ByteBuffer.allocate(taken.size() * POST_BYTES);
+      taken.forEach(each -> posts.put(each.post));
+      end = end + posts.capacity() > FILE_BYTES ? 0 : end;
+      end += log.write(posts.flip(), end);
       log.force(false);
-      written += post.length;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      taken.forEach(each -> each.stream.onWord(number(each.post)));
+      taken.clear();
     }
+  }
+
+  private static long number(byte[] post) {
+    return ByteBuffer.wrap(post).getLong();
   }
 
   /** Passes the posts of one stream on, and their answers back. */
@@ -139,8 +167,7 @@ final class BarePipeline {
     public void onNext(byte[] post) {
       next.forEach(stream -> stream.onNext(post));
       if (log != null) {
-        store(post);
-        onWord(ByteBuffer.wrap(post).getLong());
+        waiting.add(new Waiting(post, this));
       }
     }
 
@@ -170,8 +197,7 @@ final class BarePipeline {
 
   /** Starts two standbys, a primary and a frontend, in this order. */
   static Running start() throws IOException {
-    Running running =
-        new Running(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    Running running = new Running(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     try {
       for (int i = 0; i < 4; i++) {
         running.add(i == 3, i == 2 ? List.of(0, 1) : i == 3 ? List.of(2) : List.of());
@@ -184,22 +210,20 @@ final class BarePipeline {
   }
 
   /** One that runs until it is closed. */
-  record Running(
-      List<Process> processes, List<Integer> ports, List<Path> logs, List<ManagedChannel> clients)
+  record Running(List<Process> processes, List<Path> logs, List<ManagedChannel> clients)
       implements AutoCloseable {
     private void add(boolean isFrontend, List<Integer> behind) throws IOException {
-      try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        ports.add(free.getLocalPort());
-      }
       if (!isFrontend) {
         logs.add(Files.createTempFile("parley-bare", ".log"));
       }
       List<String> command =
           CommandRun.java(
               BarePipeline.class,
-              ports.get(ports.size() - 1).toString(),
+              Integer.toString(processes.size()),
               isFrontend ? "-" : logs.get(logs.size() - 1).toString());
-      behind.forEach(node -> command.add(ports.get(node).toString()));
+      behind.forEach(node -> command.add(node.toString()));
+      // Linux shares processors among sessions, and each of Parley's processes has one of its own.
+      command.add(0, "setsid");
       processes.add(new ProcessBuilder(command).inheritIO().start());
     }
 
@@ -209,7 +233,7 @@ final class BarePipeline {
 
     /** So many clients of the frontend, each with a stream of its own. */
     List<Writers.Client> writers(int count) {
-      ManagedChannel channel = connect(ports.get(ports.size() - 1));
+      ManagedChannel channel = connect(processes.size() - 1);
       clients.add(channel);
       return IntStream.range(0, count).mapToObj(i -> writer(channel)).toList();
     }

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.RawBytes;
 import parley.acceptance.cluster.StoredPost;
@@ -25,13 +26,23 @@ import parley.proto.hw2.Request;
  * clients can do.
  */
 public final class FakeHosts implements AutoCloseable {
+  private static final int PORT = 3055;
+
   private final FakeTimeline timeline;
   private final Server[] frontends = new Server[LocalCluster.COUNT];
-  private final int[] ports = new int[LocalCluster.COUNT];
+
+  /**
+   * The beginning of their addresses. At 127.0.0.1, a connection could take the port of a frontend
+   * that is killed, before it is started again.
+   */
+  private final String network;
+
   private final Set<Chat> chats = ConcurrentHashMap.newKeySet();
 
   public FakeHosts(FakeTimeline timeline) {
     this.timeline = timeline;
+    ThreadLocalRandom random = ThreadLocalRandom.current();
+    network = "127.%d.%d.".formatted(random.nextInt(1, 255), random.nextInt(256));
   }
 
   public void start() throws IOException {
@@ -42,12 +53,11 @@ public final class FakeHosts implements AutoCloseable {
 
   private void startFrontend(int host) throws IOException {
     frontends[host - 1] =
-        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", ports[host - 1]))
+        NettyServerBuilder.forAddress(new InetSocketAddress(network + host, PORT))
             .directExecutor()
             .addService(service(host))
             .build()
             .start();
-    ports[host - 1] = frontends[host - 1].getPort();
   }
 
   @Override
@@ -60,7 +70,7 @@ public final class FakeHosts implements AutoCloseable {
   }
 
   public ServerAddress frontend(int host) {
-    return new ServerAddress("127.0.0.1", ports[host - 1]);
+    return new ServerAddress(network + host, PORT);
   }
 
   public void killFrontend(int host) throws IOException, InterruptedException {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
@@ -23,6 +24,12 @@ import parley.client.v1.Post;
 
 /** People talk on the page, and miss nothing, whatever happens to hosts, networks and laptops. */
 interface Browsers extends Scenario {
+  String FITS =
+      """
+      const { left, top, right, bottom } = document.querySelector('dialog img').getBoundingClientRect();
+      return Math.min(left, top, innerWidth - right, innerHeight - bottom) > -1;
+      """;
+
   /** A picture of one pixel, compressed without loss. */
   String DOT_WEBP = "UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==";
 
@@ -36,6 +43,23 @@ interface Browsers extends Scenario {
       form.elements.text.value = arguments[0];
       form.elements.text.dispatchEvent(new Event('input', { bubbles: true }));
       return !form.querySelector('[data-action=post]').disabled;
+      """;
+
+  /** Tells whether the view has loaded its list. */
+  String LOADED =
+      "return !document.querySelector('main[aria-busy], main .gap') &&"
+          + " Boolean(document.querySelector('main .list'))";
+
+  /** Finds the elements that show a name in a text for translators. */
+  String TRANSLATED =
+      """
+      const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+      const found = [];
+      while (texts.nextNode()) {
+        const { data, parentElement } = texts.currentNode;
+        if (data.includes(arguments[0]) && parentElement.translate) found.push(parentElement.outerHTML);
+      }
+      return found;
       """;
 
   /** Texts that have broken other pages, or could pretend to be something else. */
@@ -276,13 +300,60 @@ interface Browsers extends Scenario {
     }
   }
 
+  /** Otherwise Enter would insert a name, although it only ends a word. */
+  @Test
+  default void whileAnInputMethodComposesThePageLeavesAllKeysAlone() throws Exception {
+    try (ParleyClient client = ParleyClient.connect(hosts().frontends());
+        Reader yuki = Reader.open(hosts().web(1), PATIENCE)) {
+      ParleyClient.await(client.createUser("yuki"));
+      ParleyClient.await(client.createUser("yukiko"));
+      yuki.signIn("yuki");
+      yuki.press("n");
+      yuki.press("Hi @yuk");
+      yuki.await(".names [data-name=yukiko]");
+      String press =
+          """
+          const event = new KeyboardEvent('keydown', { bubbles: true, cancelable: true, ...arguments[1] });
+          document.querySelector(arguments[0]).dispatchEvent(event);
+          return event.defaultPrevented;
+          """;
+      for (String target : List.of("main textarea", "body")) {
+        for (String key : List.of("Enter", "Escape", "ArrowDown", "n", "?")) {
+          assertThat(yuki.run(press, target, Map.of("key", key, "isComposing", true)))
+              .as(key)
+              .isEqualTo(false);
+        }
+      }
+      assertThat(yuki.run("return document.querySelector('main textarea').value"))
+          .isEqualTo("Hi @yuk");
+      yuki.press(Keys.ENTER.toString());
+      assertThat(yuki.run("return document.querySelector('main textarea').value"))
+          .isEqualTo("Hi @yukiko ");
+    }
+  }
+
+  @Test
+  default void aBrowserThatTranslatesThePageLeavesNamesAlone() throws Exception {
+    try (ParleyClient client = ParleyClient.connect(hosts().frontends());
+        Outbox baker = newUser(client, "fisher");
+        Reader reader = Reader.open(hosts().web(1), PATIENCE)) {
+      post(baker, List.of("Ask @fisher"));
+      for (String view : List.of("/@fisher", "/@fisher?show=likes", "/search?q=fisher")) {
+        reader.goTo(view);
+        reader.awaitShown("fisher");
+        PATIENCE.await("the list is there", () -> reader.run(LOADED).equals(true));
+        assertThat(reader.run(TRANSLATED, "fisher")).as(view).isEqualTo(List.of());
+      }
+    }
+  }
+
   /** It has more pixels than any host takes: so the page makes it smaller first. */
   @Test
   default void aLargePictureIsPostedAndSeenThroughAnotherHostByKeyboardAlone(@TempDir Path folder)
       throws Exception {
     Path photo = folder.resolve("photo.png");
     ImageIO.write(
-        new BufferedImage(6_100, 4_000, BufferedImage.TYPE_BYTE_BINARY), "png", photo.toFile());
+        new BufferedImage(4_000, 6_100, BufferedImage.TYPE_BYTE_BINARY), "png", photo.toFile());
     try (Reader ina = Reader.open(hosts().web(1), PATIENCE);
         Reader jon = Reader.open(hosts().web(2), PATIENCE)) {
       ina.signUp("ina", "a good password");
@@ -294,7 +365,9 @@ interface Browsers extends Scenario {
       Path lossless = Files.write(folder.resolve("dot.webp"), Base64.getDecoder().decode(DOT_WEBP));
       ina.type("[data-composer] [type=file]", photo + "\n" + lossless);
       ina.tabTo(".attachments textarea");
-      ina.press("A black cat" + Keys.chord(Keys.CONTROL, Keys.ENTER));
+      ina.press("A black cat");
+      ina.tabTo("[name=sensitive]");
+      ina.press(" " + Keys.chord(Keys.CONTROL, Keys.ENTER));
       ina.awaitRead(List.of("At night"));
 
       jon.goTo("/@ina");
@@ -302,13 +375,18 @@ interface Browsers extends Scenario {
       assertThat(jon.run("return document.querySelector('.pictures img').alt"))
           .isEqualTo("A black cat");
       assertThat(jon.run("return document.querySelectorAll('.pictures img').length")).isEqualTo(2L);
+      jon.tabTo("[data-action=unfold]");
+      jon.press(Keys.ENTER.toString());
       jon.tabTo("[data-action=picture]");
       jon.press(Keys.ENTER.toString());
       jon.await("dialog .caption");
       jon.awaitShown("A black cat");
       PATIENCE.await(
           "the picture is there in its full size",
-          () -> jon.run("return document.querySelector('dialog img').naturalWidth").equals(2_048L));
+          () -> jon.run("return document.querySelector('dialog img').naturalWidth").equals(1_658L));
+      assertThat(jon.run(FITS)).as("the whole picture is in the window").isEqualTo(true);
+      jon.press("+");
+      assertThat(jon.run(FITS)).isEqualTo(false);
       jon.press(Keys.ESCAPE.toString());
       jon.awaitFocus("[data-action=picture]");
     }
@@ -411,11 +489,15 @@ interface Browsers extends Scenario {
       assertThat(
               reader.runAsync(
                   """
-                  const { linked } = await import('/text.js');
+                  const { linksIn } = await import('/links.js');
+                  const isUser = name => ['anna-', 'tom.'].includes(name) || /^\\w+([.-]\\w+)*$/.test(name);
+                  const userOf = name => {
+                    const local = name.replace(/@parley\\.test(:8055)?$/i, '');
+                    return isUser(local) ? local : undefined;
+                  };
                   return arguments[0].map(line => {
                     const text = line.split(/ =>(?: |$)/, 1)[0];
-                    const links = linked(text).filter(part => part.href).map(link => link.textContent);
-                    return [text + ' =>', ...links].join(' ');
+                    return [text + ' =>', ...linksIn(text, userOf).map(link => link.text)].join(' ');
                   });
                   """,
                   lines))
@@ -423,11 +505,40 @@ interface Browsers extends Scenario {
       assertThat(
               reader.runAsync(
                   """
-                  const { linked } = await import('/text.js');
-                  const links = linked('@Bob, @nobody', ['bob']).filter(part => part.href);
+                  const { linked } = await import('/links.js');
+                  const text = `@Bob, @nobody, @bob@elsewhere.example, @bob@${location.host}.`;
+                  const links = linked(text, ['bob']).filter(part => part.href);
                   return links.map(link => link.getAttribute('href') + ' ' + link.textContent);
                   """))
-          .isEqualTo(List.of("/@bob @Bob"));
+          .isEqualTo(List.of("/@bob @Bob", "/@bob @bob@" + hosts().web(1)));
+    }
+  }
+
+  /** The page draws a letter by itself, and apps get a file. */
+  @Test
+  default void aPersonHasTheSameColourOnThePageAndInApps() throws Exception {
+    try (Reader reader = Reader.open(hosts().web(1), PATIENCE)) {
+      assertThat(
+              reader.runAsync(
+                  """
+                  const { avatar } = await import('/people.js');
+                  const colours = async name => {
+                    const letter = document.body.appendChild(avatar(name));
+                    const onPage = getComputedStyle(letter).backgroundColor;
+                    letter.remove();
+                    const file = new Image();
+                    file.src = `/avatars/${name}`;
+                    await file.decode();
+                    const canvas = document.createElement('canvas').getContext('2d');
+                    canvas.drawImage(file, 0, 0);
+                    const [red, green, blue] = canvas.getImageData(0, 0, 1, 1).data;
+                    return [onPage, `rgb(${red}, ${green}, ${blue})`];
+                  };
+                  const all = await Promise.all([...'abcdefghijkL', 'Mia', 'm.ia', '_x-9'].map(colours));
+                  const kinds = new Set(all.map(([onPage]) => onPage)).size;
+                  return [kinds, ...all.filter(([onPage, inApps]) => onPage !== inApps)];
+                  """))
+          .isEqualTo(List.of(12L));
     }
   }
 

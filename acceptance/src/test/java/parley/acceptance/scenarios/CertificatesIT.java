@@ -48,7 +48,8 @@ class CertificatesIT {
         authority.setAddresses(NAME, List.of(hosts.address(2), hosts.address(3)), PATIENCE);
         Files.writeString(
             hosts.conf().resolve("parley.conf"),
-            "https.name=%s\nhttps.authority=%s\n".formatted(NAME, authority.directory()),
+            "https.name=%s\nhttps.authority=%s\n%s"
+                .formatted(NAME, authority.directory(), Pebble.account()),
             StandardOpenOption.APPEND);
         hosts.setJavaOptions(authority.javaOptions());
         hosts.start();

@@ -82,6 +82,24 @@ class DebianPackageIT {
     bash(PACKAGES.formatted(RealHosts.home(), packages)).orThrow();
   }
 
+  @Test
+  void everybodyMayReadWhatIsUnpackedWhateverTheUmaskOfTheBuildWas() throws Exception {
+    String lines =
+        """
+        set -e
+        umask 077
+        mkdir '%2$s/parley'
+        cp -r '%1$s'/{scripts,zk-conf,design,README.md} '%2$s/home/lib' '%2$s/parley'
+        make --silent -C '%1$s' packages HOME_BUILT='%2$s/parley'
+        tar --list --verbose --file '%2$s'/parley-*.tar.gz
+        dpkg-deb --contents '%2$s'/parley-*.deb
+        """;
+    String modes = bash(lines.formatted(RealHosts.home(), packages)).orThrow().output();
+    assertThat(modes.lines().filter(line -> line.matches("[-dl]r.*")))
+        .hasSizeGreaterThan(50)
+        .allMatch(line -> line.matches("(-rw-r--r--|-rwxr-xr-x|drwxr-xr-x|lrwxrwxrwx) .*"));
+  }
+
   private static CommandRun.Result bash(String lines) throws Exception {
     return CommandRun.start(List.of("unshare", "--mount", "bash", "-c", lines), packages)
         .await(TIMEOUT);

@@ -131,18 +131,30 @@ interface Operators extends Scenario {
 
   @Test
   default void aMonitorLearnsWhetherEachHostCommits() throws Exception {
+    int primary = hosts().awaitPrimary();
+    double before = Monitoring.value(hosts(), primary, "parley_batch_commands_sum");
     CommandRun.Result well = parley("check", "--conf", hosts().conf().toString());
     assertThat(well.status()).as(well.toString()).isZero();
+    PATIENCE.await(
+        "each frontend has committed a command",
+        () ->
+            Monitoring.value(hosts(), primary, "parley_batch_commands_sum")
+                >= before + LocalCluster.COUNT);
     assertThat(well.output())
         .startsWith("PARLEY OK - 3 of 3 hosts accept posts | ")
         .hasLineCount(1);
-    ActiveFault hang = inject(Kind.HANG.of(ProcessKind.FRONTEND, 2));
-    CommandRun.Result ill = parley("check", "--server", hosts().frontends(), "--timeout", "2");
-    hang.heal();
-    assertThat(ill.status()).isEqualTo(1);
+    ActiveFault first = inject(Kind.KILL_HOST.of(2));
+    CommandRun.Result ill = parley("check", "--server", hosts().frontends(), "--timeout", "60");
+    assertThat(ill.status()).as(ill.toString()).isEqualTo(1);
     assertThat(ill.output())
-        .startsWith(
-            "PARLEY WARNING - 2 of 3 hosts accept posts; " + hosts().address(2) + ": no answer");
+        .startsWith("PARLEY WARNING - 2 of 3 hosts accept posts; ")
+        .contains("; " + hosts().address(2) + ": Connection refused");
+    ActiveFault majority = inject(Kind.KILL_HOST.of(1));
+    CommandRun.Result dead = parley("check", "--server", hosts().frontends(), "--timeout", "2");
+    majority.heal();
+    first.heal();
+    assertThat(dead.status()).as(dead.toString()).isEqualTo(2);
+    assertThat(dead.output()).startsWith("PARLEY CRITICAL - 0 of 3 hosts accept posts; ");
   }
 
   @Test

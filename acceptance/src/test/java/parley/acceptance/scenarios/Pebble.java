@@ -18,6 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import parley.acceptance.cluster.ProgressWait;
 
 /**
@@ -27,6 +30,8 @@ import parley.acceptance.cluster.ProgressWait;
 final class Pebble implements AutoCloseable {
   private static final String PASSWORD = "secret";
   private static final int PORT = 14_000;
+  private static final int OWN_PORT = 14_001;
+  private static final String ACCOUNT_KEY = "zWNDZM6eQGHWpSRTPal5eIUYFTu7EajVIoguysqZ9wG4";
   private static final int DNS_PORT = 8_053;
   private static final int DNS_MANAGEMENT_PORT = 8_056;
 
@@ -34,6 +39,7 @@ final class Pebble implements AutoCloseable {
   private final String address;
   private final Process dns;
   private Process authority;
+  private PebbleGate gate;
 
   /**
    * Starts the DNS server.
@@ -59,6 +65,11 @@ final class Pebble implements AutoCloseable {
         .anyMatch(path -> Files.isExecutable(Path.of(path, "pebble-challtestsrv")));
   }
 
+  /** The settings of an operator who has an account there. */
+  static String account() {
+    return "https.account.id=kid-1\nhttps.account.secret=%s\n".formatted(ACCOUNT_KEY);
+  }
+
   /** Where its ACME server is. */
   String directory() {
     return "https://%s:%d/dir".formatted(address, PORT);
@@ -71,22 +82,28 @@ final class Pebble implements AutoCloseable {
   }
 
   /** Starts the authority, with a new root; its certificates live for so long. */
-  void start(int lifeSeconds) throws IOException {
+  void start(int lifeSeconds) throws IOException, GeneralSecurityException {
     String settings =
         """
         {"pebble": {"listenAddress": "%s:%d", "certificate": "%s", "privateKey": "%s",
-                    "httpPort": 80, "tlsPort": 443, "certificateValidityPeriod": %d}}
+                    "httpPort": 80, "tlsPort": 443, "certificateValidityPeriod": %d,
+                    "externalAccountBindingRequired": true,
+                    "externalAccountMACKeys": {"kid-1": "%s"}}}
         """;
     Path file = folder.resolve("pebble.json");
     Files.writeString(
         file,
         settings.formatted(
             address,
-            PORT,
+            OWN_PORT,
             folder.resolve("certificate.pem"),
             folder.resolve("key.pem"),
-            lifeSeconds));
+            lifeSeconds,
+            ACCOUNT_KEY));
     authority = start("pebble -config %s -dnsserver 127.0.0.1:%d".formatted(file, DNS_PORT));
+    gate =
+        new PebbleGate(
+            new InetSocketAddress(address, PORT), new InetSocketAddress(address, OWN_PORT), tls());
   }
 
   /** Lets a name lead to some addresses; the authority looks at the first one only. */
@@ -136,6 +153,18 @@ final class Pebble implements AutoCloseable {
     }
   }
 
+  private SSLContext tls() throws IOException, GeneralSecurityException {
+    char[] password = PASSWORD.toCharArray();
+    KeyStore store = KeyStore.getInstance(folder.resolve("pebble.p12").toFile(), password);
+    KeyManagerFactory own = KeyManagerFactory.getInstance("PKIX");
+    own.init(store, password);
+    TrustManagerFactory trusted = TrustManagerFactory.getInstance("PKIX");
+    trusted.init(store);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(own.getKeyManagers(), trusted.getTrustManagers(), null);
+    return tls;
+  }
+
   private void write(String file, String kind, byte[] content) throws IOException {
     Files.writeString(
         folder.resolve(file),
@@ -144,8 +173,11 @@ final class Pebble implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     dns.destroyForcibly().onExit().join();
+    if (gate != null) {
+      gate.close();
+    }
     if (authority != null) {
       authority.destroyForcibly().onExit().join();
     }

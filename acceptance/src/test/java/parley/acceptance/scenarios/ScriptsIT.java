@@ -114,22 +114,32 @@ class ScriptsIT {
   }
 
   @Test
-  void noLocaleFolderNorOptionOfOtherProgramsKeepsAnythingFromStarting(@TempDir Path folder)
-      throws Exception {
+  void noLocaleFolderNameOfAHostNorOptionOfOtherProgramsKeepsAnythingFromStarting(
+      @TempDir Path folder) throws Exception {
     // Typed by a shell: this JVM would pass names as its own locale wants them.
     String typed =
         """
         set -e
-        cd '%s'
+        cd '%3$s'
         export LC_ALL=C
+        # As Docker Compose names them.
+        sed -i 's/=127[.0-9]*[.]\\([123]\\):/=parley_host.\\1:/' '%2$s/zoo.cfg'
+        echo '%6$s parley_host.1' >names
+        export PARLEY_JAVA_OPTIONS="-Djdk.net.hosts.file='$PWD/names'"
         export JAVA_TOOL_OPTIONS='-XX:+UseParallelGC -Duser.timezone="Asia/Tokyo"'
         export _JAVA_OPTIONS=-javaagent:missing.jar JDK_JAVA_OPTIONS=-Dcom.sun.management.jmxremote.port=1
-        host=(--conf '%s' --host 1 --data '%s/größe')
-        trap 'scripts/%s "${host[@]}"' EXIT
-        scripts/%s "${host[@]}"
-        scripts/parley --version
+        host=(--conf '%2$s' --host 1 --data '%3$s/größe: [1] 5%%#')
+        trap '%1$s/%4$s "${host[@]}"' EXIT
+        %1$s/%5$s "${host[@]}"
+        %1$s/parley status --conf '%2$s' || true
         """
-            .formatted(RealHosts.home(), hosts.conf(), folder, STOP, START);
+            .formatted(
+                RealHosts.home().resolve("scripts"),
+                hosts.conf(),
+                folder,
+                STOP,
+                START,
+                hosts.address(1));
     CommandRun.Result result =
         CommandRun.start(
                 List.of("bash", Files.writeString(folder.resolve("typed"), typed).toString()),
@@ -137,7 +147,8 @@ class ScriptsIT {
             .await(SCRIPT_TIMEOUT.multipliedBy(2))
             .orThrow();
     assertThat(result.output())
-        .contains("logs in " + folder + "/größe/host1/log", "ended frontend");
+        .contains("logs in " + folder + "/größe: [1] 5%#/host1/log", "ended frontend")
+        .containsPattern("\n1 +parley_host\\.1 +empty ");
     assertThat(result.errors())
         .contains("-XX:+UseParallelGC", "-javaagent:missing.jar", "PARLEY_JAVA_OPTIONS")
         .doesNotContain("Picked up", "timezone")
@@ -157,7 +168,8 @@ class ScriptsIT {
         chown nobody "$all/data"
         host=(--conf "$all/conf" --host 1 --data "$all/data")
         trap '%1$s/%3$s "${host[@]}" >/dev/null; rm -rf "$all"' EXIT
-        %1$s/%4$s "${host[@]}" >/dev/null || exit
+        # Containers may lack the right to open ports below 1024.
+        setpriv --bounding-set=-net_bind_service %1$s/%4$s "${host[@]}" >/dev/null || exit
         find "$all/data" ! -user nobody
         %1$s/%3$s "${host[@]}" >/dev/null
         chown root "$all/data/host1/run"
@@ -171,6 +183,35 @@ class ScriptsIT {
     assertThat(result.status()).isEqualTo(1);
     assertThat(result.errors().lines().reduce((earlier, last) -> last).orElse(""))
         .contains("/host1/run belongs to root", "chown -R nobody ");
+  }
+
+  @Test
+  void toolThatLacksOptionsIsOneLineWithThePackages(@TempDir Path tools) throws Exception {
+    write(tools.resolve("flock"), "echo 'unrecognized option: version' >&2; exit 1"); // BusyBox's
+    String path = "PATH=" + tools + ":" + System.getenv("PATH");
+    String start = RealHosts.home().resolve("scripts").resolve(START).toString();
+    CommandRun.Result result =
+        CommandRun.start(List.of("env", path, start), tools).await(SCRIPT_TIMEOUT);
+    assertOneLine(result, 1, "util-linux");
+  }
+
+  @Test
+  void programRunsInAnyFolderOrSaysInOneLineWhyNot(@TempDir Path folder) throws Exception {
+    String typed =
+        """
+        cd '%1$s'
+        for folder in 'größe [1] 5%%#;' a:b; do
+          mkdir "$folder"
+          cp -r '%2$s/scripts' "$folder"
+          ln -s '%2$s/target/parley/lib' "$folder"
+          "$folder/scripts/parley" --version
+        done
+        """
+            .formatted(folder, RealHosts.home());
+    CommandRun.Result result =
+        CommandRun.start(List.of("bash", "-c", typed), folder).await(SCRIPT_TIMEOUT);
+    assertThat(result.output()).startsWith("parley ").hasLineCount(1);
+    assertOneLine(result, 1, "a:b");
   }
 
   @Test

@@ -14,11 +14,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +29,7 @@ import parley.acceptance.cluster.StoredPost;
 import parley.client.v1.ClientOptions;
 import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;
+import parley.client.v1.PageRequest;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Picture;
@@ -46,11 +45,8 @@ class UpgradeIT {
   /** The first release whose data and clients every later one has to serve. */
   private static final String FIRST = "99462df";
 
-  /** The last release without pictures. */
-  private static final String WITHOUT_PICTURES = "9bb024a1";
-
-  /** The machine of a test may have little room left. */
-  private static final String SMALL_DISK = "pictures.disk.free.mb=100\n";
+  /** The last release whose log has no format for them. */
+  private static final String WITHOUT_UNLISTED_POSTS = "b098dc79";
 
   /** Keeps the log such that {@link #FIRST} knows all that is in it. */
   private static final String REVERSIBLE = "format.max=1\n";
@@ -92,8 +88,8 @@ class UpgradeIT {
   }
 
   @Test
-  void picturesAreTakenAsSoonAsAllHostsKnowThemWhileUsersPost() throws Exception {
-    try (EarlierRelease before = EarlierRelease.build(WITHOUT_PICTURES);
+  void unlistedPostsAreTakenAsSoonAsAllHostsKnowThemWhileUsersPost() throws Exception {
+    try (EarlierRelease before = EarlierRelease.build(WITHOUT_UNLISTED_POSTS);
         LocalCluster cluster = LocalCluster.create(before.home())) {
       hosts = cluster;
       commonSettings = Files.readString(hosts.conf().resolve("parley.conf"));
@@ -104,29 +100,25 @@ class UpgradeIT {
         ParleyClient.await(anybody.accounts().create("painter", "a good password"));
         token = ParleyClient.await(anybody.accounts().signIn("painter", "a good password", "test"));
       }
-      install(1, RealHosts.home(), SMALL_DISK);
       try (ParleyClient painter =
           ParleyClient.connect(
               hosts.frontend(1).toString(), ClientOptions.DEFAULT.withToken(token))) {
+        Picture picture = ParleyClient.await(painter.pictures("painter").upload(square(), "black"));
+        upgrade(1);
         for (int host = 2; host <= LocalCluster.COUNT; host++) {
-          assertThat(upload(painter)).isEmpty();
-          ParleyClient.await(painter.outbox("painter").post("without a picture").committed());
-          install(host, RealHosts.home(), SMALL_DISK);
+          assertThat(postUnlisted(painter, picture)).isFalse();
+          NewPost listed = NewPost.of("listed, with a picture");
+          ParleyClient.await(painter.pictures("painter").post(listed, List.of(picture)));
+          upgrade(host);
         }
-        AtomicReference<Picture> picture = new AtomicReference<>();
-        PATIENCE.await(
-            "pictures are taken",
-            () -> {
-              upload(painter).ifPresent(picture::set);
-              return picture.get() != null;
-            });
-        ParleyClient.await(
-            painter.pictures("painter").post(NewPost.of("at last"), List.of(picture.get())));
+        PATIENCE.await("unlisted posts are taken", () -> postUnlisted(painter, picture));
+        assertThat(ParleyClient.await(painter.publicTimeline(PageRequest.first(0))).items())
+            .extracting(Post::text)
+            .containsOnly("listed, with a picture");
         for (int host = 1; host <= LocalCluster.COUNT; host++) {
           HttpRequest file =
               HttpRequest.newBuilder(
-                      URI.create(
-                          "http://%s/media/%s".formatted(hosts.web(host), picture.get().name())))
+                      URI.create("http://%s/media/%s".formatted(hosts.web(host), picture.name())))
                   .build();
           assertThat(HttpClient.newHttpClient().send(file, BodyHandlers.ofByteArray()).statusCode())
               .isEqualTo(200);
@@ -135,16 +127,21 @@ class UpgradeIT {
     }
   }
 
-  /** Empty if the hosts say that it is too early. */
-  private static Optional<Picture> upload(ParleyClient painter) throws Exception {
+  private static byte[] square() throws IOException {
     ByteArrayOutputStream square = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(30, 30, BufferedImage.TYPE_INT_RGB), "png", square);
+    return square.toByteArray();
+  }
+
+  /** Returns false if the hosts say that it is too early. */
+  private static boolean postUnlisted(ParleyClient painter, Picture picture) throws Exception {
+    NewPost unlisted = NewPost.of("for those who look").asUnlisted();
     try {
-      return Optional.of(
-          ParleyClient.await(painter.pictures("painter").upload(square.toByteArray(), "black")));
+      ParleyClient.await(painter.pictures("painter").post(unlisted, List.of(picture)));
+      return true;
     } catch (ParleyException e) {
       assertThat(e).hasMessageContaining("not all hosts run this release yet");
-      return Optional.empty();
+      return false;
     }
   }
 

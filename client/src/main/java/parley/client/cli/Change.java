@@ -1,5 +1,6 @@
 package parley.client.cli;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import parley.client.v1.Conversations;
 import parley.client.v1.ParleyClient;
@@ -31,6 +32,13 @@ record Change(String user, String verb, String object, boolean ends, boolean cha
     CompletableFuture<Boolean> changed =
         ends ? conversations.unmute(muted) : conversations.mute(muted);
     return new Change(user, "mute", muted, ends, ParleyClient.await(changed));
+  }
+
+  /** Mutes another user for some time. */
+  static Change mute(ParleyClient client, String user, String muted, Duration time)
+      throws InterruptedException, ParleyException {
+    CompletableFuture<Boolean> changed = client.conversations(user).mute(muted, time);
+    return new Change(user, "mute", muted, false, ParleyClient.await(changed));
   }
 
   /** Adds or removes a reaction to a post. */

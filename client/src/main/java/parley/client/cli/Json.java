@@ -42,6 +42,9 @@ final class Json {
       List<String> mentions,
       List<String> tags,
       String warning,
+      Boolean sensitive,
+      Boolean unlisted,
+      String language,
       List<PictureFields> pictures,
       BoostFields boost) {
 
@@ -61,6 +64,9 @@ final class Json {
           unless(List.of(), details.mentions()),
           unless(List.of(), details.tags()),
           unless("", details.warning()),
+          unless(false, details.isSensitive()),
+          unless(false, details.isUnlisted()),
+          unless("", details.language()),
           PictureFields.of(details.pictures()),
           details
               .boost()

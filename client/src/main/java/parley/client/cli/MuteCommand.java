@@ -1,10 +1,12 @@
 package parley.client.cli;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import picocli.CommandLine;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,7 +19,13 @@ import picocli.CommandLine.Parameters;
       "Hides the posts, boosts and notifications of one user from another.",
       "The muted user doesn't learn of it."
     },
-    footer = {"", "Examples:", "  parley mute bob carol", "  parley mute bob carol --undo"},
+    footer = {
+      "",
+      "Examples:",
+      "  parley mute bob carol",
+      "  parley mute bob carol --seconds 3600",
+      "  parley mute bob carol --undo"
+    },
     mixinStandardHelpOptions = true)
 final class MuteCommand implements Callable<Integer> {
 
@@ -30,18 +38,32 @@ final class MuteCommand implements Callable<Integer> {
   @Parameters(paramLabel = "MUTED", description = "The user to mute.")
   private String muted;
 
-  @Option(names = "--undo", description = "Show the other user's posts again.")
-  private boolean undo;
+  @ArgGroup private End end = new End();
 
   @Option(names = "--json", description = "Print a JSON object that says whether anything changed.")
   private boolean json;
+
+  private static final class End {
+    @Option(names = "--undo", description = "Show the other user's posts again.")
+    private boolean now;
+
+    @Option(
+        names = "--seconds",
+        paramLabel = "SECONDS",
+        converter = Seconds.class,
+        description = "End the mute after this time.")
+    private Duration after;
+  }
 
   private record Fields(String user, String muted, boolean changed) {}
 
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException {
     try (ParleyClient client = cluster.connectAs(user)) {
-      Change change = Change.mute(client, user, muted, undo);
+      Change change =
+          end.after == null
+              ? Change.mute(client, user, muted, end.now)
+              : Change.mute(client, user, muted, end.after);
       spec.commandLine()
           .getOut()
           .println(json ? Json.of(new Fields(user, muted, change.changed())) : change.words());

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -84,6 +85,8 @@ final class Parley implements Runnable {
 
   /** Runs one command and exits with its status. */
   public static void main(String[] args) {
+    // Java remembers for 10 s that a name is unknown. A command that waits asks again sooner.
+    Security.setProperty("networkaddress.cache.negative.ttl", "1");
     interruptOnCtrlC(Thread.currentThread());
     PrintWriter err = writer(new FileOutputStream(FileDescriptor.err));
     int status = run(CheckedOutput.standard(), err, Utf8Input.arguments(args));

@@ -83,6 +83,16 @@ final class PostCommand implements Callable<Integer> {
       description = "What readers see until they ask for the text.")
   private String warning = "";
 
+  @Option(
+      names = "--unlisted",
+      description = "Keep the post out of public timelines, tags and other users' searches.")
+  private boolean unlisted;
+
+  @Option(
+      names = "--sensitive",
+      description = "Show the pictures only to readers who ask for them.")
+  private boolean sensitive;
+
   @ArgGroup(exclusive = false, multiplicity = "0..*")
   private List<Shown> pictures = new ArrayList<>();
 
@@ -183,7 +193,9 @@ final class PostCommand implements Callable<Integer> {
   }
 
   private NewPost content(String text) {
-    return NewPost.of(text).inReplyTo(replyTo == null ? 0 : replyTo).withWarning(warning);
+    NewPost post = NewPost.of(text).inReplyTo(replyTo == null ? 0 : replyTo).withWarning(warning);
+    post = unlisted ? post.asUnlisted() : post;
+    return sensitive ? post.asSensitive() : post;
   }
 
   private void postLines(Outbox outbox, Receipts receipts)

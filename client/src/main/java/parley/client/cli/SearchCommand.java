@@ -94,6 +94,6 @@ final class SearchCommand implements Callable<Integer> {
   }
 
   private static boolean isTag(String word) {
-    return word.startsWith("#") && TextLinks.in(word).equals(List.of(new TextLinks.Link(0, word)));
+    return (word.startsWith("#") || word.startsWith("\uFF03")) && TextLinks.asTag(word).isPresent();
   }
 }

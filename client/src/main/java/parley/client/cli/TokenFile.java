@@ -40,7 +40,7 @@ final class TokenFile {
     }
 
     boolean isOf(String user, Set<String> cluster) {
-      return token.substring(0, token.lastIndexOf('.')).equals(user)
+      return token.substring(0, token.lastIndexOf('.')).equalsIgnoreCase(user)
           && !Collections.disjoint(frontends, cluster);
     }
 

@@ -47,9 +47,9 @@ public interface Accounts {
   CompletableFuture<Optional<Account>> find(String name);
 
   /**
-   * Creates a user with a password. Returns false if the name is taken, perhaps by an earlier
-   * attempt of this call; then {@link #signIn} tells whether it is this user's. Refused if a
-   * deleted user had the name, or if another name differs from it only in capital letters.
+   * Creates a user with a password. Returns false if the name is taken, in whatever case, perhaps
+   * by an earlier attempt of this call; then {@link #signIn} tells whether it is this user's.
+   * Refused if a deleted user had the name.
    */
   CompletableFuture<Boolean> create(String name, String password);
 

@@ -1,5 +1,6 @@
 package parley.client.v1;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -154,6 +155,15 @@ public interface Conversations {
 
   /** Hides another user from this one. Returns false if that was so before. */
   CompletableFuture<Boolean> mute(String muted);
+
+  /**
+   * Does the same for a limited time. The mute then ends by itself.
+   *
+   * @param time more than 0; it is rounded up to whole seconds
+   */
+  default CompletableFuture<Boolean> mute(String muted, Duration time) {
+    throw new UnsupportedOperationException("mutes have no end here");
+  }
 
   /** Shows a muted user again. Returns false if that user was not muted. */
   CompletableFuture<Boolean> unmute(String muted);

@@ -143,21 +143,17 @@ final class FrontendRace {
   }
 
   private void tryNext() {
-    while (!left.isEmpty()) {
-      ServerAddress frontend = left.remove();
-      if (left.isEmpty()) {
-        startRound();
-      }
-      try {
-        FrontendConnection frontendConnection = new FrontendConnection(frontend, trust, loop);
-        tried.add(frontendConnection);
-        nextOne = loop.schedule(timing.slow(), this::tryNext);
-        frontendConnection.watch(health -> onHealth(frontendConnection, health));
-        return;
-      } catch (IllegalArgumentException noHost) {
-        problem = frontend + ": " + noHost.getMessage();
-      }
+    if (left.isEmpty()) {
+      return;
     }
+    ServerAddress frontend = left.remove();
+    if (left.isEmpty()) {
+      startRound();
+    }
+    FrontendConnection frontendConnection = new FrontendConnection(frontend, trust, loop);
+    tried.add(frontendConnection);
+    nextOne = loop.schedule(timing.slow(), this::tryNext);
+    frontendConnection.watch(health -> onHealth(frontendConnection, health));
   }
 
   private void startRound() {

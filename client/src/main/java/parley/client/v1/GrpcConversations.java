@@ -1,5 +1,6 @@
 package parley.client.v1;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -240,9 +241,21 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
 
   @Override
   public CompletableFuture<Boolean> mute(String muted) {
+    return mute(muted, 0);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> mute(String muted, Duration time) {
+    if (time.isNegative() || time.isZero()) {
+      throw new IllegalArgumentException("a mute can't take " + time);
+    }
+    return mute(muted, time.plusSeconds(1).minusNanos(1).toSeconds());
+  }
+
+  private CompletableFuture<Boolean> mute(String muted, long seconds) {
     return client.call(
         ParleyGrpc.getMuteUserMethod(),
-        MuteUserRequest.newBuilder().setUser(user).setMuted(muted).build(),
+        MuteUserRequest.newBuilder().setUser(user).setMuted(muted).setSeconds(seconds).build(),
         MuteUserResponse::getChanged);
   }
 

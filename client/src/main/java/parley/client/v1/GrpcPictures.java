@@ -83,7 +83,10 @@ record GrpcPictures(GrpcParleyClient client, String user) implements Pictures {
             .setAuthorTime(Messages.timestamp(post.time()))
             .setRequestId(UUID.randomUUID().toString())
             .setReplyTo(post.replyTo())
-            .setWarning(post.warning());
+            .setWarning(post.warning())
+            .setSensitive(post.isSensitive())
+            .setUnlisted(post.isUnlisted())
+            .setLanguage(post.language());
     pictures.forEach(
         picture ->
             request.addPictures(

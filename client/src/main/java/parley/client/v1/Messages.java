@@ -84,6 +84,21 @@ final class Messages {
     }
 
     @Override
+    public boolean isSensitive() {
+      return message.getSensitive();
+    }
+
+    @Override
+    public boolean isUnlisted() {
+      return message.getUnlisted();
+    }
+
+    @Override
+    public String language() {
+      return message.getLanguage();
+    }
+
+    @Override
     public List<Picture> pictures() {
       return message.getPicturesList().stream().map(Messages::picture).toList();
     }
@@ -114,7 +129,9 @@ final class Messages {
                 .setText(post.text())
                 .setAuthorTime(timestamp(post.time()))
                 .setReplyTo(post.replyTo())
-                .setWarning(post.warning()))
+                .setWarning(post.warning())
+                .setUnlisted(post.isUnlisted())
+                .setLanguage(post.language()))
         .build();
   }
 

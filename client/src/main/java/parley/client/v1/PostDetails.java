@@ -73,6 +73,24 @@ public interface PostDetails {
     return "";
   }
 
+  /** Returns whether people should see the pictures only when they ask for them. */
+  default boolean isSensitive() {
+    return false;
+  }
+
+  /**
+   * Returns whether the post stays out of public timelines, lists of tags, and searches by other
+   * users than its author.
+   */
+  default boolean isUnlisted() {
+    return false;
+  }
+
+  /** Returns the language of the text, such as "de" (ISO 639); empty if unknown. */
+  default String language() {
+    return "";
+  }
+
   /** Returns up to four pictures in the order in which they are shown. */
   default List<Picture> pictures() {
     return List.of();

@@ -35,6 +35,16 @@ class ConversationCommandsTest extends CommandTest {
   }
 
   @Test
+  void programsLearnThatAPostIsUnlisted() {
+    lines("post alice --unlisted Not for everybody");
+    assertThat(lines("timeline bob --json"))
+        .singleElement()
+        .asString()
+        .contains("\"unlisted\":true")
+        .doesNotContain("sensitive", "language");
+  }
+
+  @Test
   void replyToNothingIsNotPosted() {
     run("post carol --reply-to 5 I have")
         .assertSays(1, "this was not posted: there is no post at index 5");
@@ -60,6 +70,9 @@ class ConversationCommandsTest extends CommandTest {
             "{\"user\":\"bob\",\"reaction\":\"BOOKMARK\",\"index\":%d,\"changed\":true}"
                 .formatted(post));
     assertThat(lines("mute bob alice")).containsExactly("bob now mutes alice");
+    assertThat(lines("mute bob alice --seconds 0.5")).containsExactly("bob now mutes alice");
+    assertThat(cluster.muteSeconds("bob", "alice")).isEqualTo(1);
+    assertThat(run("mute bob alice --seconds 9 --undo").exitCode()).isEqualTo(2);
     assertThat(lines("timeline bob")).isEmpty();
     assertThat(lines("mute bob alice --undo")).containsExactly("bob no longer mutes alice");
     assertThat(lines("timeline bob")).containsExactly("alice: Tea?");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Test;
+import parley.client.v1.FakeParley;
 
 class LoadCommandTest extends CommandTest {
   private static final String WRITER = "load-writer-1";
@@ -40,9 +41,15 @@ class LoadCommandTest extends CommandTest {
 
   @Test
   void everythingIsDeliveredAlthoughTheFrontendDies() throws Exception {
+    // Without acknowledgements, the command cannot end before its frontend dies.
+    frontend.dropAcknowledgements(Integer.MAX_VALUE);
+    other.dropAcknowledgements(Integer.MAX_VALUE);
     CommandRun run = start("load --writers 2 --followers 2 --rate 200 --seconds 1 --json");
     awaitPosts(20);
-    used().kill();
+    FakeParley used = used();
+    FakeParley left = used == frontend ? other : frontend;
+    left.dropAcknowledgements(0);
+    used.kill();
     assertThat(run.exitCode()).isZero();
     JsonNode report = new ObjectMapper().readTree(run.out());
     assertThat(report.path("posts").asInt()).isEqualTo(200);

@@ -102,11 +102,12 @@ class TimelineCommandTest extends CommandTest {
     assertThat(people.lines())
         .containsExactly(
             "bob: kept", "bob: late", "bob deleted this post", "bob was deleted, with all posts");
-    assertThat(programs.lines().subList(3, 6))
-        .containsExactly(
+    assertThat(programs.lines().subList(3, 5))
+        .as("one command deletes its posts side by side")
+        .containsExactlyInAnyOrder(
             "{\"author\":\"bob\",\"index\":%d,\"removed\":true}".formatted(early),
-            "{\"author\":\"bob\",\"index\":%d,\"removed\":true}".formatted(late),
-            "{\"author\":\"bob\",\"removed\":true}");
+            "{\"author\":\"bob\",\"index\":%d,\"removed\":true}".formatted(late));
+    assertThat(programs.lines().get(5)).isEqualTo("{\"author\":\"bob\",\"removed\":true}");
     people.pressCtrlC();
     programs.pressCtrlC();
   }

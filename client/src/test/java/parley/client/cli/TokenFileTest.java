@@ -30,6 +30,7 @@ class TokenFileTest {
     assertThat(file.find("a.alice", HERE)).contains("a.alice.secret");
     assertThat(file.find("alice", Set.of("elsewhere:3055"))).isEmpty();
     assertThat(file.find("a", HERE)).isEmpty();
+    assertThat(file.find("Alice", HERE)).as("the same user").contains("alice.new");
     file.forget("alice", HERE);
     assertThat(file.find("alice", HERE)).isEmpty();
     assertThat(file.find("a.alice", HERE)).isPresent();

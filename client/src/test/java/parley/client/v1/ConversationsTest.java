@@ -43,7 +43,8 @@ class ConversationsTest {
     outbox.post("first").committed().get();
     frontends.used(client).dropAcknowledgements(3);
     outbox.post("second");
-    outbox.post(NewPost.of("I have").inReplyTo(question).withWarning("keys"));
+    NewPost answer = NewPost.of("I have").inReplyTo(question).withWarning("keys");
+    outbox.post(answer.asUnlisted().inLanguage("en"));
     outbox.post("fourth");
     outbox.flushed().get();
 
@@ -52,7 +53,9 @@ class ConversationsTest {
     assertThat(reply)
         .returns(question, PostDetails::replyTo)
         .returns("alice", PostDetails::replyToAuthor)
-        .returns("keys", PostDetails::warning);
+        .returns("keys", PostDetails::warning)
+        .returns(true, PostDetails::isUnlisted)
+        .returns("en", PostDetails::language);
   }
 
   @Test

@@ -171,9 +171,14 @@ public final class FakeCluster {
     return changed;
   }
 
-  synchronized boolean mute(String user, String muted, boolean ends) {
+  synchronized boolean mute(String user, String muted, long seconds) {
     checkUser("muted", muted);
-    return conversations.mute(user, muted, ends);
+    return conversations.mute(user, muted, seconds);
+  }
+
+  /** Returns how many seconds a mute lasts; 0 for ever. */
+  public synchronized long muteSeconds(String user, String muted) {
+    return conversations.muteSeconds(user, muted);
   }
 
   /** Reads or changes something about conversations. */

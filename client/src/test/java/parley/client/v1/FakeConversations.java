@@ -3,11 +3,11 @@ package parley.client.v1;
 import com.google.protobuf.Timestamp;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import parley.log.TextLinks;
@@ -27,7 +27,10 @@ final class FakeConversations {
 
   private final NavigableMap<Long, Post> posts;
   private final NavigableMap<Long, Reacted> reactions = new TreeMap<>();
-  private final Map<String, Set<String>> muted = new HashMap<>();
+
+  /** Each user's mutes, and how many seconds they last. */
+  private final Map<String, Map<String, Long>> muted = new HashMap<>();
+
   private final Map<String, Long> readIndexes = new HashMap<>();
 
   /**
@@ -44,7 +47,8 @@ final class FakeConversations {
     Post.Builder complete =
         post.toBuilder()
             .addAllTags(TextLinks.tags(post.getText()))
-            .addAllMentions(TextLinks.names(post.getText()).stream().filter(isUser).toList());
+            .addAllMentions(
+                TextLinks.mentions(post.getText(), name -> Optional.of(name).filter(isUser)));
     if (post.getReplyTo() != 0) {
       Post answered = post("post.reply_to", post.getReplyTo());
       complete.setReplyTo(answered.getIndex()).setReplyToAuthor(answered.getAuthor());
@@ -71,13 +75,22 @@ final class FakeConversations {
     return !reactions.containsValue(wanted) && reactions.put(index, wanted) == null;
   }
 
-  boolean mute(String user, String other, boolean ends) {
-    Set<String> others = muted.computeIfAbsent(user, none -> new LinkedHashSet<>());
-    return ends ? others.remove(other) : others.add(other);
+  boolean mute(String user, String other, long seconds) {
+    Long before = muted.computeIfAbsent(user, none -> new LinkedHashMap<>()).put(other, seconds);
+    return before == null || before != seconds;
+  }
+
+  boolean unmute(String user, String other) {
+    return muted.getOrDefault(user, Map.of()).remove(other) != null;
   }
 
   List<String> muted(String user) {
-    return List.copyOf(muted.getOrDefault(user, Set.of()));
+    return List.copyOf(muted.getOrDefault(user, Map.of()).keySet());
+  }
+
+  /** Returns how long a mute lasts; 0 for ever. */
+  long muteSeconds(String user, String other) {
+    return muted.get(user).get(other);
   }
 
   /** Removes reactions to deleted posts, and by deleted users. */

@@ -20,8 +20,8 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.io.IOException;
@@ -45,10 +45,11 @@ public final class FakeParley implements AutoCloseable {
 
   private static final long END_S = 20;
 
-  // Daemon threads, so that they never keep this JVM running.
+  // Daemon threads, so that they never keep this JVM running. With epoll, because it closes a port
+  // at once. NIO waits for the thread's next select, and a restart would find the port taken.
   private static final EventLoopGroup THREADS =
       new MultiThreadIoEventLoopGroup(
-          1, new DefaultThreadFactory("fake-parley-io", true), NioIoHandler.newFactory());
+          1, new DefaultThreadFactory("fake-parley-io", true), EpollIoHandler.newFactory());
 
   private final Gate gate = new Gate();
   private final FakeParleyService service;
@@ -89,7 +90,7 @@ public final class FakeParley implements AutoCloseable {
   private Server start(int port) {
     try {
       return NettyServerBuilder.forAddress(new InetSocketAddress(host, port), credentials)
-          .channelType(NioServerSocketChannel.class)
+          .channelType(EpollServerSocketChannel.class)
           .bossEventLoopGroup(THREADS)
           .workerEventLoopGroup(THREADS)
           .executor(gate)

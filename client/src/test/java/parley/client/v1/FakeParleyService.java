@@ -227,6 +227,9 @@ final class FakeParleyService {
                   .setAuthorTime(request.getAuthorTime())
                   .setReplyTo(request.getReplyTo())
                   .setWarning(request.getWarning())
+                  .setSensitive(request.getSensitive())
+                  .setUnlisted(request.getUnlisted())
+                  .setLanguage(request.getLanguage())
                   .addAllPictures(
                       cluster.pictures().shown(request.getAuthor(), request.getPicturesList()))
                   .build();
@@ -376,14 +379,16 @@ final class FakeParleyService {
         request ->
             MuteUserResponse.newBuilder()
                 .setChanged(
-                    cluster.mute(actor("user", request.getUser()), request.getMuted(), false))
+                    cluster.mute(
+                        actor("user", request.getUser()), request.getMuted(), request.getSeconds()))
                 .build());
     unary(
         ParleyGrpc.getUnmuteUserMethod(),
         request ->
             UnmuteUserResponse.newBuilder()
                 .setChanged(
-                    cluster.mute(actor("user", request.getUser()), request.getMuted(), true))
+                    cluster.inConversations(
+                        all -> all.unmute(actor("user", request.getUser()), request.getMuted())))
                 .build());
     list(
         ParleyGrpc.getListMutedMethod(),
@@ -557,6 +562,8 @@ final class FakeParleyService {
                   .setAuthorTime(post.getAuthorTime())
                   .setReplyTo(post.getReplyTo())
                   .setWarning(post.getWarning())
+                  .setUnlisted(post.getUnlisted())
+                  .setLanguage(post.getLanguage())
                   .build());
       if (acknowledgementsToDrop > 0) {
         acknowledgementsToDrop--;

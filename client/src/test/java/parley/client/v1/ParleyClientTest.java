@@ -189,7 +189,7 @@ class ParleyClientTest {
     for (int i = 0; i < 8; i++) { // They are tried in an order drawn at random.
       ParleyClient client =
           frontends.connect(
-              "no_host:3055," + servers.get(0).address() + ",no_host_either:3055", OPTIONS);
+              "no_host:3055," + servers.get(0).address() + ",no host:3055,[no:3055,nö.1", OPTIONS);
       assertThat(ParleyClient.await(client.userExists("alice"))).isTrue();
     }
   }

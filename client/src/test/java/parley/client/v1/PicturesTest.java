@@ -51,10 +51,16 @@ class PicturesTest {
     assertThat(cluster.pictures().files()).containsOnly(ByteString.copyFrom(file)).hasSize(2);
     assertThat(progress).isSorted().endsWith(100_000L);
 
-    long index = get(pictures.post(NewPost.of("Look").withWarning("pets"), List.of(dog, cat)));
+    NewPost content =
+        NewPost.of("Look").withWarning("pets").asSensitive().asUnlisted().inLanguage("en");
+    long index = get(pictures.post(content, List.of(dog, cat)));
     PostDetails post = get(client.conversations("").thread(index, "")).post().orElseThrow();
     assertThat(post.pictures()).containsExactly(dog, cat);
-    assertThat(post.warning()).isEqualTo("pets");
+    assertThat(post)
+        .returns("pets", PostDetails::warning)
+        .returns(true, PostDetails::isSensitive)
+        .returns(true, PostDetails::isUnlisted)
+        .returns("en", PostDetails::language);
 
     Accounts accounts = client.accounts();
     get(accounts.showPicture("bob", Optional.of(cat)));

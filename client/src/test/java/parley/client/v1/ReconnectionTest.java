@@ -26,6 +26,10 @@ class ReconnectionTest {
 
   private static final int ATTEMPTS = 4;
 
+  /** Tries the next frontend only after an answer of the last one, however slow the machine is. */
+  private static final FrontendRace.Timing ONE_AFTER_THE_OTHER =
+      new FrontendRace.Timing(600_000, 600_000, 600_000);
+
   private final FakeFrontends frontends = new FakeFrontends();
   private final List<FakeParley> servers = frontends.servers();
   private final Loop loop = new Loop();
@@ -95,7 +99,7 @@ class ReconnectionTest {
 
     servers.get(0).kill();
 
-    await().until(() -> earlyEvents.size() == 3);
+    await().until(() -> earlyEvents.size() == 3 && lateEvents.size() >= 2);
     assertThat(earlyEvents.get(2)).isEqualTo(servers.get(1).connected(true));
     assertThat(lateEvents)
         .as("it lost the frontend at the same time, and has not come yet")
@@ -110,7 +114,7 @@ class ReconnectionTest {
         new Connector(
             loop,
             new KnownFrontends(known),
-            FrontendRace.Timing.DEFAULT,
+            ONE_AFTER_THE_OTHER,
             new Backoff(pauseMs, pauseMs, new SplittableRandom()),
             ClientOptions.DEFAULT,
             events::add,

@@ -5,6 +5,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import parley.common.RepeatedTask;
 import parley.common.config.ProcessKind;
 import parley.coordinator.ensemble.EnsemblePeer;
 import parley.coordinator.ensemble.PeerState;
@@ -42,11 +43,13 @@ public final class CoordinatorMain {
     peer.start();
     AtomicBoolean rehearsed = new AtomicBoolean();
     loop.scheduleWithFixedDelay(
-        () -> {
-          if (tell(process, peer.state()) && rehearsed.compareAndSet(false, true)) {
-            sessions.rehearse();
-          }
-        },
+        new RepeatedTask(
+            "looking at the ZooKeeper peer",
+            () -> {
+              if (tell(process, peer.state()) && rehearsed.compareAndSet(false, true)) {
+                sessions.rehearse();
+              }
+            }),
         0,
         LOOK_MS,
         TimeUnit.MILLISECONDS);

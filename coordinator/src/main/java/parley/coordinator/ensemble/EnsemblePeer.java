@@ -192,7 +192,7 @@ public final class EnsemblePeer implements AutoCloseable {
       if (remedy != Remedy.NONE) {
         restart(remedy);
       }
-    } catch (IOException | ConfigException | RuntimeException e) {
+    } catch (IOException | ConfigException | RuntimeException | Error e) {
       fail("the ZooKeeper peer cannot be kept running: " + e);
     } catch (InterruptedException e) {
       // Only close() interrupts. There is nothing left to watch.

@@ -91,7 +91,7 @@ final class RunningPeer {
     String why = "its thread ended";
     try {
       main.runFromConfig(config);
-    } catch (IOException | AdminServerException | RuntimeException e) {
+    } catch (IOException | AdminServerException | RuntimeException | Error e) {
       why = e.toString();
       // ZooKeeper wraps any fault of its database and its epochs like this.
       if (e instanceof RuntimeException && e.getCause() instanceof IOException) {

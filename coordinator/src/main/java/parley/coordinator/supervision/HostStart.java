@@ -40,7 +40,10 @@ public final class HostStart {
   private final HostArguments arguments;
   private final Installation installation;
   private final Launcher launcher;
+
+  /** The process of each kind that was seen last. It may have ended. */
   private final Map<ProcessKind, Long> seen = new EnumMap<>(ProcessKind.class);
+
   private final Map<ProcessKind, String> troubles = new EnumMap<>(ProcessKind.class);
 
   /**
@@ -232,6 +235,8 @@ public final class HostStart {
       }
       return late;
     }
+    // The next one may be starting by now, and has not said yet why it will end.
+    long ended = seen.getOrDefault(kind, 0L);
     int deaths = RestartRecord.read(files(kind).life()).map(RestartRecord::deathsInARow).orElse(0);
     boolean nobodyHeals = missing().size() == ProcessKind.values().length;
     if (late || nobodyHeals || deaths >= DEATHS_MAX) {
@@ -239,7 +244,7 @@ public final class HostStart {
           kind,
           "the %s ends right after its start. %s For more %s"
               .formatted(
-                  kind.label(), new OutputFile(files(kind).out()).whyEnded(kind, 0), remedy));
+                  kind.label(), new OutputFile(files(kind).out()).whyEnded(kind, ended), remedy));
       return true;
     }
     return false;
@@ -260,11 +265,12 @@ public final class HostStart {
     Path lock = files(kind).lock();
     Long before = seen.get(kind);
     // Look at one process first. A look at all of them takes processor time that the start needs.
-    if (before == null || !ProcessTable.isProcessOf(before, lock)) {
-      seen.remove(kind);
-      ProcessTable.pidOf(lock).ifPresent(pid -> seen.put(kind, pid));
+    if (before != null && ProcessTable.isProcessOf(before, lock)) {
+      return OptionalLong.of(before);
     }
-    return seen.containsKey(kind) ? OptionalLong.of(seen.get(kind)) : OptionalLong.empty();
+    OptionalLong found = ProcessTable.pidOf(lock);
+    found.ifPresent(pid -> seen.put(kind, pid));
+    return found;
   }
 
   private RoleFiles files(ProcessKind kind) {

@@ -133,7 +133,7 @@ final class ProcessMonitor {
       } else {
         onRunning(running.getAsLong());
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       log.error("Looking after the {} failed; trying again", kind.label(), e);
       pause(TURN.multipliedBy(10));
     }

@@ -203,7 +203,7 @@ public final class ZooKeeperClient implements AutoCloseable {
     }
     try {
       task.run();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       log.error("The ZooKeeper client is broken", e);
       fail("the ZooKeeper client is broken: " + e);
     }

@@ -2,6 +2,7 @@ package parley.coordinator.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -22,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
@@ -36,6 +39,7 @@ import parley.coordinator.testing.TestEnsemble;
 
 class EnsemblePeerTest {
   private static final Duration SOON = Duration.ofSeconds(20);
+  private static final int UNTIL_IT_ENDS = 0;
 
   @TempDir private Path data;
   private TestEnsemble ensemble;
@@ -74,8 +78,10 @@ class EnsemblePeerTest {
     SSLContext stranger = SSLContext.getInstance("TLSv1.3");
     stranger.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
     for (int port : new int[] {2888, 3888}) {
-      assertThat(isTaken(own.forSockets(), leader, port)).isTrue();
-      assertThat(isTaken(stranger, leader, port)).isFalse();
+      assertThat(silence(own.forSockets(), leader, port, 500))
+          .isInstanceOf(SocketTimeoutException.class);
+      assertThat(silence(stranger, leader, port, UNTIL_IT_ENDS))
+          .isInstanceOfAny(SSLException.class, SocketException.class);
     }
 
     ensemble.stop(leader);
@@ -90,17 +96,21 @@ class EnsemblePeerTest {
     return ensemble.peer(host).state() == PeerState.LEADING;
   }
 
-  /** Whether a peer goes on listening to somebody, who says nothing, when it has seen who it is. */
-  private boolean isTaken(SSLContext self, int host, int port) throws IOException {
-    try (Socket socket =
-        self.getSocketFactory().createSocket(ensemble.host(host).address(), port)) {
-      socket.setSoTimeout(500);
-      return socket.getInputStream().read() != -1;
-    } catch (SocketTimeoutException silent) {
-      return true;
-    } catch (SSLException refused) {
-      return false;
-    }
+  /**
+   * Calls a peer, shows it who calls, and says nothing. Returns what ends the silence: the time
+   * limit, or the peer's refusal. A peer that only tires of it returns null.
+   */
+  private Throwable silence(SSLContext self, int host, int port, int limitMs) {
+    return catchThrowable(
+        () -> {
+          try (SSLSocket socket =
+              (SSLSocket)
+                  self.getSocketFactory().createSocket(ensemble.host(host).address(), port)) {
+            socket.startHandshake();
+            socket.setSoTimeout(limitMs);
+            socket.getInputStream().read();
+          }
+        });
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ProcessKind;
@@ -30,6 +31,9 @@ import parley.common.config.ProcessKind;
 class LivenessServerTest {
   private static final Duration LONG = Duration.ofSeconds(20);
   private static final Duration SHORT = Duration.ofMillis(200);
+
+  /** A clock that shows no pause of this JVM, however busy the machine is. */
+  private static final LongSupplier NO_PAUSE = () -> 0;
 
   @TempDir Path folder;
 
@@ -56,15 +60,16 @@ class LivenessServerTest {
         LivenessProbe connection = connection(info)) {
       assertThat(connection.probe(LONG)).isEqualTo(LivenessProbe.Sign.ALIVE);
 
+      loop.turn = CompletableFuture.failedFuture(new IllegalStateException("loop has ended"));
+      assertThat(connection.probe(SHORT)).isEqualTo(LivenessProbe.Sign.SILENT);
+
+      // Last, because its late answer counts for a later probe.
       CompletableFuture<Void> stuck = new CompletableFuture<>();
       loop.turn = stuck;
       assertThat(connection.probe(SHORT)).isEqualTo(LivenessProbe.Sign.SILENT);
 
       stuck.complete(null);
       assertThat(connection.probe(LONG)).isEqualTo(LivenessProbe.Sign.ALIVE);
-
-      loop.turn = CompletableFuture.failedFuture(new IllegalStateException("loop has ended"));
-      assertThat(connection.probe(SHORT)).isEqualTo(LivenessProbe.Sign.SILENT);
     }
   }
 
@@ -145,7 +150,7 @@ class LivenessServerTest {
       LivenessProbe watcher =
           await()
               .atMost(LONG)
-              .until(() -> LivenessProbe.connect(port, System::nanoTime), Optional::isPresent)
+              .until(() -> LivenessProbe.connect(port, NO_PAUSE), Optional::isPresent)
               .orElseThrow();
       try (watcher) {
         assertThat(watcher.probe(LONG)).isEqualTo(LivenessProbe.Sign.ALIVE);
@@ -196,6 +201,6 @@ class LivenessServerTest {
 
   private static LivenessProbe connection(Path info) {
     Optional<LivenessAddress> read = LivenessAddress.read(info);
-    return LivenessProbe.connect(read.orElseThrow().port(), System::nanoTime).orElseThrow();
+    return LivenessProbe.connect(read.orElseThrow().port(), NO_PAUSE).orElseThrow();
   }
 }

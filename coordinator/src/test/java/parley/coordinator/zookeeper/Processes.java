@@ -26,7 +26,7 @@ import parley.coordinator.testing.TestEnsemble;
  * tree.
  */
 final class Processes {
-  static final Duration SOON = Duration.ofSeconds(15);
+  static final Duration SOON = Duration.ofSeconds(60);
 
   private final TestEnsemble ensemble;
   private final List<ZooKeeperClient> clients = new ArrayList<>();

@@ -32,7 +32,7 @@ class ZooKeeperTroubleTest {
 
   @BeforeEach
   void shortSessions() throws Exception {
-    prepare(500);
+    prepare(2_000);
   }
 
   private void prepare(int sessionMs) throws Exception {
@@ -170,6 +170,10 @@ class ZooKeeperTroubleTest {
 
   @Test
   void processThatFindsNoProperPlaceGoesOnUntilItDoes() throws Exception {
+    // The client gives a session up after six times its length. So it is short, and may also end by
+    // itself.
+    ensemble.close();
+    prepare(500);
     ensemble.startAll();
     PrimaryElection election = processes.election(1, processes.client(1));
     election.queue();

@@ -241,11 +241,17 @@ public final class Frontend implements AutoCloseable {
                 settings.nameBytesMax(),
                 settings.textBytesMax());
         web =
-            new Web(connections, definitions, new TreeSet<>(pages.values()), pictures, webSettings);
+            new Web(
+                connections,
+                definitions,
+                new TreeSet<>(pages.values()),
+                pictures,
+                webSettings,
+                clusterTime::nowMs);
         new HostMetrics(
                 loop, cluster, clients, presence, producer, timeline.fanout(), tls.clients())
             .addTo(web.router());
-        MastodonApi.addTo(web.router(), replicas.time()::nowMs, webSettings);
+        MastodonApi.addTo(web.router(), clusterTime::nowMs, webSettings);
         Optional<SslContext> shown = tls.clients().map(PublicCertificate::forHttp);
         if (settings.webPort() != 0) {
           server.listenForHttp(

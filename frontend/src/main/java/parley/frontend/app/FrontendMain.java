@@ -2,7 +2,6 @@ package parley.frontend.app;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -82,8 +81,7 @@ public final class FrontendMain {
               () ->
                   CertificateRenewal.start(
                       certificate.orElseThrow(),
-                      settings.httpsName(),
-                      URI.create(settings.httpsAuthority()),
+                      settings,
                       challenges.orElseThrow(),
                       frontend::clusterMs));
     } else {

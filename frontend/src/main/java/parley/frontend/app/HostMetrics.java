@@ -52,8 +52,12 @@ record HostMetrics(
         () ->
             cluster.ask(
                 view ->
-                    answer.complete(
-                        Response.text(PrometheusTextFormatWriter.CONTENT_TYPE, text(view)))));
+                    cluster.askMetrics(
+                        ofTimelineService ->
+                            answer.complete(
+                                Response.text(
+                                    PrometheusTextFormatWriter.CONTENT_TYPE,
+                                    text(view) + ofTimelineService)))));
     return answer;
   }
 
@@ -86,7 +90,7 @@ record HostMetrics(
         producer.underWay());
     metrics.counter(
         "deliveries", "Posts that this frontend has handed to followers.", fanout.deliveries());
-    return metrics.text() + view.ownMetrics();
+    return metrics.text();
   }
 
   /** Wraps Prometheus's builders, which need many more words. */

@@ -10,6 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
 import parley.coordinator.supervision.ProcessState;
@@ -21,6 +23,8 @@ import parley.frontend.replicas.OwnHost;
  * people learn what is wrong even if the frontend is the only process left.
  */
 final class HostView implements OwnHost {
+  private static final Logger LOG = LoggerFactory.getLogger(HostView.class);
+
   private static final Duration PEER_WITHIN = Duration.ofMillis(500);
   private static final String SERVING = "serving";
 
@@ -49,7 +53,17 @@ final class HostView implements OwnHost {
 
   @Override
   public void look(Consumer<View> answer) {
-    thread.execute(() -> answer.accept(look()));
+    thread.execute(() -> answer.accept(lookOrSayWhyNot()));
+  }
+
+  /** Callers wait for an answer, so there always is one. */
+  private View lookOrSayWhyNot() {
+    try {
+      return look();
+    } catch (RuntimeException | Error e) {
+      LOG.error("The state of this host cannot be read", e);
+      return new View("its state cannot be read: " + e, "", 0, List.of());
+    }
   }
 
   private View look() {

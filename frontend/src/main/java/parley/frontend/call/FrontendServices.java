@@ -12,6 +12,7 @@ import parley.frontend.replicas.CommandProducer;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PostReferences;
 import parley.frontend.replicas.ReadIndex;
+import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.EntryCodec;
@@ -46,28 +47,32 @@ public record FrontendServices(
       Status.FAILED_PRECONDITION.withDescription(
           "the hosts' memory is full: you can post, but not add users or follows");
 
-  /** The error for a reply, reaction or mute before all hosts know these commands. */
-  public static final Status NOT_YET =
-      Status.FAILED_PRECONDITION.withDescription(
-          "not all hosts run this release yet: until then you can post, but not answer, react or"
-              + " mute");
-
-  /** The error for a post with a picture before all hosts know pictures. */
-  public static final Status NO_PICTURES_YET =
-      Status.FAILED_PRECONDITION.withDescription(
-          "not all hosts run this release yet: until then you can post, but without pictures");
-
-  /**
-   * Returns whether all hosts know replies, mentions, reactions and mutes. If not, answer {@link
-   * #NOT_YET}.
-   */
-  public boolean hasConversations() {
-    return logFormat.getAsInt() >= EntryCodec.CONVERSATION_FORMAT;
+  /** Returns the error for a request that needs this format of the log before all hosts know it. */
+  public static Status notYet(int format) {
+    String missing =
+        switch (format) {
+          case EntryCodec.CONVERSATION_FORMAT -> "you can post, but not answer, react or mute";
+          case EntryCodec.PICTURE_FORMAT -> "you can post, but without pictures";
+          default ->
+              "posts can't be unlisted, pictures can't be hidden, and mutes can't have an end";
+        };
+    return Status.FAILED_PRECONDITION.withDescription(
+        "not all hosts run this release yet: until then " + missing);
   }
 
-  /** Returns whether all hosts know pictures. If not, answer {@link #NO_PICTURES_YET}. */
+  /** Returns whether all hosts know this format of the log. If not, answer {@link #notYet}. */
+  public boolean knows(int format) {
+    return logFormat.getAsInt() >= format;
+  }
+
+  /** Returns whether all hosts know replies, mentions, reactions and mutes. */
+  public boolean hasConversations() {
+    return knows(EntryCodec.CONVERSATION_FORMAT);
+  }
+
+  /** Returns whether all hosts know pictures. */
   public boolean hasPictures() {
-    return logFormat.getAsInt() >= EntryCodec.PICTURE_FORMAT;
+    return knows(EntryCodec.PICTURE_FORMAT);
   }
 
   /**
@@ -75,8 +80,18 @@ public record FrontendServices(
    * Outcome#NOT_PROVEN}.
    */
   public CommandLane commands(Principal principal, OutcomeListener listener) {
+    return commands(principal, "", listener);
+  }
+
+  /**
+   * Creates such a lane for posts.
+   *
+   * @param host the host by which the client reaches this one. Apps write it behind the names of
+   *     this cluster's users
+   */
+  public CommandLane commands(Principal principal, String host, OutcomeListener listener) {
     return producer.commands(
-        references,
+        references.of(host),
         command -> principal.mayActAs(command.users().get(0)),
         command -> access.refuses(principal, command),
         listener);
@@ -87,21 +102,23 @@ public record FrontendServices(
    * continue from there.
    */
   public void readFollowees(String user, ReplicaCallback<Followees> callback) {
-    replicas.followees(
-        user,
-        timeline.appliedIndex(),
-        new ReplicaCallback<>(
-            callback.isWanted(),
-            followees ->
-                timeline.whenApplied(
-                    followees.index(),
-                    () -> {
-                      if (timeline.holds(followees.index() + 1)) {
-                        callback.onAnswer().accept(followees);
-                      } else {
-                        readFollowees(user, callback);
-                      }
-                    }),
-            callback.onUnknownUser()));
+    replicas
+        .as(Reader.of(user))
+        .followees(
+            user,
+            timeline.appliedIndex(),
+            new ReplicaCallback<>(
+                callback.isWanted(),
+                followees ->
+                    timeline.whenApplied(
+                        followees.index(),
+                        () -> {
+                          if (timeline.holds(followees.index() + 1)) {
+                            callback.onAnswer().accept(followees);
+                          } else {
+                            readFollowees(user, callback);
+                          }
+                        }),
+                callback.onUnknownUser()));
   }
 }

@@ -2,6 +2,7 @@ package parley.frontend.call;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import parley.frontend.replicas.Reader;
 
 /** The authenticated identity behind a call. */
 public sealed interface Principal {
@@ -13,6 +14,9 @@ public sealed interface Principal {
 
   /** Returns whether the caller has authenticated as this user, or may do all that the user may. */
   boolean mayActAs(String user);
+
+  /** Returns who reads posts and users with this identity. */
+  Reader reader();
 
   /** Returns the error for an action in the name of a user who has a password. */
   Status refusal(String user);
@@ -26,6 +30,11 @@ public sealed interface Principal {
     @Override
     public boolean mayActAs(String user) {
       return false;
+    }
+
+    @Override
+    public Reader reader() {
+      return Reader.STRANGER;
     }
 
     @Override
@@ -44,6 +53,11 @@ public sealed interface Principal {
     }
 
     @Override
+    public Reader reader() {
+      return Reader.HOST;
+    }
+
+    @Override
     public Status refusal(String user) {
       throw new IllegalStateException("an operator may do everything");
     }
@@ -59,6 +73,11 @@ public sealed interface Principal {
     @Override
     public boolean mayActAs(String user) {
       return name.equals(user);
+    }
+
+    @Override
+    public Reader reader() {
+      return Reader.of(name);
     }
 
     @Override

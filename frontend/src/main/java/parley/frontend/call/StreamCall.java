@@ -1,5 +1,6 @@
 package parley.frontend.call;
 
+import com.google.common.base.Strings;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
@@ -47,6 +48,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
   private final Q unreadable;
   private final long connection;
   private final String address;
+  private final String host;
 
   /** The messages, then the half-close or the cancellation, in the order of their arrival. */
   private final ConcurrentLinkedQueue<Consumer<StreamHandler<Q>>> inbox =
@@ -85,6 +87,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
     this.unreadable = unreadable;
     this.connection = Connections.of(call);
     this.address = Connections.address(call);
+    this.host = Strings.nullToEmpty(call.getAuthority());
   }
 
   /**
@@ -193,6 +196,14 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
   @Override
   public String address() {
     return address;
+  }
+
+  /**
+   * Returns the host by which the client reaches this one, such as {@code host1:8055}. A client may
+   * write anything there.
+   */
+  public String host() {
+    return host;
   }
 
   /** Returns the id of the stream's connection. */

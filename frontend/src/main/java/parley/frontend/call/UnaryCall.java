@@ -1,5 +1,6 @@
 package parley.frontend.call;
 
+import com.google.common.base.Strings;
 import com.google.protobuf.MessageLite;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -34,6 +35,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   private final BiConsumer<UnaryCall<Q, R>, Q> handler;
   private final long connection;
   private final String address;
+  private final String host;
   private Q request;
 
   /** The loop owns this field and all below. */
@@ -63,6 +65,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     this.handler = handler;
     this.connection = Connections.of(call);
     this.address = Connections.address(call);
+    this.host = Strings.nullToEmpty(call.getAuthority());
   }
 
   /**
@@ -104,6 +107,14 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   @Override
   public String address() {
     return address;
+  }
+
+  /**
+   * Returns the host by which the client reaches this one, such as {@code host1:8055}. A client may
+   * write anything there.
+   */
+  public String host() {
+    return host;
   }
 
   /** Returns the id of the call's connection. */

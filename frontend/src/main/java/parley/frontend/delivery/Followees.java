@@ -1,5 +1,6 @@
 package parley.frontend.delivery;
 
+import java.util.Map;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -7,9 +8,11 @@ import org.roaringbitmap.RoaringBitmap;
  *
  * @param index all follows up to this index are included, and perhaps some behind it
  * @param since the index of each follow
- * @param muted the users whom this user has muted, followed or not
+ * @param mutedUntilMs the users whom this user has muted, followed or not, and the cluster's time
+ *     at which each mute ends; 0 for never
  */
-public record Followees(int user, long index, int[] ids, long[] since, int[] muted) {
+public record Followees(
+    int user, long index, int[] ids, long[] since, Map<Integer, Long> mutedUntilMs) {
 
   /** Returns the users who were followed at this index already. */
   RoaringBitmap asOf(long upTo) {

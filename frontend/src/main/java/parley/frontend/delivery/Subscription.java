@@ -1,5 +1,6 @@
 package parley.frontend.delivery;
 
+import org.agrona.collections.Long2LongHashMap;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -16,6 +17,11 @@ public final class Subscription {
   /** A boost does not bring a post that is among the last 40 delivered. */
   private static final int REMEMBERED = 40;
 
+  /** The end of a mute that does not exist. */
+  private static final long NOT_MUTED = 0;
+
+  private static final long MUTE_BYTES = 48;
+
   final int user;
   final Selection selection;
   final Subscriber subscriber;
@@ -23,8 +29,11 @@ public final class Subscription {
   /** Null once closed, to free the memory although others may still refer to this object. */
   RoaringBitmap follows;
 
-  /** Stays empty if the selection includes muted users. */
-  private final RoaringBitmap muted;
+  /**
+   * When each mute ends. It hides posts and boosts that came to the cluster before that time. Stays
+   * empty if the selection includes muted users.
+   */
+  private final Long2LongHashMap mutedUntilMs = new Long2LongHashMap(NOT_MUTED);
 
   private final long startIndex;
   private long held;
@@ -54,9 +63,9 @@ public final class Subscription {
     if (selection.withOwn()) {
       follows.add(user);
     }
-    this.muted = RoaringBitmap.bitmapOf(selection.withMuted() ? new int[0] : followees.muted());
+    followees.mutedUntilMs().forEach(this::mute);
     this.delivered = new long[selection.withBoosts() ? REMEMBERED : 0];
-    hold(follows.getLongSizeInBytes() + muted.getLongSizeInBytes());
+    hold(follows.getLongSizeInBytes() + MUTE_BYTES * mutedUntilMs.size());
   }
 
   /** Returns the index behind which live delivery begins. The history for the client ends there. */
@@ -96,14 +105,24 @@ public final class Subscription {
     if (author == user && !selection.withOwn()) {
       return false;
     } else if (event instanceof TimelineEvent.Posted post) {
-      return !muted.contains(author) && (!selection.fewerReplies() || isForReader(post));
+      return !isMuted(author, post.timeMs()) && (!selection.fewerReplies() || isForReader(post));
     } else if (event instanceof TimelineEvent.Boosted boost) {
       return selection.withBoosts()
-          && !muted.contains(author)
-          && !muted.contains(boost.author())
+          && !isMuted(author, boost.timeMs())
+          && !isMuted(boost.author(), boost.timeMs())
           && !hasLately(boost.post());
     }
     return selection.withBoosts() || event instanceof TimelineEvent.Removed;
+  }
+
+  private void mute(int author, long untilMs) {
+    if (!selection.withMuted()) {
+      mutedUntilMs.put(author, untilMs == 0 ? Long.MAX_VALUE : untilMs);
+    }
+  }
+
+  private boolean isMuted(int author, long timeMs) {
+    return timeMs < mutedUntilMs.get(author);
   }
 
   private boolean isForReader(TimelineEvent.Posted post) {
@@ -157,9 +176,9 @@ public final class Subscription {
       follows.remove(removed.author());
     } else if (event instanceof TimelineEvent.Muted mute && mute.user() == user) {
       if (mute.off()) {
-        muted.remove(mute.muted());
-      } else if (!selection.withMuted()) {
-        muted.add(mute.muted());
+        mutedUntilMs.remove(mute.muted());
+      } else {
+        mute(mute.muted(), mute.untilMs());
       }
     }
   }

@@ -50,8 +50,12 @@ public sealed interface TimelineEvent {
     }
   }
 
-  /** From this index on, {@code user} does not want to see {@code muted}, or wants to again. */
-  record Muted(int user, int muted, boolean off) implements TimelineEvent {
+  /**
+   * From this index on, {@code user} does not want to see {@code muted}, or wants to again.
+   *
+   * @param untilMs the cluster's time at which the mute ends; 0 for never
+   */
+  record Muted(int user, int muted, boolean off, long untilMs) implements TimelineEvent {
     @Override
     public int subject() {
       return alone(user);

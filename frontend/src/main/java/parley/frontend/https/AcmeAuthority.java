@@ -2,90 +2,287 @@ package parley.frontend.https;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
-import java.net.ProxySelector;
 import java.net.URI;
-import java.net.http.HttpClient;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.KeyStore;
+import java.security.PublicKey;
 import java.security.cert.CertPathBuilderException;
-import java.security.spec.ECGenParameterSpec;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.security.spec.X509EncodedKeySpec;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.List;
+import java.util.Base64;
+import java.util.HashSet;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import java.util.Set;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Login;
 import org.shredzone.acme4j.Order;
 import org.shredzone.acme4j.Problem;
+import org.shredzone.acme4j.RenewalInfo;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.connector.Connection;
-import org.shredzone.acme4j.connector.NetworkSettings;
+import org.shredzone.acme4j.connector.Resource;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
 import org.shredzone.acme4j.exception.AcmeNetworkException;
 import org.shredzone.acme4j.exception.AcmeProtocolException;
-import org.shredzone.acme4j.provider.GenericAcmeProvider;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.shredzone.acme4j.exception.AcmeServerException;
 import org.shredzone.acme4j.toolbox.JSONBuilder;
+import parley.common.config.Settings;
 import parley.common.terminal.Printable;
 import parley.common.tls.CertificateRequest;
+import parley.common.tls.Der;
 
 /**
  * An authority whose server speaks ACME (RFC 8555), such as Let's Encrypt. Java loads the library
  * behind it when a host needs its first certificate, and never without {@code https.name}.
+ *
+ * <p>The authority's order says what comes next. So a lost answer or a restart of this process
+ * costs no certificate: the host asks for the same order again.
  */
-final class AcmeAuthority implements CertificateRenewal.Authority {
-  /** The authority needs time to read port 80 from several places. */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+final class AcmeAuthority implements Authority {
+  /** All authorities that bind accounts know this algorithm, whatever the length of their keys. */
+  private static final String ACCOUNT_ALGORITHM = "HS256";
 
-  private static final String CURVE = "secp256r1";
-  private static final String KEYS = "EC";
+  private static final String ERROR = "urn:ietf:params:acme:error:";
+  private static final String ISSUER_KEY = "2.5.29.35";
 
   private final URI directory;
-  private final String name;
+  private final Settings settings;
   private final Path accountFile;
+  private final Path orderFile;
   private final Challenges challenges;
+  private final AcmeTransport transport = new AcmeTransport();
+
+  /** The challenges that the authority was told to look at. */
+  private final Set<String> answered = new HashSet<>();
+
+  /** Null if the next request begins with a new connection. */
+  private Login login;
+
+  private Order order;
+  private KeyPair keys;
 
   /**
-   * @param name the domain name to certify
-   * @param accountFile keeps the key by which the authority recognizes this host
+   * @param settings name the authority, the domain name to certify, and the operator's account
+   * @param folder keeps the key by which the authority recognizes this host, and its order
    */
-  AcmeAuthority(URI directory, String name, Path accountFile, Challenges challenges) {
-    this.directory = directory;
-    this.name = name;
-    this.accountFile = accountFile;
+  AcmeAuthority(Settings settings, Path folder, Challenges challenges) {
+    this.directory = URI.create(settings.httpsAuthority());
+    this.settings = settings;
+    this.accountFile = folder.resolve("account.pem");
+    this.orderFile = folder.resolve(settings.httpsName() + ".order");
     this.challenges = challenges;
   }
 
   @Override
-  public ServerIdentity certify() throws IOException, InterruptedException {
+  public URI address() {
+    return directory;
+  }
+
+  @Override
+  public long pauseMs() {
+    return transport.pauseMs();
+  }
+
+  @Override
+  public Answer ask(Optional<X509Certificate> old) throws IOException {
     try {
-      Login login =
-          new AccountBuilder()
-              .agreeToTermsOfService()
-              .useKeyPair(account())
-              .createLogin(new Session(directory, new Provider()));
-      Order order = login.newOrder().domain(name).create();
-      for (Authorization proof : order.getAuthorizations()) {
-        prove(proof);
+      if (login == null) {
+        login = login();
       }
-      KeyPair keys = newKeys();
-      send(CertificateRequest.of(name, keys), order, login);
-      if (order.waitForCompletion(PATIENCE) != Status.VALID) {
-        throw refusal(order.getError());
+      if (order == null) {
+        order = findOrder(old);
+      } else {
+        order.fetch();
       }
-      return new ServerIdentity(order.getCertificate().getCertificateChain(), keys.getPrivate());
+      return answer();
+    } catch (AcmeException | AcmeLazyLoadingException | AcmeProtocolException e) {
+      login = null;
+      order = null;
+      throw failure(e);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java has these algorithms, but not this one", e);
+    }
+  }
+
+  private Answer answer() throws AcmeException, GeneralSecurityException, IOException {
+    switch (order.getStatus()) {
+      case PENDING -> {
+        for (Authorization proof : order.getAuthorizations()) {
+          prove(proof);
+        }
+        return waiting("checks whether %s leads here");
+      }
+      case READY -> {
+        finish();
+        return waiting("makes the certificate for %s");
+      }
+      case PROCESSING -> {
+        return waiting("makes the certificate for %s");
+      }
+      case VALID -> {
+        return new Issued(
+            new ServerIdentity(order.getCertificate().getCertificateChain(), keys.getPrivate()));
+      }
+      default -> {
+        Refusal refusal = refusal(reason(order), null);
+        order = null;
+        forgetAnswers();
+        throw refusal;
+      }
+    }
+  }
+
+  private Waiting waiting(String what) {
+    return new Waiting(directory.getHost() + " " + what.formatted(settings.httpsName()));
+  }
+
+  /**
+   * Logs in, with a new account if the authority does not know this host. An authority binds an
+   * account only once, and some of their keys serve only once. So look for the account first.
+   */
+  private Login login() throws AcmeException, GeneralSecurityException, IOException {
+    Session session = new Session(directory, transport);
+    if (settings.httpsAccountId().isEmpty()) {
+      return account().createLogin(session);
+    }
+    try {
+      return account().onlyExisting().createLogin(session);
+    } catch (AcmeServerException e) {
+      rethrowIfBusy(e);
+      return account()
+          .withKeyIdentifier(settings.httpsAccountId(), settings.httpsAccountSecret().text())
+          .withMacAlgorithm(ACCOUNT_ALGORITHM)
+          .createLogin(session);
+    }
+  }
+
+  private AccountBuilder account() throws GeneralSecurityException, IOException {
+    return new AccountBuilder().agreeToTermsOfService().useKeyPair(accountKeys());
+  }
+
+  private KeyPair accountKeys() throws GeneralSecurityException, IOException {
+    if (!Files.exists(accountFile)) {
+      KeyFile.write(accountFile, KeyFile.create());
+    }
+    return KeyFile.read(accountFile);
+  }
+
+  /**
+   * Returns the order that this host has placed before. Places a new one if there is none, or if
+   * the authority no longer fills it.
+   */
+  private Order findOrder(Optional<X509Certificate> old)
+      throws AcmeException, GeneralSecurityException, IOException {
+    Optional<PublicKey> stored = old.map(X509Certificate::getPublicKey);
+    Optional<PlacedOrder> placed =
+        PlacedOrder.read(orderFile)
+            .filter(known -> known.authority().equals(directory))
+            .filter(known -> !stored.equals(Optional.of(known.keys().getPublic())));
+    if (placed.isPresent()) {
+      Order known = login.bindOrder(placed.get().address().toURL());
+      if (isAlive(known)) {
+        keys = placed.get().keys();
+        return known;
+      }
+    }
+    Order next = placeOrder(old);
+    keys = KeyFile.create();
+    new PlacedOrder(directory, URI.create(next.getLocation().toString()), keys).write(orderFile);
+    return next;
+  }
+
+  private static boolean isAlive(Order order) throws AcmeException {
+    try {
+      order.fetch();
+      return order.getStatus() != Status.INVALID;
+    } catch (AcmeServerException e) {
+      rethrowIfBusy(e);
+      return false;
+    }
+  }
+
+  /** Names the certificate that the new one replaces. Let's Encrypt then applies no limit. */
+  private Order placeOrder(Optional<X509Certificate> old) throws AcmeException {
+    Optional<String> replaced = old.flatMap(AcmeAuthority::id);
+    if (replaced.isPresent() && renewals(login.getSession()).isPresent()) {
+      try {
+        return login.newOrder().domain(settings.httpsName()).replaces(replaced.get()).create();
+      } catch (AcmeServerException e) {
+        rethrowIfBusy(e); // Otherwise another order may have replaced it.
+      }
+    }
+    return login.newOrder().domain(settings.httpsName()).create();
+  }
+
+  /** Proves that the domain name leads to a host of this cluster. */
+  private void prove(Authorization proof) throws AcmeException, IOException {
+    if (proof.getStatus() != Status.PENDING) {
+      return; // An earlier proof may still count.
+    }
+    Http01Challenge challenge =
+        proof
+            .findChallenge(Http01Challenge.class)
+            .orElseThrow(() -> new AcmeException("it does not look at port 80"));
+    if (!answered.contains(challenge.getToken())) {
+      challenges.put(challenge.getToken(), challenge.getAuthorization());
+      challenge.trigger();
+      answered.add(challenge.getToken());
+    }
+  }
+
+  private void forgetAnswers() throws IOException {
+    for (String token : answered) {
+      challenges.remove(token);
+    }
+    answered.clear();
+  }
+
+  /** Does the same as {@code Order.execute}, which would load Bouncy Castle. */
+  private void finish() throws AcmeException, GeneralSecurityException {
+    try (Connection connection = login.getSession().connect()) {
+      connection.sendSignedRequest(
+          order.getFinalizeLocation(),
+          new JSONBuilder().putBase64("csr", CertificateRequest.of(settings.httpsName(), keys)),
+          login);
+    }
+  }
+
+  @Override
+  public void forgetOrder() throws IOException {
+    Files.deleteIfExists(orderFile);
+    forgetAnswers();
+    order = null;
+    login = null;
+  }
+
+  @Override
+  public Optional<Window> window(X509Certificate certificate) throws IOException {
+    try {
+      Session session = new Session(directory, transport);
+      Optional<URL> renewals = renewals(session);
+      Optional<String> id = id(certificate);
+      if (renewals.isEmpty() || id.isEmpty()) {
+        return Optional.empty();
+      }
+      URL address = URI.create(renewals.get() + "/" + id.get()).toURL();
+      // Everybody may read it, so any login will do.
+      RenewalInfo info = session.login(address, accountKeys()).bindRenewalInfo(address);
+      info.fetch();
+      return transport
+          .time()
+          .map(
+              now ->
+                  new Window(
+                      Duration.between(now, info.getSuggestedWindowStart()).toMillis(),
+                      Duration.between(now, info.getSuggestedWindowEnd()).toMillis()));
     } catch (AcmeException | AcmeLazyLoadingException | AcmeProtocolException e) {
       throw failure(e);
     } catch (GeneralSecurityException e) {
@@ -93,49 +290,68 @@ final class AcmeAuthority implements CertificateRenewal.Authority {
     }
   }
 
-  /** Does the same as {@code Order.execute}, which would load Bouncy Castle. */
-  private static void send(byte[] request, Order order, Login login) throws AcmeException {
-    try (Connection connection = login.getSession().connect()) {
-      JSONBuilder claims = new JSONBuilder().putBase64("csr", request);
-      connection.sendSignedRequest(order.getFinalizeLocation(), claims, login);
+  private static Optional<URL> renewals(Session session) throws AcmeException {
+    return session.resourceUrlOptional(Resource.RENEWAL_INFO);
+  }
+
+  /** Returns the name by which an authority knows its certificate (RFC 9773, section 4.1). */
+  private static Optional<String> id(X509Certificate certificate) {
+    Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
+    String number = encoder.encodeToString(certificate.getSerialNumber().toByteArray());
+    return Optional.ofNullable(certificate.getExtensionValue(ISSUER_KEY))
+        .map(extension -> Der.content(Der.content(Der.content(extension))))
+        .map(issuerKey -> encoder.encodeToString(issuerKey) + "." + number);
+  }
+
+  private static void rethrowIfBusy(AcmeServerException e) throws AcmeServerException {
+    if (isBusy(e)) {
+      throw e;
     }
   }
 
-  /** Proves that the domain name leads to a host of this cluster. */
-  private void prove(Authorization proof) throws AcmeException, IOException, InterruptedException {
-    if (proof.getStatus() == Status.VALID) {
-      return; // an earlier proof still counts
-    }
-    Http01Challenge challenge =
-        proof
-            .findChallenge(Http01Challenge.class)
-            .orElseThrow(() -> new AcmeException("it does not look at port 80"));
-    challenges.put(challenge.getToken(), challenge.getAuthorization());
-    try {
-      challenge.trigger();
-      if (proof.waitForCompletion(PATIENCE) != Status.VALID) {
-        throw refusal(
-            proof.findChallenge(Http01Challenge.class).flatMap(Http01Challenge::getError));
-      }
-    } finally {
-      challenges.remove(challenge.getToken());
-    }
+  /** Returns whether the authority would do this later. */
+  private static boolean isBusy(AcmeServerException e) {
+    return e instanceof AcmeRateLimitedException
+        || e.getType().toString().equals(ERROR + "serverInternal");
   }
 
-  private CertificateRenewal.Refusal refusal(Optional<Problem> why) {
-    return refusal(why.map(Problem::toString).orElse("it does not say why"), null);
+  /** Returns why the authority has refused an order. Each proof has a reason of its own. */
+  private static String reason(Order refused) {
+    return refused
+        .getError()
+        .or(
+            () ->
+                refused.getAuthorizations().stream()
+                    .flatMap(proof -> proof.findChallenge(Http01Challenge.class).stream())
+                    .flatMap(challenge -> challenge.getError().stream())
+                    .findFirst())
+        .map(Problem::toString)
+        .orElse("it does not say why");
   }
 
-  private CertificateRenewal.Refusal refusal(String why, Exception cause) {
-    return new CertificateRenewal.Refusal(
-        "%s does not certify %s: %s".formatted(directory.getHost(), name, Printable.of(why)),
+  private Refusal refusal(String why, Exception cause) {
+    return new Refusal(
+        "%s does not certify %s: %s"
+            .formatted(directory.getHost(), settings.httpsName(), Printable.of(why)),
         cause);
   }
 
   private IOException failure(Exception e) {
     Throwable why = e instanceof AcmeLazyLoadingException ? e.getCause() : e;
-    if (!(why instanceof AcmeNetworkException)) {
+    if (why instanceof AcmeServerException refused) {
+      if (isBusy(refused)) {
+        return busy(refused);
+      }
+      return refused.getType().toString().equals(ERROR + "externalAccountRequired")
+          ? refusal(
+              "it needs an account that you have there; give https.account.id and"
+                  + " https.account.secret in parley.conf",
+              e)
+          : refusal(refused.getMessage(), e);
+    } else if (!(why instanceof AcmeNetworkException)) {
       return refusal(why.getMessage(), e);
+    } else if (why.getCause() instanceof AcmeTransport.Busy) {
+      return busy(why.getCause());
     }
     String said = why.getCause().getMessage(); // Java often gives no reason.
     if (Throwables.getCausalChain(why).stream()
@@ -150,68 +366,10 @@ final class AcmeAuthority implements CertificateRenewal.Authority {
         e);
   }
 
-  private KeyPair account() throws IOException, GeneralSecurityException {
-    if (!Files.exists(accountFile)) {
-      KeyPair keys = newKeys();
-      PemBlock.write(
-          accountFile,
-          List.of(
-              new PemBlock(PemBlock.PRIVATE_KEY, keys.getPrivate().getEncoded()),
-              new PemBlock(PemBlock.PUBLIC_KEY, keys.getPublic().getEncoded())));
-    }
-    KeyFactory keys = KeyFactory.getInstance(KEYS);
-    try {
-      return new KeyPair(
-          keys.generatePublic(new X509EncodedKeySpec(read(PemBlock.PUBLIC_KEY))),
-          keys.generatePrivate(new PKCS8EncodedKeySpec(read(PemBlock.PRIVATE_KEY))));
-    } catch (InvalidKeySpecException | IllegalArgumentException e) {
-      throw new IOException("%s is damaged; delete it".formatted(accountFile), e);
-    }
-  }
-
-  private byte[] read(String kind) throws IOException {
-    return PemBlock.read(accountFile, kind).stream()
-        .findFirst()
-        .map(PemBlock::content)
-        .orElseGet(() -> new byte[0]);
-  }
-
-  private static KeyPair newKeys() throws GeneralSecurityException {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance(KEYS);
-    generator.initialize(new ECGenParameterSpec(CURVE));
-    return generator.generateKeyPair();
-  }
-
-  /**
-   * Trusts the authorities that Java trusts. All other connections of services trust only the
-   * cluster's certificates.
-   */
-  private static final class Provider extends GenericAcmeProvider {
-    private static final String TRUST = "javax.net.ssl.trustStore";
-
-    @Override
-    public HttpClient createHttpClient(NetworkSettings settings) {
-      try {
-        return HttpClient.newBuilder()
-            .connectTimeout(settings.getTimeout())
-            .proxy(ProxySelector.getDefault())
-            .sslContext(trust())
-            .build();
-      } catch (GeneralSecurityException | IOException e) {
-        throw new AcmeProtocolException("Java's list of trusted authorities cannot be read", e);
-      }
-    }
-
-    private static SSLContext trust() throws GeneralSecurityException, IOException {
-      if (!System.getProperty(TRUST, "").equals("NONE")) {
-        return SSLContext.getDefault(); // an operator has named another list
-      }
-      Path list = Path.of(System.getProperty("java.home"), "lib", "security", "cacerts");
-      TrustManagerFactory trusted = TrustManagerFactory.getInstance("PKIX");
-      trusted.init(KeyStore.getInstance(list.toFile(), "changeit".toCharArray()));
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trusted.getTrustManagers(), null);
-      return context;
-    }
+  private IOException busy(Throwable why) {
+    return new IOException(
+        "%s does not certify %s yet: %s"
+            .formatted(directory.getHost(), settings.httpsName(), Printable.of(why.getMessage())),
+        why);
   }
 }

@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import parley.common.terminal.Utf8Input;
 
@@ -26,11 +27,26 @@ record PemBlock(String kind, String text) {
   static final String PRIVATE_KEY = "PRIVATE KEY";
   static final String PUBLIC_KEY = "PUBLIC KEY";
 
+  /** The address of the authority from which a certificate is. Other programs ignore this kind. */
+  static final String AUTHORITY = "AUTHORITY";
+
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([^-]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
 
   PemBlock(String kind, byte[] content) {
     this(kind, Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content));
+  }
+
+  /** Creates a block for a text, which other programs ignore. */
+  static PemBlock note(String kind, String text) {
+    return new PemBlock(kind, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Reads the first text of this kind. */
+  static Optional<String> readNote(Path file, String kind) throws IOException {
+    return read(file, kind).stream()
+        .findFirst()
+        .map(block -> new String(block.content(), StandardCharsets.UTF_8));
   }
 
   /** Reads all blocks whose kind ends with this one. Ignores other text. */

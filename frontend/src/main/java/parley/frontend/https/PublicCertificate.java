@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.RepeatedTask;
 import parley.common.terminal.FileProblem;
 
 /**
@@ -32,7 +33,7 @@ import parley.common.terminal.FileProblem;
 public final class PublicCertificate {
   private static final Logger LOG = LoggerFactory.getLogger(PublicCertificate.class);
 
-  static final int LOOK_S = 5;
+  private static final int LOOK_S = 5;
 
   /** The first warning leaves people this much time to renew the certificate. */
   private static final long WARN_MS_MAX = TimeUnit.DAYS.toMillis(14);
@@ -51,6 +52,9 @@ public final class PublicCertificate {
 
   /** Why there is no newer certificate, for people; empty if nothing is wrong. */
   private volatile String obstacle;
+
+  /** Why clients may refuse the certificate before it expires, for people; empty if they do not. */
+  private volatile String flaw = "";
 
   /** The reason that was logged last; empty if nothing is wrong. */
   private String logged = "";
@@ -84,12 +88,16 @@ public final class PublicCertificate {
 
   /** Starts to look for renewed files, on a thread of its own. */
   public void watch() {
-    everyFewSeconds(this::renew);
+    every(LOOK_S, this::renew);
   }
 
-  static void everyFewSeconds(Runnable look) {
+  static void every(int seconds, Runnable look) {
     Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("certificate", true))
-        .scheduleWithFixedDelay(look, LOOK_S, LOOK_S, TimeUnit.SECONDS);
+        .scheduleWithFixedDelay(
+            new RepeatedTask("looking for a new certificate", look),
+            seconds,
+            seconds,
+            TimeUnit.SECONDS);
   }
 
   /**
@@ -126,6 +134,16 @@ public final class PublicCertificate {
     }
   }
 
+  /** Tells people what the next certificate waits for while all is well. */
+  void waitFor(String what) {
+    obstacle = what;
+  }
+
+  /** Tells people why the shown certificate is no good, or that it is if the text is empty. */
+  void setFlaw(String what) {
+    flaw = what;
+  }
+
   /** Returns the file with the certificate. */
   Path file() {
     return certificate;
@@ -145,8 +163,13 @@ public final class PublicCertificate {
     return certificate.getNotAfter().getTime() - certificate.getNotBefore().getTime();
   }
 
+  /** Returns how long before the end people are warned, in milliseconds. */
+  static long warnMs(X509Certificate certificate) {
+    return Math.min(WARN_MS_MAX, lifeMs(certificate) / WARN_PART);
+  }
+
   /**
-   * Returns a warning about a certificate that is missing, expires soon, or has expired.
+   * Returns a warning about a certificate that is missing, no good, expires soon, or has expired.
    *
    * @param nowMs cluster time; 0 if it is unknown
    * @return one line for people; empty if there is nothing to do
@@ -156,8 +179,12 @@ public final class PublicCertificate {
     if (shown == null) {
       return "it has no certificate yet, so browsers and apps refuse it: " + why;
     }
+    if (!flaw.isEmpty()) {
+      return "its certificate %s: %s"
+          .formatted(flaw, why.isEmpty() ? "the next one is on its way" : why);
+    }
     long leftMs = expiresMs() - nowMs;
-    if (nowMs == 0 || leftMs > Math.min(WARN_MS_MAX, lifeMs(shown) / WARN_PART)) {
+    if (nowMs == 0 || leftMs > warnMs(shown)) {
       return "";
     }
     LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(expiresMs()), ZoneOffset.UTC);
@@ -200,6 +227,7 @@ public final class PublicCertificate {
             identity.chain().toArray(X509Certificate[]::new), identity.key());
         shown = identity.chain().get(0);
         obstacle = "";
+        flaw = "";
         logged = "";
       }
       seen = now;

@@ -2,6 +2,7 @@ package parley.frontend.https;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
@@ -35,9 +36,14 @@ record ServerIdentity(List<X509Certificate> chain, PrivateKey key) {
   private static final byte[] RSA = HexFormat.of().parseHex("06092a864886f70d0101010500");
   private static final byte[] EC = HexFormat.of().parseHex("06072a8648ce3d0201");
 
-  /** Writes certificate and key into one file, from which {@link #read} can read both. */
-  void write(Path file) throws IOException {
+  /**
+   * Writes certificate and key into one file, from which {@link #read} can read both.
+   *
+   * @param authority the authority from which the certificate is
+   */
+  void write(Path file, URI authority) throws IOException {
     List<PemBlock> blocks = new ArrayList<>();
+    blocks.add(PemBlock.note(PemBlock.AUTHORITY, authority.toString()));
     blocks.add(new PemBlock(PemBlock.PRIVATE_KEY, key.getEncoded()));
     try {
       for (X509Certificate certificate : chain) {

@@ -20,6 +20,7 @@ import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Outcome;
@@ -257,6 +258,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     long index = services.timeline().appliedIndex();
     services
         .replicas()
+        .as(Reader.STRANGER)
         .posts(
             PostQuery.newest(new PostQuery.Followees(name, true, index), index),
             services.historyPosts(),

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
 import parley.frontend.replicas.UserPage;
@@ -76,6 +77,7 @@ final class ListMethod {
   private void addJoined(Question question, ByteString before, long from) {
     services
         .replicas()
+        .as(Reader.STRANGER)
         .followees(
             question.caller,
             services.timeline().appliedIndex(),
@@ -112,6 +114,7 @@ final class ListMethod {
     }
     services
         .replicas()
+        .as(Reader.STRANGER)
         .users(
             services.timeline().appliedIndex(),
             nextId,

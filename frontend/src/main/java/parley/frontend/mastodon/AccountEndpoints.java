@@ -1,6 +1,8 @@
 package parley.frontend.mastodon;
 
+import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.List;
@@ -8,8 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
+import parley.log.WordMatcher;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.FollowUserRequest;
 import parley.proto.v1.GetUserRequest;
@@ -37,8 +41,11 @@ final class AccountEndpoints {
    * Answers with the app's user. Apps call this to learn whose token they have, so check the token.
    */
   static CompletionStage<Response> self(AppRequest request) {
-    return token(request)
-        .thenCompose(token -> user(request, request.self()))
+    return token(request).thenCompose(token -> own(request));
+  }
+
+  private static CompletionStage<Response> own(AppRequest request) {
+    return named(request, request.self())
         .thenApply(user -> Response.json(request.entities().ownAccount(user)));
   }
 
@@ -65,8 +72,9 @@ final class AccountEndpoints {
     return MediaEndpoints.upload(request, "avatar")
         .thenCompose(
             avatar -> {
-              if (!request.value("header").isEmpty()) {
-                throw AppRequest.impossible("profiles have no header here; send only an avatar");
+              MissingFeatures.refuseSettings(request);
+              if (request.has("avatar")) {
+                throw AppRequest.impossible("Send the avatar as a file, in a form.");
               }
               return update(request, avatar.map(Picture::getId));
             });
@@ -78,7 +86,10 @@ final class AccountEndpoints {
 
   /** Changes the fields that the app has sent, and the picture if there is a new one. */
   private static CompletionStage<Response> update(AppRequest request, Optional<Long> picture) {
-    return user(request, request.self())
+    return request
+        .call(
+            ParleyGrpc.getGetUserMethod(),
+            GetUserRequest.newBuilder().setName(request.self()).build())
         .thenCompose(
             user -> {
               UpdateUserRequest.Builder change =
@@ -89,7 +100,7 @@ final class AccountEndpoints {
               picture.ifPresent(change::setPicture);
               return request.call(ParleyGrpc.getUpdateUserMethod(), change.build());
             })
-        .thenApply(user -> Response.json(request.entities().ownAccount(user)));
+        .thenCompose(changed -> own(request));
   }
 
   static CompletionStage<Response> one(AppRequest request) {
@@ -99,26 +110,30 @@ final class AccountEndpoints {
   }
 
   static CompletionStage<Response> named(AppRequest request) {
-    String written = request.value("acct");
-    return PageAddress.ofHandle(written)
-        .map(address -> address.users(request).thenApply(found -> first(found, written)))
-        .orElseGet(() -> user(request, name(written)))
+    return named(request, request.value("acct"))
         .thenApply(user -> Response.json(request.entities().account(user)));
   }
 
-  private static User first(List<User> found, String written) {
-    return found.stream()
-        .findFirst()
-        .orElseThrow(
-            () ->
-                Status.NOT_FOUND
-                    .withDescription("there is no user %s".formatted(written))
-                    .asRuntimeException());
+  /** Reads the user with a name, which may have a host behind it. */
+  private static CompletionStage<User> named(AppRequest request, String written) {
+    return PageAddress.ofHandle(written)
+        .map(address -> address.users(request))
+        .orElseGet(() -> exactly(request, name(written)))
+        .thenApply(
+            found ->
+                found.stream()
+                    .findFirst()
+                    .orElseThrow(
+                        () ->
+                            Status.NOT_FOUND
+                                .withDescription("there is no user %s".formatted(written))
+                                .asRuntimeException()));
   }
 
-  private static CompletionStage<User> user(AppRequest request, String name) {
-    return request.call(
-        ParleyGrpc.getGetUserMethod(), GetUserRequest.newBuilder().setName(name).build());
+  private static CompletionStage<List<User>> exactly(AppRequest request, String name) {
+    return request.mayBeName(name)
+        ? request.users(BatchGetUsersRequest.newBuilder().addNames(name))
+        : CompletableFuture.completedStage(List.of());
   }
 
   /** Returns the name in {@code alice}, {@code @alice} or {@code @alice@host1}. */
@@ -127,17 +142,25 @@ final class AccountEndpoints {
   }
 
   static CompletionStage<Response> relationships(AppRequest request) {
-    BatchGetUsersRequest.Builder which =
-        BatchGetUsersRequest.newBuilder().setViewer(request.self());
-    request.all("id").forEach(id -> which.addIds(AppRequest.id(id)));
     return request
-        .users(which)
+        .users(
+            BatchGetUsersRequest.newBuilder()
+                .setViewer(request.self())
+                .addAllIds(request.ids("id")))
         .thenApply(
             users ->
                 Response.json(Json.array(users.stream().map(Entities::relationship).toList())));
   }
 
+  /** Answers with the relation between the app's user and another one. */
+  static CompletionStage<Response> relationship(AppRequest request) {
+    return request
+        .accountInPath(request.self())
+        .thenApply(user -> Response.json(Entities.relationship(user)));
+  }
+
   static CompletionStage<Response> follow(AppRequest request) {
+    MissingFeatures.refuseSettings(request);
     return change(
         request,
         ParleyGrpc.getFollowUserMethod(),
@@ -153,21 +176,14 @@ final class AccountEndpoints {
             UnfollowUserRequest.newBuilder().setFollower(self).setFollowee(other).build());
   }
 
-  /**
-   * Refuses mutes that would end by themselves, or still show notifications, because Parley has
-   * only one kind.
-   */
   static CompletionStage<Response> mute(AppRequest request) {
-    if (!List.of("", "0").contains(request.value("duration"))) {
-      throw AppRequest.impossible("a mute has no duration here: it lasts until you unmute");
-    }
-    if (List.of("0", "false", "False").contains(request.value("notifications"))) {
-      throw AppRequest.impossible("who is muted sends no notifications either");
-    }
+    MissingFeatures.refuseSettings(request);
+    long seconds = request.number("duration", 0);
     return change(
         request,
         ParleyGrpc.getMuteUserMethod(),
-        (self, other) -> MuteUserRequest.newBuilder().setUser(self).setMuted(other).build());
+        (self, other) ->
+            MuteUserRequest.newBuilder().setUser(self).setMuted(other).setSeconds(seconds).build());
   }
 
   static CompletionStage<Response> unmute(AppRequest request) {
@@ -177,21 +193,20 @@ final class AccountEndpoints {
         (self, other) -> UnmuteUserRequest.newBuilder().setUser(self).setMuted(other).build());
   }
 
-  static CompletionStage<Response> block(AppRequest request) {
-    return CompletableFuture.failedFuture(
-        AppRequest.impossible(
-            "everybody can read everything here, so nobody can be blocked: mute instead"));
-  }
-
   /** Changes the relation between the app's user and another one, and answers with the new one. */
   private static <Q> CompletionStage<Response> change(
       AppRequest request, MethodDescriptor<Q, ?> method, BiFunction<String, String, Q> change) {
     String self = request.self();
     return request
         .accountInPath()
-        .thenCompose(other -> request.call(method, change.apply(self, other.getName())))
-        .thenCompose(done -> request.accountInPath(self))
-        .thenApply(user -> Response.json(Entities.relationship(user)));
+        .thenCompose(
+            other -> {
+              if (other.getName().equals(self)) {
+                throw AppRequest.impossible("This is your own account.");
+              }
+              return request.call(method, change.apply(self, other.getName()));
+            })
+        .thenCompose(done -> relationship(request));
   }
 
   static CompletionStage<Response> followees(AppRequest request) {
@@ -199,21 +214,20 @@ final class AccountEndpoints {
         .accountInPath()
         .thenCompose(
             user ->
-                list(
-                    request,
-                    (size, token) ->
-                        request
-                            .call(
-                                ParleyGrpc.getListFolloweesMethod(),
-                                ListFolloweesRequest.newBuilder()
-                                    .setUser(user.getName())
-                                    .setPageSize(size)
-                                    .setPageToken(token)
-                                    .build())
-                            .thenApply(
-                                found ->
-                                    new ForwardPage<>(
-                                        found.getUsersList(), found.getNextPageToken()))));
+                list(request, (size, token) -> followees(request, user.getName(), size, token)));
+  }
+
+  private static CompletionStage<ForwardPage<User>> followees(
+      AppRequest request, String user, int size, String token) {
+    return request
+        .call(
+            ParleyGrpc.getListFolloweesMethod(),
+            ListFolloweesRequest.newBuilder()
+                .setUser(user)
+                .setPageSize(size)
+                .setPageToken(token)
+                .build())
+        .thenApply(found -> new ForwardPage<>(found.getUsersList(), found.getNextPageToken()));
   }
 
   static CompletionStage<Response> followers(AppRequest request) {
@@ -242,6 +256,7 @@ final class AccountEndpoints {
     String self = request.self();
     return list(
         request,
+        request.entities()::mutedAccount,
         (size, token) ->
             request
                 .call(
@@ -257,9 +272,17 @@ final class AccountEndpoints {
 
   /** Answers with one page of a list of users. */
   static CompletionStage<Response> list(AppRequest request, ForwardPage.Source<User> source) {
+    return list(request, request.entities()::account, source);
+  }
+
+  private static CompletionStage<Response> list(
+      AppRequest request, Function<User, JsonObject> entity, ForwardPage.Source<User> source) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
     return ForwardPage.read(pageLinks, User::getId, source)
-        .thenApply(found -> pageLinks.answer(found, User::getId, accounts(request, found.items())));
+        .thenCompose(
+            found ->
+                accounts(request, found.items(), entity)
+                    .thenApply(accounts -> pageLinks.answer(found, User::getId, accounts)));
   }
 
   static CompletionStage<Response> search(AppRequest request) {
@@ -271,7 +294,7 @@ final class AccountEndpoints {
     return PageAddress.of(request.value("q").strip())
         .map(address -> address.users(request))
         .orElseGet(() -> CompletableFuture.completedStage(List.of()))
-        .thenApply(users -> accounts(request, users));
+        .thenCompose(users -> accounts(request, users));
   }
 
   /**
@@ -280,45 +303,75 @@ final class AccountEndpoints {
    */
   static CompletionStage<JsonArray> search(AppRequest request, PageLinks pageLinks) {
     String name = name(request.value("q"));
-    if (name.isEmpty() || !request.value("offset").isEmpty()) {
+    if (name.isEmpty()) {
       return CompletableFuture.completedStage(new JsonArray());
+    }
+    if (request.flag("following")) {
+      return pageLinks
+          .results(followed(request, new WordMatcher(name)))
+          .thenCompose(users -> accounts(request, users));
     }
     Optional<PageAddress> handle = PageAddress.ofHandle(request.value("q"));
     if (handle.isPresent()) {
-      return handle.get().users(request).thenApply(users -> accounts(request, users));
+      return handle.get().users(request).thenCompose(users -> accounts(request, users));
     }
-    CompletionStage<List<User>> exact =
-        request.mayBeName(name)
-            ? request.users(BatchGetUsersRequest.newBuilder().addNames(name))
-            : CompletableFuture.completedStage(List.of());
-    CompletionStage<ForwardPage<User>> similar =
-        ForwardPage.find(
-            (size, token) ->
-                request
-                    .call(
-                        ParleyGrpc.getListUsersMethod(),
-                        ListUsersRequest.newBuilder()
-                            .setQuery(name)
-                            .setPageSize(size)
-                            .setPageToken(token)
-                            .build())
-                    .thenApply(
-                        found -> new ForwardPage<>(found.getUsersList(), found.getNextPageToken())),
-            pageLinks.limit(),
-            "");
-    CompletionStage<List<User>> all =
-        exact.thenCombine(
-            similar,
-            (first, others) ->
-                Stream.concat(
-                        first.stream(),
-                        others.items().stream().filter(user -> !user.getName().equals(name)))
-                    .limit(pageLinks.limit())
-                    .toList());
-    return all.thenApply(found -> accounts(request, found));
+    return exactly(request, name)
+        .thenCompose(first -> pageLinks.results(similar(request, name, first)))
+        .thenCompose(found -> accounts(request, found));
   }
 
-  private static JsonArray accounts(AppRequest request, List<User> users) {
-    return Json.array(users.stream().map(user -> request.entities().account(user)).toList());
+  /** Returns the users whose names are similar. Some come first, and not again. */
+  private static ForwardPage.Source<User> similar(
+      AppRequest request, String name, List<User> first) {
+    return (size, token) ->
+        request
+            .call(
+                ParleyGrpc.getListUsersMethod(),
+                ListUsersRequest.newBuilder()
+                    .setQuery(name)
+                    .setPageSize(size)
+                    .setPageToken(token)
+                    .build())
+            .thenApply(
+                found -> {
+                  Stream<User> others =
+                      found.getUsersList().stream()
+                          .filter(user -> first.stream().noneMatch(f -> f.getId() == user.getId()));
+                  return new ForwardPage<>(
+                      Stream.concat(token.isEmpty() ? first.stream() : Stream.empty(), others)
+                          .toList(),
+                      found.getNextPageToken());
+                });
+  }
+
+  /** Returns the users whom the app's user follows, and whose names match. */
+  private static ForwardPage.Source<User> followed(AppRequest request, WordMatcher words) {
+    String self = request.self();
+    return (size, token) ->
+        followees(request, self, ForwardPage.WIDEST, token)
+            .thenApply(
+                found ->
+                    new ForwardPage<>(
+                        found.items().stream()
+                            .filter(
+                                user ->
+                                    words.test(user.getName()) || words.test(user.getDisplayName()))
+                            .toList(),
+                        found.next()));
+  }
+
+  private static CompletionStage<JsonArray> accounts(AppRequest request, List<User> listed) {
+    return accounts(request, listed, request.entities()::account);
+  }
+
+  /** Converts users from a list, which lacks some of what apps show. */
+  private static CompletionStage<JsonArray> accounts(
+      AppRequest request, List<User> listed, Function<User, JsonObject> entity) {
+    return request
+        .users(
+            BatchGetUsersRequest.newBuilder()
+                .addAllIds(Lists.transform(listed, User::getId))
+                .setViewer(request.viewer()))
+        .thenApply(users -> Json.array(users.stream().map(entity).toList()));
   }
 }

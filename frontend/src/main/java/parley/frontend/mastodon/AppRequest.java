@@ -2,21 +2,23 @@ package parley.frontend.mastodon;
 
 import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ResourceInfo;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.frontend.web.Request;
@@ -30,12 +32,24 @@ import parley.proto.v1.User;
 /**
  * A request of an app, and the user in whose name it acts. On the connection's thread only.
  *
+ * <p>Apps send the same request as a query, as a form or in JSON. They leave a field out, or send
+ * it empty or as null. The methods of this class treat all of these alike. Only {@link #field}
+ * tells an empty text, which erases the old one, from none.
+ *
  * @param user the user whose token the app has sent; each call that needs the token checks it.
  *     Empty if there is none
  */
 record AppRequest(Request http, WebSettings settings, String user) {
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
   private static final Pattern ID = Pattern.compile("[1-9]\\d{0,17}");
   private static final Pattern NAME = Pattern.compile("[\\w.-]+");
+
+  /** The name of a field of an object in a list. */
+  private static final Pattern IN_LIST =
+      Pattern.compile("(?<list>.+)\\[(?<position>\\d+)]\\[(?<field>\\w+)]");
+
+  /** The texts that mean false in Mastodon, in small letters. Any other text means true. */
+  private static final Set<String> FALSE = Set.of("0", "f", "false", "off");
 
   /** The limit of {@code parley.v1} for users in one call. */
   private static final int USERS_MAX = 1_000;
@@ -102,12 +116,18 @@ record AppRequest(Request http, WebSettings settings, String user) {
     return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
   }
 
+  /** Makes the reason for an error a sentence, because apps and pages show it alone. */
+  static String sentence(String reason) {
+    String begun = reason.substring(0, 1).toUpperCase(Locale.ROOT) + reason.substring(1);
+    return begun.endsWith(".") ? begun : begun + ".";
+  }
+
   Entities entities() {
     return new Entities(http.origin(), Map.of());
   }
 
   /**
-   * Returns a field that the app has sent.
+   * Returns a text that the app has sent; empty if it has sent none, or null.
    *
    * @throws io.grpc.StatusRuntimeException if the field has a NUL, which no app can show
    */
@@ -115,7 +135,8 @@ record AppRequest(Request http, WebSettings settings, String user) {
     Optional<String> value = http.value(name);
     if (value.orElse("").indexOf('\0') >= 0) {
       throw Status.INVALID_ARGUMENT
-          .withDescription(name + " contains the character U+0000, which cannot be stored")
+          .withDescription(
+              "the field %s has the character U+0000, which can't be stored".formatted(name))
           .asRuntimeException();
     }
     return value;
@@ -132,24 +153,70 @@ record AppRequest(Request http, WebSettings settings, String user) {
     return NAME.matcher(name).matches() && name.length() <= settings.nameBytesMax();
   }
 
-  /** Returns all values of a field. Some programs end its name with brackets. */
+  /** Returns all values of a list, without empty ones. Some programs end its name with brackets. */
   List<String> all(String name) {
-    return Stream.of(name, name + "[]").flatMap(each -> http.values(each).stream()).toList();
+    return Stream.of(name, name + "[]")
+        .flatMap(each -> http.values(each).stream())
+        .filter(each -> !each.isBlank())
+        .toList();
   }
 
-  /** Returns all values of a field that are objects. */
-  List<JsonObject> objects(String name) {
-    try {
-      return all(name).stream()
-          .map(each -> JsonParser.parseString(each).getAsJsonObject())
-          .toList();
-    } catch (JsonParseException | IllegalStateException e) {
-      throw impossible(name + " is no list of objects");
+  /** Returns the fields of each object in a list. */
+  Collection<Map<String, String>> objects(String name) {
+    Map<String, Map<String, String>> objects = new LinkedHashMap<>();
+    for (String each : http.values().keySet()) {
+      Matcher part = IN_LIST.matcher(each);
+      if (part.matches() && part.group("list").equals(name)) {
+        objects
+            .computeIfAbsent(part.group("position"), first -> new HashMap<>())
+            .put(part.group("field"), value(each));
+      }
     }
+    return objects.values();
   }
 
+  /** Returns whether the app has sent anything in a field, which may be a list or an object. */
+  boolean has(String name) {
+    return http.values().entrySet().stream()
+        .filter(each -> each.getKey().equals(name) || each.getKey().startsWith(name + "["))
+        .flatMap(each -> each.getValue().stream())
+        .anyMatch(value -> !value.isBlank());
+  }
+
+  /**
+   * Returns a whole number.
+   *
+   * @param otherwise the answer if the field is absent or empty
+   */
+  long number(String name, long otherwise) {
+    String value = value(name).strip();
+    if (value.isEmpty()) {
+      return otherwise;
+    }
+    if (!NUMBER.matcher(value).matches()) {
+      throw impossible("%s must be a number, not %s".formatted(name, value));
+    }
+    return Long.parseLong(value);
+  }
+
+  /** Returns whether the app wants something that is off by default. */
   boolean flag(String name) {
-    return List.of("1", "true", "True").contains(value(name));
+    return flag(name, false);
+  }
+
+  /**
+   * Returns whether the app wants something.
+   *
+   * @param otherwise the answer if the field is absent or empty
+   */
+  boolean flag(String name, boolean otherwise) {
+    String value = value(name).strip().toLowerCase(Locale.ROOT);
+    return value.isEmpty() ? otherwise : !FALSE.contains(value);
+  }
+
+  /** Returns the ids in a list, without those that nothing can have. */
+  List<Long> ids(String name) {
+    return all(name).stream().filter(id -> ID.matcher(id).matches()).map(Long::valueOf).toList();
   }
 
   /** Returns the id in the path. */
@@ -170,9 +237,9 @@ record AppRequest(Request http, WebSettings settings, String user) {
     return http.call(method, question);
   }
 
-  /** Reads users. Leaves out removed ones. */
+  /** Reads users, with all that apps show of them. Leaves out removed ones. */
   CompletionStage<List<User>> users(BatchGetUsersRequest.Builder which) {
-    return call(ParleyGrpc.getBatchGetUsersMethod(), which.build())
+    return call(ParleyGrpc.getBatchGetUsersMethod(), which.setWithLastPosts(true).build())
         .thenApply(reply -> reply.getUsersList());
   }
 

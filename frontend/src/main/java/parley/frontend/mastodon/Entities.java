@@ -37,10 +37,8 @@ record Entities(String origin, Map<String, User> users) {
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  /** Returns the picture for users without one, because apps need one. */
-  private String nobodysPicture() {
-    return origin + "/avatar.png";
-  }
+  private static final DateTimeFormatter DATE =
+      DateTimeFormatter.ISO_LOCAL_DATE.withZone(ZoneOffset.UTC);
 
   private String address(Picture picture) {
     return origin + "/media/" + picture.getName();
@@ -69,7 +67,7 @@ record Entities(String origin, Map<String, User> users) {
         "description",
         picture.getDescription().isEmpty() ? null : picture.getDescription(),
         "blurhash",
-        null);
+        picture.getBlurhash().isEmpty() ? null : picture.getBlurhash());
   }
 
   private static JsonObject size(PictureSize size) {
@@ -86,7 +84,12 @@ record Entities(String origin, Map<String, User> users) {
 
   /** Converts a user into an Account. */
   JsonObject account(User user) {
-    String avatar = user.hasPicture() ? address(user.getPicture()) + "/small" : nobodysPicture();
+    String avatar =
+        user.hasPicture()
+            ? address(user.getPicture()) + "/small"
+            : origin + "/avatars/" + user.getName();
+    // Apps know by the end of this address that there is no header. They show something else then.
+    String header = origin + "/headers/original/missing.png";
     return object(
         "id", id(user.getId()),
         "username", user.getName(),
@@ -97,10 +100,10 @@ record Entities(String origin, Map<String, User> users) {
         "uri", url(user),
         "avatar", avatar,
         "avatar_static", avatar,
-        "header", nobodysPicture(),
-        "header_static", nobodysPicture(),
+        "header", header,
+        "header_static", header,
         "created_at", time(user.getCreateTime()),
-        "last_status_at", null,
+        "last_status_at", user.hasLastPostTime() ? date(user.getLastPostTime()) : null,
         "followers_count", user.getFollowerCount(),
         "following_count", user.getFolloweeCount(),
         "statuses_count", user.getPostCount(),
@@ -108,10 +111,20 @@ record Entities(String origin, Map<String, User> users) {
         "bot", false,
         "group", false,
         "discoverable", true,
+        "indexable", true,
         "noindex", false,
+        "hide_collections", false,
         "fields", List.of(),
         "emojis", List.of(),
         "roles", List.of());
+  }
+
+  /** Does the same for a user whom the app's user has muted. */
+  JsonObject mutedAccount(User user) {
+    JsonObject account = account(user);
+    String end = user.hasMuteEndTime() ? time(user.getMuteEndTime()) : null;
+    account.addProperty("mute_expires_at", end);
+    return account;
   }
 
   /** Does the same for the app's own user. */
@@ -131,7 +144,17 @@ record Entities(String origin, Map<String, User> users) {
             "fields",
             List.of(),
             "follow_requests_count",
-            0));
+            0,
+            "hide_collections",
+            false,
+            "discoverable",
+            true,
+            "indexable",
+            true));
+    // This is the role of users who have none.
+    account.add(
+        "role",
+        object("id", "-99", "name", "", "permissions", "0", "color", "", "highlighted", false));
     return account;
   }
 
@@ -177,6 +200,24 @@ record Entities(String origin, Map<String, User> users) {
         "username", user.getName(),
         "acct", user.getName(),
         "url", url(user));
+  }
+
+  /** Converts a user into a description for WebFinger (RFC 7033). */
+  JsonObject webFinger(User user) {
+    return object(
+        "subject",
+        "acct:%s@%s".formatted(user.getName(), origin.replaceFirst("^https?://", "")),
+        "aliases",
+        List.of(url(user)),
+        "links",
+        List.of(
+            object(
+                "rel",
+                "http://webfinger.net/rel/profile-page",
+                "type",
+                "text/html",
+                "href",
+                url(user))));
   }
 
   private String url(User user) {
@@ -235,6 +276,11 @@ record Entities(String origin, Map<String, User> users) {
     List<User> mentioned =
         post.getMentionsList().stream().map(users::get).filter(Objects::nonNull).toList();
     User answered = users.get(post.getReplyToAuthor());
+    // The answered author is told of the post, so apps expect a mention, and begin answers with it.
+    Stream<User> toldOf =
+        Stream.concat(
+            Stream.ofNullable(answered).filter(user -> !user.getName().equals(post.getAuthor())),
+            mentioned.stream());
     return object(
         "id",
         id(post.getIndex()),
@@ -251,19 +297,19 @@ record Entities(String origin, Map<String, User> users) {
         "account",
         account(users.get(post.getAuthor())),
         "visibility",
-        "public",
+        post.getUnlisted() ? "unlisted" : "public",
         "url",
         url,
         "uri",
         url,
         "sensitive",
-        !post.getWarning().isEmpty(),
+        post.getSensitive() || !post.getWarning().isEmpty(),
         "spoiler_text",
         post.getWarning(),
         "media_attachments",
         post.getPicturesList().stream().map(this::attachment).toList(),
         "mentions",
-        mentioned.stream().map(this::mention).toList(),
+        toldOf.distinct().map(this::mention).toList(),
         "tags",
         post.getTagsList().stream().map(this::tag).toList(),
         "emojis",
@@ -287,7 +333,7 @@ record Entities(String origin, Map<String, User> users) {
         "application",
         null,
         "language",
-        null,
+        post.getLanguage().isEmpty() ? null : post.getLanguage(),
         "edited_at",
         null,
         "favourited",
@@ -351,6 +397,10 @@ record Entities(String origin, Map<String, User> users) {
       case KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("Mastodon has no such notifications: " + kind);
     };
+  }
+
+  private static String date(Timestamp time) {
+    return DATE.format(Instant.ofEpochMilli(Timestamps.toMillis(time)));
   }
 
   static String time(Timestamp time) {

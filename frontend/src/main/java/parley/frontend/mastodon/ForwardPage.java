@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 record ForwardPage<T>(List<T> items, String next) {
   /** The largest page of {@code parley.v1}. */
-  private static final int WIDEST = 1_000;
+  static final int WIDEST = 1_000;
 
   /** Reads the list from a token on; an empty token stands for its beginning. */
   interface Source<T> {
@@ -41,6 +41,24 @@ record ForwardPage<T>(List<T> items, String next) {
                 found.items.isEmpty() && !found.next.isEmpty()
                     ? find(source, size, found.next)
                     : CompletableFuture.completedStage(found));
+  }
+
+  /** Reads the first items of a list, so many if there are enough. */
+  static <T> CompletionStage<List<T>> first(Source<T> source, int count) {
+    return first(source, count, "", List.of());
+  }
+
+  private static <T> CompletionStage<List<T>> first(
+      Source<T> source, int count, String token, List<T> before) {
+    return source
+        .read(Math.min(WIDEST, count - before.size()), token)
+        .thenCompose(
+            found -> {
+              List<T> all = Stream.concat(before.stream(), found.items.stream()).toList();
+              return all.size() >= count || found.next.isEmpty()
+                  ? CompletableFuture.completedStage(all)
+                  : first(source, count, found.next, all);
+            });
   }
 
   /**

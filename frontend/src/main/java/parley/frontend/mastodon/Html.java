@@ -12,7 +12,8 @@ final class Html {
    * Converts a text, and makes links of its addresses, hashtags and mentions.
    *
    * @param origin the address of the page to which mentions lead
-   * @param user returns the user for a name in the text, if there is one
+   * @param user returns the user for a name in the text, if there is one; never asked for names of
+   *     other servers
    */
   static String of(String text, String origin, Function<String, Optional<String>> user) {
     if (text.isEmpty()) {
@@ -20,15 +21,11 @@ final class Html {
     }
     StringBuilder html = new StringBuilder("<p>");
     int end = 0;
-    for (TextLinks.Link link : TextLinks.in(text)) {
-      Optional<String> anchor =
-          link.isName()
-              ? user.apply(link.text().substring(1)).map(name -> mention(link, origin, name))
-              : Optional.of(anchor(link, origin));
-      if (anchor.isPresent()) {
-        html.append(escape(text.substring(end, link.start()))).append(anchor.get());
-        end = link.start() + link.text().length();
-      }
+    String host = origin.substring(origin.indexOf("//") + 2);
+    for (TextLinks.Link link :
+        TextLinks.in(text, name -> TextLinks.local(name, host).flatMap(user))) {
+      html.append(escape(text.substring(end, link.start()))).append(anchor(link, origin));
+      end = link.start() + link.text().length();
     }
     return html.append(escape(text.substring(end)))
         .append("</p>")
@@ -37,20 +34,20 @@ final class Html {
   }
 
   /**
-   * Makes a link to a user. Apps open links with these classes themselves, and others in a browser.
+   * Makes a link. Apps open links to users and hashtags, which have these classes, themselves, and
+   * others in a browser.
    */
-  private static String mention(TextLinks.Link link, String origin, String user) {
-    return "<a href=\"%s/@%s\" class=\"u-url mention\">%s</a>"
-        .formatted(escape(origin), escape(user), escape(link.text()));
-  }
-
   private static String anchor(TextLinks.Link link, String origin) {
     String text = escape(link.text());
+    if (link.isName()) {
+      return "<a href=\"%s/@%s\" class=\"u-url mention\" translate=\"no\">%s</a>"
+          .formatted(escape(origin), escape(link.user()), text);
+    }
     if (link.isTag()) {
-      return "<a href=\"%s/tags/%s\" class=\"mention hashtag\" rel=\"tag\">%s</a>"
+      return "<a href=\"%s/tags/%s\" class=\"mention hashtag\" rel=\"tag\" translate=\"no\">%s</a>"
           .formatted(escape(origin), text.substring(1), text);
     }
-    return "<a href=\"%s\" rel=\"nofollow noopener noreferrer\" target=\"_blank\">%s</a>"
+    return "<a href=\"%s\" rel=\"nofollow noopener noreferrer\" target=\"_blank\" translate=\"no\">%s</a>"
         .formatted(text, text);
   }
 

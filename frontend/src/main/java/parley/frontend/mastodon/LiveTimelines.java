@@ -1,23 +1,22 @@
 package parley.frontend.mastodon;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
-import parley.proto.v1.ListPublicTimelineRequest;
 import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
-import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.WatchHomeTimelineRequest;
 import parley.proto.v1.WatchHomeTimelineResponse;
@@ -26,42 +25,37 @@ import parley.proto.v1.WatchHomeTimelineResponse;
  * Sends an app posts and notifications as they come, as server-sent events or as messages of a web
  * socket. One object for each connection, on its thread only.
  *
- * <p>{@code parley.v1} streams home timelines, but not the public one. So this class reads new
+ * <p>{@code parley.v1} streams home timelines, but not the public one. So this class asks for new
  * public posts whenever the home timeline sends a message. It sends one at least every 5 s. A slow
- * client gets fewer such messages, and so fewer public posts, too. The home timeline also tells
- * when there are new notifications, and this class reads them.
+ * client gets fewer such messages, and so fewer public posts, too. The home timeline also tells of
+ * all deleted posts, and when there are new notifications, which this class reads.
  */
 final class LiveTimelines {
   private static final String HOME = "user";
   private static final List<String> NOTIFICATIONS = List.of(HOME, "user:notification");
-  private static final List<String> PUBLIC = List.of("public", "public:local");
 
   /** These streams stay silent, because Parley lacks them. */
   private static final List<String> SILENT =
-      List.of(
-          "direct", "public:media", "public:local:media", "public:remote", "public:remote:media");
+      List.of("direct", "public:remote", "public:remote:media");
 
-  /** People cannot read more posts at once. They see the newest. */
-  private static final int POSTS_AT_ONCE = 20;
+  /** Apps show a stream in each column, and have not more columns. */
+  private static final int PUBLIC_STREAMS_MAX = 20;
 
   /** Apps load further ones themselves when the user looks. */
   private static final int NOTIFICATIONS_AT_ONCE = 5;
 
-  private static final long UNKNOWN = -1;
   private static final String TYPE = "text/event-stream";
 
   private final AppRequest request;
 
-  /** The streams to which the app has subscribed. */
+  /** The streams to which the app has subscribed, without public ones. */
   private final Set<String> streams = new HashSet<>();
+
+  /** The public streams to which the app has subscribed, by {@link #name}. */
+  private final Map<List<String>, PublicStream> publicStreams = new LinkedHashMap<>();
 
   /** Null until the answer has begun. */
   private Response.Outlet client;
-
-  /** The app needs no public post up to this index. */
-  private long known = UNKNOWN;
-
-  private boolean reading;
 
   /** The index of the newest notification. */
   private long newestNotification;
@@ -78,13 +72,16 @@ final class LiveTimelines {
   /**
    * Opens a live answer. A web socket can subscribe to other streams later.
    *
-   * @param stream Mastodon's name for it; empty for the home timeline
+   * @param stream Mastodon's name for it. If it is empty, a web socket has no stream yet, and any
+   *     other client gets the home timeline
    */
   static CompletionStage<Response> open(AppRequest request, String stream) {
     LiveTimelines live = new LiveTimelines(request);
     String self = request.self();
-    if (!live.subscribe(stream.isEmpty() ? HOME : stream)) {
-      throw Status.INVALID_ARGUMENT.withDescription(unknown(stream)).asRuntimeException();
+    if (!stream.isEmpty()) {
+      live.subscribe(stream, request.value("tag"));
+    } else if (!request.http().opensSocket()) {
+      live.subscribe(HOME, "");
     }
     // Read the newest notification before the answer begins, so that the app gets all later ones.
     return NotificationEndpoints.read(request, Range.getDefaultInstance(), 1)
@@ -118,63 +115,86 @@ final class LiveTimelines {
     events.live().accept(client);
   }
 
-  /** Subscribes to a stream. Returns false if there is none of this name. */
-  private boolean subscribe(String stream) {
-    boolean isPublic = PUBLIC.contains(stream);
-    if (!isPublic && !SILENT.contains(stream) && !NOTIFICATIONS.contains(stream)) {
-      return false;
+  /**
+   * Subscribes to a stream.
+   *
+   * @throws StatusRuntimeException if there is no such stream
+   */
+  private void subscribe(String stream, String tag) {
+    if (PublicStream.has(stream)) {
+      if (publicStreams.size() == PUBLIC_STREAMS_MAX) {
+        throw AppRequest.impossible(
+            "this connection has %d public streams already".formatted(PUBLIC_STREAMS_MAX));
+      }
+      publicStreams.computeIfAbsent(
+          name(stream, tag), name -> new PublicStream(request, stream, tag));
+    } else if (SILENT.contains(stream) || NOTIFICATIONS.contains(stream)) {
+      streams.add(stream);
+    } else {
+      throw AppRequest.impossible(
+          "there is no live stream '%s', only '%s', 'public' and 'hashtag'"
+              .formatted(stream, HOME));
     }
-    if (isPublic && Collections.disjoint(streams, PUBLIC)) {
-      known = UNKNOWN;
-    }
-    streams.add(stream);
-    return true;
   }
 
-  private static String unknown(String stream) {
-    return "there is no live stream '%s', only '%s' and '%s'"
-        .formatted(stream, HOME, PUBLIC.get(0));
+  /** Returns how messages name the stream. */
+  private static List<String> name(String stream, String tag) {
+    return tag.isEmpty() ? List.of(stream) : List.of(stream, tag);
   }
 
   /** Handles a message of the app. Returns an error for it, or an empty text. */
   private String reply(String message) {
-    String type = "";
-    String stream = "";
+    JsonObject wish = new JsonObject();
     try {
-      if (JsonParser.parseString(message) instanceof JsonObject wish) {
-        type = text(wish, "type");
-        stream = text(wish, "stream");
+      if (JsonParser.parseString(message) instanceof JsonObject object) {
+        wish = object;
       }
     } catch (JsonParseException e) {
       // The app gets the same answer as for an object without these fields.
     }
-    if (type.equals("unsubscribe")) {
-      streams.remove(stream);
-      return "";
+    String stream = text(wish, "stream");
+    String tag = text(wish, "tag");
+    switch (text(wish, "type")) {
+      case "subscribe" -> {
+        try {
+          subscribe(stream, tag);
+        } catch (StatusRuntimeException e) {
+          return error(e.getStatus().getDescription());
+        }
+        tellPublic();
+        return "";
+      }
+      case "unsubscribe" -> {
+        streams.remove(stream);
+        publicStreams.remove(name(stream, tag));
+        return "";
+      }
+      default -> {
+        return error("a message is {\"type\":\"subscribe\",\"stream\":\"%s\"}".formatted(HOME));
+      }
     }
-    if (type.equals("subscribe") && subscribe(stream)) {
-      tellPublic();
-      return "";
-    }
-    String problem =
-        type.equals("subscribe")
-            ? unknown(stream)
-            : "a message is {\"type\":\"subscribe\",\"stream\":\"%s\"}".formatted(HOME);
-    return Json.object("error", problem, "status", 400).toString();
   }
 
   private static String text(JsonObject wish, String field) {
     return wish.get(field) instanceof JsonPrimitive text ? text.getAsString() : "";
   }
 
+  private static String error(String problem) {
+    return Json.object("error", problem, "status", 400).toString();
+  }
+
   /**
-   * Converts an event for the app. Returns an empty text if Mastodon has no such event, or if the
-   * app does not want it.
+   * Converts an event for the app's home timeline. Returns an empty text if Mastodon has no such
+   * event, or if the app does not want it.
    */
   private CompletionStage<String> onHomeEvent(WatchHomeTimelineResponse event) {
     tellPublic();
     newestNotification = Math.max(newestNotification, event.getInbox().getNewestIndex());
     tellNotifications();
+    long removed = event.getRemoved().getIndex();
+    if (removed != 0 && client != null) {
+      publicStreams.keySet().forEach(name -> tell("delete", new JsonPrimitive(removed), name));
+    }
     if (!streams.contains(HOME)) {
       return CompletableFuture.completedStage("");
     }
@@ -183,38 +203,22 @@ final class LiveTimelines {
           .statuses(List.of(event.getPost()))
           .thenApply(posts -> posts.isEmpty() ? "" : text("update", posts.get(0), List.of(HOME)));
     }
-    long removed = event.getRemoved().getIndex();
     return CompletableFuture.completedStage(
         removed == 0 ? "" : text("delete", new JsonPrimitive(removed), List.of(HOME)));
   }
 
-  /** Reads and sends new public posts. The first time, it only finds the newest index. */
+  /** Reads and sends new public posts. */
   private void tellPublic() {
-    if (client == null || reading || Collections.disjoint(streams, PUBLIC)) {
-      return;
+    if (client != null) {
+      publicStreams.forEach(
+          (name, stream) ->
+              stream.read(
+                  post -> {
+                    if (publicStreams.containsKey(name)) {
+                      tell("update", post, name);
+                    }
+                  }));
     }
-    reading = true;
-    boolean begins = known == UNKNOWN;
-    request
-        .call(
-            ParleyGrpc.getListPublicTimelineMethod(),
-            ListPublicTimelineRequest.newBuilder()
-                .setPageSize(begins ? 1 : POSTS_AT_ONCE)
-                .setRange(Range.newBuilder().setAfter(begins ? 0 : known))
-                .setViewer(request.viewer())
-                .build())
-        .thenCompose(
-            found ->
-                request
-                    .statuses(begins ? List.of() : found.getPostsList())
-                    .thenAccept(posts -> tellPublic(found.getPostsList(), posts)))
-        // After a failure, the next event reads the same posts again.
-        .whenComplete((done, why) -> reading = false);
-  }
-
-  private void tellPublic(List<Post> found, JsonArray posts) {
-    known = found.isEmpty() ? Math.max(0, known) : found.get(0).getIndex();
-    tell("update", posts, PUBLIC);
   }
 
   /** Reads and sends new notifications. */
@@ -233,7 +237,12 @@ final class LiveTimelines {
         .thenAccept(
             found -> {
               knownNotification = newest;
-              tell("notification", found, NOTIFICATIONS);
+              for (int i = found.size() - 1; i >= 0; i--) {
+                JsonElement notification = found.get(i);
+                NOTIFICATIONS.stream()
+                    .filter(streams::contains)
+                    .forEach(stream -> tell("notification", notification, List.of(stream)));
+              }
             })
         .whenComplete(
             (done, why) -> {
@@ -244,17 +253,13 @@ final class LiveTimelines {
             });
   }
 
-  /** Sends events, the oldest first, if the app has subscribed to one of their streams. */
-  private void tell(String event, JsonArray newestFirst, List<String> names) {
-    List<String> wanted = names.stream().filter(streams::contains).toList();
-    for (int i = newestFirst.size() - 1; i >= 0 && !wanted.isEmpty(); i--) {
-      client.add(text(event, newestFirst.get(i), wanted));
-    }
+  private void tell(String event, JsonElement data, List<String> name) {
+    client.add(text(event, data, name));
   }
 
-  private String text(String event, JsonElement data, List<String> names) {
+  private String text(String event, JsonElement data, List<String> name) {
     return request.http().opensSocket()
-        ? Json.object("stream", names, "event", event, "payload", data.toString()).toString()
+        ? Json.object("stream", name, "event", event, "payload", data.toString()).toString()
         : "event: %s\ndata: %s\n\n".formatted(event, data);
   }
 }

@@ -6,11 +6,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.grpc.Status;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import parley.frontend.pictures.PictureFile;
+import parley.frontend.pictures.PictureSize;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.frontend.web.Router;
@@ -28,11 +26,7 @@ import parley.proto.v1.GetClusterRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Reaction;
 
-/**
- * Connects each path of Mastodon's client API with the method that answers it. Apps also ask for
- * many things that Parley lacks. They get empty lists, or an error if they want to change
- * something.
- */
+/** Connects each path of Mastodon's client API with the method that answers it. */
 public final class MastodonApi {
   /**
    * Apps read the version first, to learn which calls they may make. Mastodon.py reads only its
@@ -54,46 +48,27 @@ public final class MastodonApi {
    */
   private static final List<String> PICTURE_TYPES = List.of("image/jpeg", "image/png", "image/gif");
 
-  /**
-   * Parley accepts larger pictures. But apps that read this limit make theirs smaller before they
-   * send them.
-   */
-  private static final int PIXELS_MAX = 2_048 * 2_048;
-
   private static final int PAGE_MAX = 40;
 
   private static final Pattern LINK = Pattern.compile("^\\s*https?://", Pattern.CASE_INSENSITIVE);
 
-  private static final List<String> EMPTY_LISTS =
+  private static final List<String> STREAM_PATHS =
       List.of(
-          "/api/v1/accounts/familiar_followers",
-          "/api/v1/accounts/{id}/featured_tags",
-          "/api/v1/accounts/{id}/lists",
-          "/api/v1/announcements",
-          "/api/v1/blocks",
-          "/api/v1/conversations",
-          "/api/v1/custom_emojis",
-          "/api/v1/domain_blocks",
-          "/api/v1/filters",
-          "/api/v1/follow_requests",
-          "/api/v1/followed_tags",
-          "/api/v1/instance/peers",
-          "/api/v1/instance/rules",
-          "/api/v1/lists",
-          "/api/v1/scheduled_statuses",
-          "/api/v1/trends/links",
-          "/api/v1/trends/statuses",
-          "/api/v1/trends/tags",
-          "/api/v2/filters",
-          "/api/v2/suggestions");
+          "user",
+          "user/notification",
+          "public",
+          "public/local",
+          "public/remote",
+          "hashtag",
+          "hashtag/local",
+          "direct");
 
-  /**
-   * The format of HTTP's header. Apps subtract this time from that of the reset, so their own
-   * clocks do not matter.
-   */
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.ENGLISH)
-          .withZone(ZoneOffset.UTC);
+  /** Errors that tell people what to do differently. */
+  private static final Set<Status.Code> FOR_PEOPLE =
+      Set.of(
+          Status.Code.INVALID_ARGUMENT,
+          Status.Code.ALREADY_EXISTS,
+          Status.Code.FAILED_PRECONDITION);
 
   private final Router router;
   private final LongSupplier clusterMs;
@@ -117,11 +92,13 @@ public final class MastodonApi {
 
   private void addAll(OAuth oauth, NotificationEndpoints notificationEndpoints) {
     add("GET /api/v1/instance", this::instance);
-    add("GET /api/v1/instance/", this::instance);
     add("GET /api/v2/instance", this::instance2);
 
-    add("GET /.well-known/nodeinfo", MastodonApi::nodeInfos);
-    add("GET /nodeinfo/2.0", MastodonApi::nodeInfo);
+    add("GET /.well-known/nodeinfo", DiscoveryEndpoints::nodeInfos);
+    add("GET /nodeinfo/2.0", DiscoveryEndpoints::nodeInfo);
+    add("GET /.well-known/host-meta", DiscoveryEndpoints::hostMeta);
+    add("GET /.well-known/webfinger", DiscoveryEndpoints::webFinger);
+    add("GET /.well-known/oauth-authorization-server", OAuth::describe);
 
     add("POST /api/v1/apps", oauth::register);
     add("GET /api/v1/apps/verify_credentials", oauth::verify);
@@ -131,12 +108,13 @@ public final class MastodonApi {
     add("POST /oauth/token", oauth::token);
     add("POST /oauth/revoke", oauth::revoke);
 
-    EMPTY_LISTS.forEach(path -> add("GET " + path, request -> done(Json.array(List.of()))));
+    MissingFeatures.addTo(this::add);
     add("GET /api/v1/preferences", request -> done(preferences()));
 
     add("GET /api/v1/accounts/verify_credentials", AccountEndpoints::self);
     addUpload("PATCH /api/v1/accounts/update_credentials", AccountEndpoints::update);
     add("DELETE /api/v1/profile/avatar", AccountEndpoints::removeAvatar);
+    add("DELETE /api/v1/profile/header", AccountEndpoints::self);
     add("GET /api/v1/accounts/relationships", AccountEndpoints::relationships);
     add("GET /api/v1/accounts/lookup", AccountEndpoints::named);
     add("GET /api/v1/accounts/search", AccountEndpoints::search);
@@ -148,8 +126,6 @@ public final class MastodonApi {
     add("POST /api/v1/accounts/{id}/unfollow", AccountEndpoints::unfollow);
     add("POST /api/v1/accounts/{id}/mute", AccountEndpoints::mute);
     add("POST /api/v1/accounts/{id}/unmute", AccountEndpoints::unmute);
-    add("POST /api/v1/accounts/{id}/block", AccountEndpoints::block);
-    add("POST /api/v1/accounts/{id}/{action}", MastodonApi::refuse);
     add("GET /api/v1/mutes", AccountEndpoints::muted);
 
     add("GET /api/v1/timelines/home", StatusEndpoints::home);
@@ -158,7 +134,9 @@ public final class MastodonApi {
     add("GET /api/v1/statuses", StatusEndpoints::some);
     add("POST /api/v1/statuses", StatusEndpoints::create);
     add("GET /api/v1/statuses/{id}", StatusEndpoints::one);
+    add("PUT /api/v1/statuses/{id}", StatusEndpoints::edit);
     add("DELETE /api/v1/statuses/{id}", StatusEndpoints::remove);
+    add("GET /api/v1/statuses/{id}/source", StatusEndpoints::source);
     add("GET /api/v1/statuses/{id}/context", StatusEndpoints::thread);
     addUpload("POST /api/v1/media", MediaEndpoints::create);
     addUpload("POST /api/v2/media", MediaEndpoints::create);
@@ -168,13 +146,11 @@ public final class MastodonApi {
     addReaction("favourite", Reaction.LIKE);
     addReaction("bookmark", Reaction.BOOKMARK);
     addReaction("reblog", Reaction.BOOST);
-    add("POST /api/v1/statuses/{id}/{action}", MastodonApi::refuse);
     add("GET /api/v1/statuses/{id}/favourited_by", r -> ReactionEndpoints.users(r, Reaction.LIKE));
     add("GET /api/v1/statuses/{id}/reblogged_by", r -> ReactionEndpoints.users(r, Reaction.BOOST));
     add("GET /api/v1/favourites", request -> ReactionEndpoints.posts(request, Reaction.LIKE));
     add("GET /api/v1/bookmarks", request -> ReactionEndpoints.posts(request, Reaction.BOOKMARK));
     add("GET /api/v1/tags/{tag}", TagEndpoints::one);
-    add("POST /api/v1/tags/{tag}/{action}", MastodonApi::refuse);
 
     add("GET /api/v1/notifications", NotificationEndpoints::list);
     add("GET /api/v1/notifications/unread_count", NotificationEndpoints::countUnread);
@@ -186,17 +162,23 @@ public final class MastodonApi {
     add("GET /api/v2/search", MastodonApi::search);
 
     add("GET /api/v1/streaming", request -> LiveTimelines.open(request, request.value("stream")));
-    add("GET /api/v1/streaming/user", request -> LiveTimelines.open(request, "user"));
-    add(
-        "GET /api/v1/streaming/user/notification",
-        request -> LiveTimelines.open(request, "user:notification"));
-    add("GET /api/v1/streaming/public", request -> LiveTimelines.open(request, "public"));
-    add(
-        "GET /api/v1/streaming/public/local",
-        request -> LiveTimelines.open(request, "public:local"));
+    STREAM_PATHS.forEach(
+        path ->
+            add(
+                "GET /api/v1/streaming/" + path,
+                request -> LiveTimelines.open(request, path.replace('/', ':'))));
     add(
         "GET /api/v1/streaming/health",
         request -> CompletableFuture.completedStage(Response.text("text/plain", "OK")));
+    // Programs may ask whether these paths exist, whatever the action is.
+    router.add("POST /api/v1/accounts/{id}/{action}", MastodonApi::notFound);
+    router.add("POST /api/v1/statuses/{id}/{action}", MastodonApi::notFound);
+    router.addArea("/api/", MastodonApi::notFound);
+  }
+
+  private static CompletionStage<Response> notFound(Request request) {
+    return CompletableFuture.completedStage(
+        Response.error(404, Status.Code.NOT_FOUND.name(), "Record not found", ""));
   }
 
   private void addReaction(String action, Reaction reaction) {
@@ -230,8 +212,9 @@ public final class MastodonApi {
    */
   private Response refusal(AppRequest request, Throwable why) {
     Status status = Status.fromThrowable(why);
-    if (status.getCode() == Status.Code.INVALID_ARGUMENT) {
-      return Response.error(422, status.getCode().name(), status.getDescription(), "");
+    if (FOR_PEOPLE.contains(status.getCode())) {
+      return Response.error(
+          422, status.getCode().name(), AppRequest.sentence(status.getDescription()), "");
     }
     if (status.getCode() == Status.Code.NOT_FOUND && request.isFromNobody(why)) {
       return Response.refusal(
@@ -243,7 +226,8 @@ public final class MastodonApi {
 
   /**
    * Adds Mastodon's rate limit headers, without which programs end instead of waiting. Parley has
-   * no quota for a period. After the pause, one request will succeed.
+   * no quota for a period. After the pause, one request will succeed. Apps subtract the time of the
+   * answer from that of the reset, so their own clocks do not matter.
    */
   private Response limited(Response refusal) {
     long nowMs = clusterMs.getAsLong();
@@ -252,17 +236,11 @@ public final class MastodonApi {
         .with("x-ratelimit-limit", "1")
         .with("x-ratelimit-remaining", "0")
         .with("x-ratelimit-reset", Entities.time(nowMs + TimeUnit.SECONDS.toMillis(pauseS)))
-        .with("date", DATE.format(Instant.ofEpochMilli(nowMs)));
+        .sentAt(nowMs);
   }
 
   private static CompletionStage<Response> done(JsonElement answer) {
     return CompletableFuture.completedStage(Response.json(answer));
-  }
-
-  private static CompletionStage<Response> refuse(AppRequest request) {
-    throw Status.INVALID_ARGUMENT
-        .withDescription("Parley has no '%s'".formatted(request.http().part("action")))
-        .asRuntimeException();
   }
 
   private static CompletionStage<Response> search(AppRequest request) {
@@ -279,7 +257,7 @@ public final class MastodonApi {
             : CompletableFuture.completedStage(new JsonArray());
     CompletionStage<JsonArray> tags =
         List.of("", "hashtags").contains(type) && !isLink
-            ? TagEndpoints.search(request)
+            ? TagEndpoints.search(request, pageLinks)
             : CompletableFuture.completedStage(new JsonArray());
     JsonObject found = new JsonObject();
     return accounts
@@ -292,47 +270,6 @@ public final class MastodonApi {
               found.add("hashtags", hashtags);
               return Response.json(found);
             });
-  }
-
-  /** Answers with the address of this server's description. Some apps ask for it first. */
-  private static CompletionStage<Response> nodeInfos(AppRequest request) {
-    return done(
-        object(
-            "links",
-            List.of(
-                object(
-                    "rel",
-                    "http://nodeinfo.diaspora.software/ns/schema/2.0",
-                    "href",
-                    request.http().origin() + "/nodeinfo/2.0"))));
-  }
-
-  private static CompletionStage<Response> nodeInfo(AppRequest request) {
-    return request
-        .call(ParleyGrpc.getGetClusterMethod(), GetClusterRequest.getDefaultInstance())
-        .thenApply(
-            cluster ->
-                Response.json(
-                    object(
-                        "version", "2.0",
-                        "software", object("name", "parley", "version", version(cluster)),
-                        "protocols", List.of(),
-                        "services", object("inbound", List.of(), "outbound", List.of()),
-                        "openRegistrations", false,
-                        "usage",
-                            object(
-                                "users", object("total", cluster.getUsers()),
-                                "localPosts", cluster.getPosts()),
-                        // Tells apps that do not know Parley to treat it like Mastodon.
-                        "metadata", object("upstream", object("name", "mastodon")))));
-  }
-
-  private static String version(Cluster cluster) {
-    return cluster.getHostsList().stream()
-        .filter(host -> host.getId() == cluster.getAnsweringHost())
-        .map(Cluster.Host::getVersion)
-        .findFirst()
-        .orElse("");
   }
 
   private CompletionStage<Response> instance(AppRequest request) {
@@ -404,7 +341,8 @@ public final class MastodonApi {
   private JsonObject configuration(String origin) {
     return object(
         "urls", object("streaming", streaming(origin)),
-        "accounts", object("max_featured_tags", 0),
+        "accounts",
+            object("max_featured_tags", 0, "max_pinned_statuses", 0, "max_profile_fields", 0),
         "statuses",
             object(
                 "max_characters",
@@ -422,7 +360,7 @@ public final class MastodonApi {
                 "image_size_limit",
                 PictureFile.BYTES_MAX,
                 "image_matrix_limit",
-                PIXELS_MAX,
+                PictureSize.SENT_MAX,
                 "video_size_limit",
                 0,
                 "video_frame_rate_limit",

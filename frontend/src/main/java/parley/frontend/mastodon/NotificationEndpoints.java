@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.proto.v1.ListHomeTimelineRequest;
@@ -38,7 +36,6 @@ final class NotificationEndpoints {
 
   private static final String HOME = "home";
   private static final String NOTIFICATIONS = "notifications";
-  private static final Pattern LAST_READ = Pattern.compile("\"last_read_id\"\\s*:\\s*\"?(\\d+)");
 
   private final LongSupplier clusterMs;
 
@@ -248,10 +245,9 @@ final class NotificationEndpoints {
     return marked.thenCompose(done -> markers(request));
   }
 
-  /** Reads a marker from JSON or from a form; 0 if the app has sent none. */
+  /** Reads a marker; 0 if the app has sent none. */
   private static long lastRead(AppRequest request, String timeline) {
-    Matcher inJson = LAST_READ.matcher(request.value(timeline));
-    String id = inJson.find() ? inJson.group(1) : request.value(timeline + "[last_read_id]");
+    String id = request.value(timeline + "[last_read_id]");
     return id.isEmpty() ? 0 : AppRequest.id(id);
   }
 }

@@ -44,6 +44,9 @@ import parley.proto.v1.User;
 final class OAuth {
   private static final long CODE_MS = TimeUnit.MINUTES.toMillis(10);
 
+  /** The scopes of all tokens. */
+  private static final List<String> SCOPES = List.of("read", "write", "follow");
+
   /** The text in a code. */
   private static final Pattern CODE =
       Pattern.compile(
@@ -81,7 +84,7 @@ final class OAuth {
   private static final String FORM =
       """
       <h1>Sign in to Parley</h1>
-      <p><b><bdi>%s</bdi></b> wants to access your account: it can read your timeline, post and follow people as you. %s</p>
+      <p><b><bdi translate="no">%s</bdi></b> wants to access your account: it can read your timeline, post and follow people as you. %s</p>
       <form method="post" action="/oauth/authorize" class="narrow">
         %s
         <label class="field"><span>Username</span>
@@ -105,8 +108,7 @@ final class OAuth {
   /** Registers an app. */
   CompletionStage<Response> register(AppRequest request) {
     List<String> redirects =
-        Stream.of("redirect_uris", "redirect_uris[]")
-            .flatMap(field -> request.http().values(field).stream())
+        request.all("redirect_uris").stream()
             .flatMap(uris -> Arrays.stream(uris.strip().split("\\s+")))
             .toList();
     App.Registration registration = App.register(request.value("client_name"), redirects);
@@ -115,7 +117,7 @@ final class OAuth {
             Json.object(
                 "id", "1",
                 "name", registration.app().name(),
-                "website", request.http().value("website").orElse(null),
+                "website", request.has("website") ? request.value("website") : null,
                 "scopes", List.of(scope(request).split(" ")),
                 "redirect_uri", String.join("\n", redirects),
                 "redirect_uris", redirects,
@@ -124,15 +126,45 @@ final class OAuth {
                 "vapid_key", "")));
   }
 
+  /** Describes these calls, as RFC 8414 says. Some apps use {@code code_challenge} only then. */
+  static CompletionStage<Response> describe(AppRequest request) {
+    String origin = request.http().origin();
+    return done(
+        Response.json(
+            Json.object(
+                "issuer",
+                origin + "/",
+                "authorization_endpoint",
+                origin + "/oauth/authorize",
+                "token_endpoint",
+                origin + "/oauth/token",
+                "revocation_endpoint",
+                origin + "/oauth/revoke",
+                "app_registration_endpoint",
+                origin + "/api/v1/apps",
+                "scopes_supported",
+                SCOPES,
+                "response_types_supported",
+                List.of("code"),
+                "response_modes_supported",
+                List.of("query"),
+                "grant_types_supported",
+                List.of("authorization_code", "password", "client_credentials"),
+                "token_endpoint_auth_methods_supported",
+                List.of("client_secret_basic", "client_secret_post"),
+                "code_challenge_methods_supported",
+                List.of("S256"))));
+  }
+
   /** Returns the scope of a token. It is always the whole account, so tell the app. */
   private static String granted(String asked) {
-    return Stream.concat(Stream.of(asked.split(" ")), Stream.of("read", "write", "follow"))
+    return Stream.concat(Stream.of(asked.split(" ")), SCOPES.stream())
         .distinct()
         .collect(Collectors.joining(" "));
   }
 
   private static String scope(AppRequest request) {
-    String asked = request.value("scope") + " " + String.join(" ", request.http().values("scopes"));
+    String asked = request.value("scope") + " " + String.join(" ", request.all("scopes"));
     return asked.isBlank() ? "read" : asked.strip().replaceAll("\\s+", " ");
   }
 
@@ -151,7 +183,8 @@ final class OAuth {
                   (token, why) ->
                       why == null
                           ? handOver(request, app, token)
-                          : form(request, app, refusal(why).getDescription()).withStatus(403));
+                          : form(request, app, AppRequest.sentence(refusal(why).getDescription()))
+                              .withStatus(403));
         });
   }
 
@@ -191,7 +224,7 @@ final class OAuth {
     String redirect = request.value("redirect_uri");
     if (redirect.equals(App.BY_HAND)) {
       return page(
-          "<h1>Almost done</h1><p>Copy this code to %s:</p><p class=\"text\"><code>%s</code></p>"
+          "<h1>Almost done</h1><p>Copy this code to %s:</p><p class=\"text\"><code translate=\"no\">%s</code></p>"
               .formatted(Html.escape(app.name()), code));
     }
     String state = request.value("state");
@@ -210,7 +243,7 @@ final class OAuth {
     try {
       return answer.get();
     } catch (StatusRuntimeException e) {
-      String why = Html.escape(e.getStatus().getDescription());
+      String why = Html.escape(AppRequest.sentence(e.getStatus().getDescription()));
       return done(
           page("<h1>This app can’t sign in</h1><p class=\"problem\">%s</p>".formatted(why))
               .withStatus(400));
@@ -334,7 +367,7 @@ final class OAuth {
         "website",
         null,
         "scopes",
-        List.of("read", "write", "follow"),
+        SCOPES,
         "redirect_uri",
         String.join("\n", redirects),
         "redirect_uris",
@@ -396,7 +429,8 @@ final class OAuth {
   }
 
   private static Response refuse(String code, String why) {
-    return Response.json(Json.object("error", code, "error_description", why)).withStatus(400);
+    return Response.json(Json.object("error", code, "error_description", AppRequest.sentence(why)))
+        .withStatus(400);
   }
 
   /**

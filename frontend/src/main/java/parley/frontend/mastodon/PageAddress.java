@@ -102,6 +102,9 @@ record PageAddress(String host, String name, long index) {
     return request
         .findPost(index)
         .thenApply(
-            found -> found.stream().filter(post -> Entities.bringer(post).equals(name)).toList());
+            found ->
+                found.stream()
+                    .filter(post -> Entities.bringer(post).equalsIgnoreCase(name))
+                    .toList());
   }
 }

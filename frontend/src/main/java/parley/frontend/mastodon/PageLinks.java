@@ -1,13 +1,14 @@
 package parley.frontend.mastodon;
 
 import com.google.gson.JsonArray;
-import io.grpc.Status;
 import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,7 +20,10 @@ record PageLinks(AppRequest request, int limit) {
   private static final String OLDER = "max_id";
   private static final String NEWER = "min_id";
   private static final String NEWEST = "since_id";
-  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+
+  /** A search ends after so many results, because each page reads all results before it again. */
+  private static final int RESULTS_MAX = 2_000;
+
   private static final Pattern TOKEN = Pattern.compile("\\d{1,200}");
 
   /**
@@ -28,27 +32,36 @@ record PageLinks(AppRequest request, int limit) {
    * @param most the largest size; the default is half of it
    */
   static PageLinks of(AppRequest request, int most) {
-    String limit = request.value("limit");
-    if (!limit.isEmpty() && !NUMBER.matcher(limit).matches()) {
-      throw invalid("limit", limit);
-    }
-    long asked = limit.isEmpty() ? most / 2 : Long.parseLong(limit);
+    long asked = request.number("limit", most / 2);
     return new PageLinks(request, (int) Math.max(1, Math.min(asked, most)));
   }
 
   /** Returns the range that the app wants from a list whose ids are indexes. */
   Range range() {
-    long after = id(NEWER);
+    // Ids begin with 1, and parley.v1 takes 0 for no limit. So 1 stands for an empty page.
     return Range.newBuilder()
-        .setBefore(id(OLDER))
-        .setAfter(Math.max(after, id(NEWEST)))
-        .setOldest(after > 0)
+        .setBefore(has(OLDER) ? Math.max(1, id(OLDER)) : 0)
+        .setAfter(Math.max(id(NEWER), id(NEWEST)))
+        .setOldest(has(NEWER))
         .build();
+  }
+
+  private boolean has(String name) {
+    return !request.value(name).isEmpty();
   }
 
   /** Returns the range for such a list, unless a page token already contains it. */
   Range range(String token) {
     return token.isEmpty() ? range() : Range.getDefaultInstance();
+  }
+
+  /** Reads the results of a search that the app wants: the page after the first {@code offset}. */
+  <T> CompletionStage<List<T>> results(ForwardPage.Source<T> source) {
+    long offset = id("offset");
+    return offset >= RESULTS_MAX
+        ? CompletableFuture.completedStage(List.of())
+        : ForwardPage.first(source, (int) offset + limit)
+            .thenApply(all -> all.stream().skip(offset).limit(limit).toList());
   }
 
   /** Returns the page token that a link had in place of an id, for a {@link ForwardPage}. */
@@ -70,20 +83,7 @@ record PageLinks(AppRequest request, int limit) {
   }
 
   private long id(String name) {
-    String value = request.value(name);
-    if (value.isEmpty()) {
-      return 0;
-    }
-    if (!NUMBER.matcher(value).matches()) {
-      throw invalid(name, value);
-    }
-    return Long.parseLong(value);
-  }
-
-  private static RuntimeException invalid(String name, String value) {
-    return Status.INVALID_ARGUMENT
-        .withDescription("the %s %s is no number".formatted(name, value))
-        .asRuntimeException();
+    return request.number(name, 0);
   }
 
   /**
@@ -99,7 +99,7 @@ record PageLinks(AppRequest request, int limit) {
     String newer = link(NEWER, Long.toString(indexes.get(0)), "prev");
     String older = link(OLDER, Long.toString(indexes.get(indexes.size() - 1)), "next");
     // Put the next page first, because toot reads only the first link.
-    return linked(elements, more || id(NEWER) > 0 ? older + ", " + newer : newer);
+    return linked(elements, more || has(NEWER) ? older + ", " + newer : newer);
   }
 
   /**

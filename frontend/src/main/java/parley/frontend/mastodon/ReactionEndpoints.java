@@ -85,19 +85,25 @@ final class ReactionEndpoints {
 
   /** Lists the users who have reacted to a post. */
   static CompletionStage<Response> users(AppRequest request, Reaction reaction) {
-    return AccountEndpoints.list(
-        request,
-        (size, token) ->
-            request
-                .call(
-                    ParleyGrpc.getListReactorsMethod(),
-                    ListReactorsRequest.newBuilder()
-                        .setIndex(request.id())
-                        .setReaction(reaction)
-                        .setPageSize(size)
-                        .setPageToken(token)
-                        .build())
-                .thenApply(
-                    found -> new ForwardPage<>(found.getUsersList(), found.getNextPageToken())));
+    return request
+        .post(request.id())
+        .thenCompose(
+            post ->
+                AccountEndpoints.list(
+                    request,
+                    (size, token) ->
+                        request
+                            .call(
+                                ParleyGrpc.getListReactorsMethod(),
+                                ListReactorsRequest.newBuilder()
+                                    .setIndex(post.getIndex())
+                                    .setReaction(reaction)
+                                    .setPageSize(size)
+                                    .setPageToken(token)
+                                    .build())
+                            .thenApply(
+                                found ->
+                                    new ForwardPage<>(
+                                        found.getUsersList(), found.getNextPageToken()))));
   }
 }

@@ -1,8 +1,6 @@
 package parley.frontend.mastodon;
 
 import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
+import parley.log.More;
+import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.CreatePostRequest.ShownPicture;
 import parley.proto.v1.DeletePostRequest;
@@ -31,10 +31,9 @@ import parley.proto.v1.SearchPostsRequest;
 final class StatusEndpoints {
   private static final int PAGE_MAX = 40;
 
-  /** Parameters that are refused. */
-  private static final List<String> IMPOSSIBLE = List.of("poll", "poll[options][]", "scheduled_at");
-
   private static final int KEY_BYTES_MAX = 64;
+
+  private static final int TAGS_MAX = 4;
 
   private StatusEndpoints() {}
 
@@ -88,26 +87,32 @@ final class StatusEndpoints {
             author ->
                 answer(
                     pageLinks,
-                    (size, token) ->
-                        request
-                            .call(
-                                ParleyGrpc.getListPostsMethod(),
-                                ListPostsRequest.newBuilder()
-                                    .setAuthor(author.getName())
-                                    .setPageSize(size)
-                                    .setPageToken(token)
-                                    .setRange(pageLinks.range(token))
-                                    .setViewer(request.viewer())
-                                    .setWithBoosts(!request.flag("exclude_reblogs"))
-                                    .setWithoutReplies(request.flag("exclude_replies"))
-                                    .build())
-                            .thenApply(
-                                found ->
-                                    new ForwardPage<>(
-                                        found.getPostsList(), found.getNextPageToken()))));
+                    !request.value("tagged").isEmpty()
+                        ? list(
+                            pageLinks,
+                            SearchPostsRequest.newBuilder()
+                                .setTag(request.value("tagged"))
+                                .setAuthor(author.getName()))
+                        : (size, token) ->
+                            request
+                                .call(
+                                    ParleyGrpc.getListPostsMethod(),
+                                    ListPostsRequest.newBuilder()
+                                        .setAuthor(author.getName())
+                                        .setPageSize(size)
+                                        .setPageToken(token)
+                                        .setRange(pageLinks.range(token))
+                                        .setViewer(request.viewer())
+                                        .setWithBoosts(!request.flag("exclude_reblogs"))
+                                        .setWithoutReplies(request.flag("exclude_replies"))
+                                        .build())
+                                .thenApply(
+                                    found ->
+                                        new ForwardPage<>(
+                                            found.getPostsList(), found.getNextPageToken()))));
   }
 
-  /** Lists the posts with a tag. */
+  /** Lists the posts with a tag, or with several. */
   static CompletionStage<Response> tagged(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
     if (request.flag("remote")) {
@@ -115,28 +120,25 @@ final class StatusEndpoints {
     }
     return answer(
         pageLinks,
-        (size, token) ->
-            request
-                .call(
-                    ParleyGrpc.getSearchPostsMethod(),
-                    SearchPostsRequest.newBuilder()
-                        .setTag(request.http().part("tag"))
-                        .setPageSize(size)
-                        .setPageToken(token)
-                        .setRange(pageLinks.range(token))
-                        .setViewer(request.viewer())
-                        .build())
-                .thenApply(
-                    found -> new ForwardPage<>(found.getPostsList(), found.getNextPageToken())));
+        list(
+            pageLinks,
+            SearchPostsRequest.newBuilder()
+                .setTag(request.http().part("tag"))
+                .addAllOrTags(tags(request, "any"))
+                .addAllAndTags(tags(request, "all"))
+                .addAllNotTags(tags(request, "none"))));
   }
 
-  /**
-   * Answers with a page of a list. If the app wants media only, it leaves out posts without
-   * pictures.
-   */
+  /** Reads further tags. Like Mastodon, it ignores all after the fourth. */
+  private static List<String> tags(AppRequest request, String field) {
+    return request.all(field).stream().limit(TAGS_MAX).toList();
+  }
+
+  /** Answers with a page of a list. */
   private static CompletionStage<Response> answer(
       PageLinks pageLinks, ForwardPage.Source<Post> list) {
     boolean isAlbum = pageLinks.request().flag("only_media");
+    boolean hasReplies = !pageLinks.request().flag("exclude_replies");
     return ForwardPage.find(
             (size, token) ->
                 list.read(size, token)
@@ -145,11 +147,16 @@ final class StatusEndpoints {
                             new ForwardPage<>(
                                 page.items().stream()
                                     .filter(post -> !isAlbum || post.getPicturesCount() > 0)
+                                    .filter(post -> hasReplies || !answersAnother(post))
                                     .toList(),
                                 page.next())),
             pageLinks.limit(),
             "")
         .thenCompose(page -> answer(pageLinks, page.items(), !page.next().isEmpty()));
+  }
+
+  private static boolean answersAnother(Post post) {
+    return !post.hasBoost() && !List.of("", post.getAuthor()).contains(post.getReplyToAuthor());
   }
 
   private static CompletionStage<Response> answer(
@@ -169,20 +176,46 @@ final class StatusEndpoints {
         .thenCompose(request::statuses);
   }
 
-  /** Finds the newest posts with the words in the query. */
+  /** Finds the newest posts with the words in the query, of everybody or of one account. */
   static CompletionStage<JsonArray> search(AppRequest request, PageLinks pageLinks) {
-    if (!request.value("offset").isEmpty()) {
-      return CompletableFuture.completedStage(new JsonArray());
+    String account = request.value("account_id");
+    if (account.isEmpty()) {
+      return search(request, pageLinks, "");
     }
     return request
-        .call(
-            ParleyGrpc.getSearchPostsMethod(),
-            SearchPostsRequest.newBuilder()
-                .setQuery(request.value("q"))
-                .setPageSize(pageLinks.limit())
-                .setViewer(request.viewer())
-                .build())
-        .thenCompose(found -> request.statuses(found.getPostsList()));
+        .users(BatchGetUsersRequest.newBuilder().addIds(AppRequest.id(account)))
+        .thenCompose(
+            found ->
+                found.isEmpty()
+                    ? CompletableFuture.completedStage(new JsonArray())
+                    : search(request, pageLinks, found.get(0).getName()));
+  }
+
+  private static CompletionStage<JsonArray> search(
+      AppRequest request, PageLinks pageLinks, String author) {
+    return pageLinks
+        .results(
+            list(
+                pageLinks,
+                SearchPostsRequest.newBuilder().setQuery(request.value("q")).setAuthor(author)))
+        .thenCompose(request::statuses);
+  }
+
+  /** Returns the list of posts that a search finds. */
+  private static ForwardPage.Source<Post> list(
+      PageLinks pageLinks, SearchPostsRequest.Builder search) {
+    AppRequest request = pageLinks.request();
+    return (size, token) ->
+        request
+            .call(
+                ParleyGrpc.getSearchPostsMethod(),
+                search
+                    .setPageSize(size)
+                    .setPageToken(token)
+                    .setRange(pageLinks.range(token))
+                    .setViewer(request.viewer())
+                    .build())
+            .thenApply(found -> new ForwardPage<>(found.getPostsList(), found.getNextPageToken()));
   }
 
   static CompletionStage<Response> one(AppRequest request) {
@@ -191,15 +224,15 @@ final class StatusEndpoints {
 
   /** Reads some posts by their ids, and leaves out those that do not exist. */
   static CompletionStage<Response> some(AppRequest request) {
-    List<String> ids = request.all("id");
+    List<Long> ids = request.ids("id");
     if (ids.size() > PAGE_MAX) {
       throw AppRequest.impossible("ask for %d posts at most".formatted(PAGE_MAX));
     }
     CompletionStage<List<Post>> all = CompletableFuture.completedStage(new ArrayList<>());
-    for (String id : ids) {
+    for (long id : ids) {
       all =
           all.thenCombine(
-              request.findPost(AppRequest.id(id)),
+              request.findPost(id),
               (posts, found) -> {
                 posts.addAll(found);
                 return posts;
@@ -257,14 +290,27 @@ final class StatusEndpoints {
     }
   }
 
+  /** Answers with the text of a post as its author has written it. */
+  static CompletionStage<Response> source(AppRequest request) {
+    return request
+        .post(request.id())
+        .thenApply(
+            post ->
+                Response.json(
+                    Json.object(
+                        "id", Long.toString(post.getIndex()),
+                        "text", post.getText(),
+                        "spoiler_text", post.getWarning())));
+  }
+
+  static CompletionStage<Response> edit(AppRequest request) {
+    return CompletableFuture.failedFuture(
+        AppRequest.impossible("to change a post, delete it and write it anew"));
+  }
+
   static CompletionStage<Response> create(AppRequest request) {
     checkVisibility(request);
-    for (String field : IMPOSSIBLE) {
-      if (!request.value(field).isEmpty()) {
-        throw AppRequest.impossible(
-            "posts have text and pictures, and are published at once: they cannot have " + field);
-      }
-    }
+    MissingFeatures.refuseSettings(request);
     String text = request.value("status");
     String warning = request.value("spoiler_text");
     List<ShownPicture> pictures = pictures(request);
@@ -273,7 +319,7 @@ final class StatusEndpoints {
       warning = "";
     }
     if (isBlank(text) && pictures.isEmpty()) {
-      throw AppRequest.impossible("the post is empty: put its text into status");
+      throw AppRequest.impossible("The post is empty. Write something, or add a picture.");
     }
     String replyTo = request.value("in_reply_to_id");
     return request
@@ -283,6 +329,9 @@ final class StatusEndpoints {
                 .setAuthor(request.self())
                 .setText(text)
                 .setWarning(isBlank(warning) ? "" : warning)
+                .setSensitive(request.flag("sensitive"))
+                .setUnlisted(request.value("visibility").equals("unlisted"))
+                .setLanguage(language(request))
                 .setReplyTo(replyTo.isEmpty() ? 0 : AppRequest.id(replyTo))
                 .setRequestId(requestId(request))
                 .addAllPictures(pictures)
@@ -293,11 +342,8 @@ final class StatusEndpoints {
   /** Reads the pictures of a post. An app may send their descriptions again. */
   private static List<ShownPicture> pictures(AppRequest request) {
     Map<String, String> descriptions = new HashMap<>();
-    for (JsonObject attributes : request.objects("media_attributes")) {
-      if (attributes.get("id") instanceof JsonPrimitive id
-          && attributes.get("description") instanceof JsonPrimitive description) {
-        descriptions.put(id.getAsString(), description.getAsString());
-      }
+    for (Map<String, String> attributes : request.objects("media_attributes")) {
+      descriptions.put(attributes.get("id"), attributes.get("description"));
     }
     return request.all("media_ids").stream()
         .map(
@@ -307,6 +353,12 @@ final class StatusEndpoints {
               return picture.build();
             })
         .toList();
+  }
+
+  /** Reads the language of a post. Apps send what the phone is set to, such as "en_US". */
+  private static String language(AppRequest request) {
+    String language = request.value("language").replace('_', '-');
+    return More.isLanguage(language) ? language : "";
   }
 
   private static boolean isBlank(String text) {

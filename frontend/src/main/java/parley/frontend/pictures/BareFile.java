@@ -3,7 +3,6 @@ package parley.frontend.pictures;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /**
  * A user's file without everything that does not describe pixels. Decoders see nothing else,
@@ -12,10 +11,11 @@ import java.util.Locale;
  * @param format the name that {@link javax.imageio.ImageIO} uses
  * @param orientation how to turn the picture, from 1 to 8, as in EXIF
  * @param scans how often the decoder goes over all pixels
- * @param isBuffered whether the decoder keeps all pixels in memory, even those that it need not
- *     return
+ * @param profile the ICC profile of the colors; empty for none
+ * @param isCut whether the file ends within its pixels, so that the decoder may fail at the end
  */
-record BareFile(String format, byte[] bytes, int orientation, int scans, boolean isBuffered) {
+record BareFile(
+    String format, byte[] bytes, int orientation, int scans, byte[] profile, boolean isCut) {
   private static final String ADVICE = "; send JPEG, PNG or WebP";
 
   static BareFile of(byte[] file) throws UnreadablePictureException {
@@ -23,16 +23,16 @@ record BareFile(String format, byte[] bytes, int orientation, int scans, boolean
     String start = new String(file, 0, Math.min(file.length, 12), StandardCharsets.ISO_8859_1);
     try {
       if (start.startsWith("\u00ff\u00d8\u00ff")) {
-        return JpegFile.strip(in);
+        return JpegFile.strip(file);
       } else if (start.startsWith("\u0089PNG\r\n\u001a\n")) {
         return PngFile.strip(in);
       } else if (start.startsWith("GIF8")) {
-        return GifFile.strip(in);
+        return GifFile.strip(file);
       } else if (start.startsWith("RIFF") && start.startsWith("WEBP", 8)) {
         return WebpFile.strip(in);
       }
     } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
-      throw new UnreadablePictureException("the file is damaged or incomplete: it ends too early");
+      throw tooShort();
     }
     throw new UnreadablePictureException(
         file.length == 0
@@ -40,10 +40,13 @@ record BareFile(String format, byte[] bytes, int orientation, int scans, boolean
             : "Parley cannot read " + name(start) + ADVICE);
   }
 
-  /** Returns the kind of the file for people. The limits depend on it. */
-  String kind() {
-    boolean isProgressive = isBuffered && format.equals("jpeg");
-    return (isProgressive ? "a progressive " : "a ") + format.toUpperCase(Locale.ROOT);
+  static UnreadablePictureException tooShort() {
+    return new UnreadablePictureException("the file is damaged or incomplete: it ends too early");
+  }
+
+  /** Returns whether this is a GIF of several pictures. */
+  boolean isMoving() {
+    return format.equals("gif") && scans > 1;
   }
 
   /** Skips a length that the file names. */

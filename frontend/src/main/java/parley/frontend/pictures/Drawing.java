@@ -1,7 +1,6 @@
 package parley.frontend.pictures;
 
 import java.awt.Graphics2D;
-import java.awt.RenderingHints;
 import java.awt.geom.AffineTransform;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -20,51 +19,26 @@ final class Drawing {
   private Drawing() {}
 
   /**
-   * Makes the hosts' file from some pixels.
+   * Makes the hosts' file from the large picture.
    *
    * @param orientation see {@link BareFile}
    */
   static TranscodedPicture transcode(BufferedImage pixels, int orientation) {
-    for (int longest = PictureSize.LARGE; ; longest /= 2) {
-      PictureSize size = size(pixels).within(longest);
-      BufferedImage large = withoutAlpha(turn(shrink(pixels, size), orientation));
-      String format = large.getColorModel().hasAlpha() ? "png" : "jpeg";
-      byte[] file =
-          PictureFile.join(
-              compress(shrink(large, size(large).small()), format), compress(large, format));
-      // A transparent picture full of noise may be too long. Draw it smaller.
+    BufferedImage large = withoutAlpha(turn(pixels, orientation));
+    while (true) {
+      PictureSize size = PictureSize.of(large);
+      byte[] file = PictureFile.join(small(large), compress(large));
       if (file.length <= PictureFile.BYTES_MAX) {
-        return new TranscodedPicture(file, large.getWidth(), large.getHeight());
+        return new TranscodedPicture(file, size.width(), size.height(), BlurHash.of(large), false);
       }
+      // A transparent picture full of noise may be too long. Draw it smaller.
+      large = Shrinker.shrink(large, size.scaled(0.5));
     }
   }
 
-  private static PictureSize size(BufferedImage pixels) {
-    return new PictureSize(pixels.getWidth(), pixels.getHeight());
-  }
-
-  /** Draws a picture in another size, which is not larger, and with a byte for each color. */
-  private static BufferedImage shrink(BufferedImage pixels, PictureSize size) {
-    BufferedImage shrunk = pixels;
-    // Each new pixel is made of the four nearest ones. A larger step would ignore the others.
-    while (shrunk.getWidth() > 2 * size.width() || shrunk.getHeight() > 2 * size.height()) {
-      shrunk =
-          draw(
-              shrunk,
-              Math.max(size.width(), shrunk.getWidth() / 2),
-              Math.max(size.height(), shrunk.getHeight() / 2));
-    }
-    return draw(shrunk, size.width(), size.height());
-  }
-
-  private static BufferedImage draw(BufferedImage pixels, int width, int height) {
-    BufferedImage drawn = blank(pixels, width, height);
-    Graphics2D graphics = drawn.createGraphics();
-    graphics.setRenderingHint(
-        RenderingHints.KEY_INTERPOLATION, RenderingHints.VALUE_INTERPOLATION_BILINEAR);
-    graphics.drawImage(pixels, 0, 0, width, height, null);
-    graphics.dispose();
-    return drawn;
+  /** Draws and compresses the small picture. */
+  static byte[] small(BufferedImage large) {
+    return compress(withoutAlpha(Shrinker.shrink(large, PictureSize.of(large).small())));
   }
 
   private static BufferedImage turn(BufferedImage pixels, int orientation) {
@@ -123,7 +97,8 @@ final class Drawing {
         like.getColorModel().hasAlpha() ? BufferedImage.TYPE_INT_ARGB : BufferedImage.TYPE_INT_RGB);
   }
 
-  private static byte[] compress(BufferedImage pixels, String format) {
+  private static byte[] compress(BufferedImage pixels) {
+    String format = pixels.getColorModel().hasAlpha() ? "png" : "jpeg";
     ImageWriter writer = ImageIO.getImageWritersByFormatName(format).next();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (MemoryCacheImageOutputStream output = new MemoryCacheImageOutputStream(out)) {

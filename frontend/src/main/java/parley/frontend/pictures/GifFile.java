@@ -2,46 +2,65 @@ package parley.frontend.pictures;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
-/**
- * Parses a GIF: a palette, then pictures, with notes before each. Only the first picture counts.
- */
+/** Parses a GIF: a palette, then pictures, with notes before each. */
 final class GifFile {
   private static final int HEADER_BYTES = 13;
   private static final int PICTURE = 0x2c;
   private static final int NOTE = 0x21;
   private static final int END = 0x3b;
 
-  /** The note that names the transparent color. */
-  private static final int TRANSPARENCY = 0xf9;
+  /** The note that names the transparent color, and how long a picture is shown. */
+  private static final int SHOWING = 0xf9;
+
+  /** The beginning of the note that says how often to repeat all pictures. */
+  private static final ByteBuffer REPEATING =
+      ByteBuffer.wrap("!\u00ff\u000bNETSCAPE2.0\3\1".getBytes(StandardCharsets.ISO_8859_1));
 
   private GifFile() {}
 
-  static BareFile strip(ByteBuffer in) {
+  static BareFile strip(byte[] file) {
+    // If the file was cut, these zeros fill its last palette or block, and end it.
+    ByteBuffer in = ByteBuffer.wrap(Arrays.copyOf(file, file.length + 0x400));
     ByteArrayOutputStream out = new ByteArrayOutputStream(in.remaining());
     in.position(HEADER_BYTES);
     skipPalette(in, in.get(10));
     out.write(in.array(), 0, in.position());
+    int pictures = 0;
     while (true) {
       int start = in.position();
       int kind = in.get();
       if (kind == PICTURE) {
         in.position(start + 10);
         skipPalette(in, in.get(start + 9));
-        in.get(); // how long the first codes are
-        skipBlocks(in);
-        out.write(in.array(), start, in.position() - start);
-        out.write(END);
-        return new BareFile("gif", out.toByteArray(), 1, 1, false);
       } else if (kind != NOTE) {
-        throw new IllegalArgumentException("no picture");
+        break;
       }
-      int note = in.get() & 0xff;
+      in.get(); // how long the first codes are, or the kind of the note
       skipBlocks(in);
-      if (note == TRANSPARENCY) {
+      if (in.position() > file.length && pictures > 0) {
+        break; // the animation ends before this picture, which is not complete
+      }
+      if (kind == PICTURE) {
+        pictures++;
+      }
+      if (kind == PICTURE || isNeeded(in.slice(start, in.position() - start))) {
         out.write(in.array(), start, in.position() - start);
       }
     }
+    if (pictures == 0) {
+      throw new IllegalArgumentException("no picture");
+    }
+    out.write(END);
+    return new BareFile("gif", out.toByteArray(), 1, pictures, new byte[0], false);
+  }
+
+  private static boolean isNeeded(ByteBuffer note) {
+    return (note.get(1) & 0xff) == SHOWING
+        || note.limit() == REPEATING.limit() + 3
+            && note.slice(0, REPEATING.limit()).equals(REPEATING);
   }
 
   /**

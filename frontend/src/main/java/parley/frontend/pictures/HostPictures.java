@@ -70,7 +70,7 @@ public final class HostPictures implements PictureSource, AutoCloseable {
           () -> {
             try {
               result.complete(find(name));
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
               result.completeExceptionally(e);
             }
           });

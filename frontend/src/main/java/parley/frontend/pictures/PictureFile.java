@@ -39,14 +39,18 @@ public final class PictureFile {
     return Arrays.copyOfRange(file, START, smallEnd(file));
   }
 
-  /** Returns the large picture, a JPEG or PNG. */
+  /** Returns the large picture, a JPEG, PNG or moving GIF. */
   public static byte[] large(byte[] file) {
     return Arrays.copyOfRange(file, smallEnd(file), file.length);
   }
 
   /** Returns the media type of one of the two pictures. */
   public static String type(byte[] picture) {
-    return picture[0] == (byte) 0x89 ? "image/png" : "image/jpeg";
+    return switch (picture[0]) {
+      case (byte) 0x89 -> "image/png";
+      case 'G' -> "image/gif";
+      default -> "image/jpeg";
+    };
   }
 
   private static int smallEnd(byte[] file) {

@@ -1,6 +1,5 @@
 package parley.frontend.pictures;
 
-import java.awt.image.BufferedImage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -50,8 +49,9 @@ public final class PictureTranscoder implements AutoCloseable {
 
   private static TranscodedPicture draw(byte[] file) throws UnreadablePictureException {
     BareFile bareFile = BareFile.of(file);
-    BufferedImage pixels = PixelReader.read(bareFile);
-    return Drawing.transcode(pixels, bareFile.orientation());
+    return bareFile.isMoving()
+        ? MovingGif.transcode(bareFile)
+        : Drawing.transcode(PixelReader.read(bareFile), bareFile.orientation());
   }
 
   @Override

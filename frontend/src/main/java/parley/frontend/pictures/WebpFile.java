@@ -21,22 +21,28 @@ final class WebpFile {
     ByteBuffer in = file.order(ByteOrder.LITTLE_ENDIAN).position(HEADER_BYTES);
     byte[] picture = null;
     int orientation = 1;
-    while (in.hasRemaining()) {
+    byte[] profile = {};
+    boolean isCut = false;
+    while (in.remaining() > 8) {
       int start = in.position();
       String name = StandardCharsets.ISO_8859_1.decode(in.slice(start, 4)).toString();
-      int length = in.getInt(start + 4);
-      // An odd length is followed by one more byte.
+      int told = in.getInt(start + 4);
       in.position(start + 8);
-      BareFile.skip(in, length + (length & 1));
+      isCut = told > in.remaining();
+      int length = isCut ? in.remaining() : told;
+      BareFile.skip(in, length);
       switch (name) {
         case "VP8 " -> picture = Arrays.copyOfRange(in.array(), start, in.position());
         case "EXIF" -> orientation = Exif.orientation(in.slice(start + 8, length));
+        case "ICCP" -> profile = Arrays.copyOfRange(in.array(), start + 8, in.position());
         case "VP8L", "ALPH", "ANMF" ->
             throw new UnreadablePictureException(
                 "Parley reads no WebP that moves, is transparent or is compressed without loss;"
-                    + " send PNG or JPEG");
+                    + " send PNG, JPEG or GIF");
         default -> {}
       }
+      // An odd length is followed by one more byte.
+      BareFile.skip(in, Math.min(length & 1, in.remaining()));
     }
     if (picture == null) {
       throw new IllegalArgumentException("no picture");
@@ -49,6 +55,6 @@ final class WebpFile {
             .put(in.array(), 8, 4)
             .put(picture)
             .array();
-    return new BareFile("webp", bare, orientation, 1, true);
+    return new BareFile("webp", bare, orientation, 1, profile, isCut);
   }
 }

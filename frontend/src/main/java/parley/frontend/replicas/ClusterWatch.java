@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -113,7 +114,6 @@ public final class ClusterWatch {
    * @param events the newest event first
    * @param lastChange why the present primary leads, and since when; null if there is no primary
    * @param own the state of this frontend's host, as the frontend sees it
-   * @param ownMetrics the metrics of this host's timeline service, in the format of Prometheus
    */
   public record View(
       List<Host> hosts,
@@ -122,8 +122,7 @@ public final class ClusterWatch {
       double postsPerSecond,
       List<Event> events,
       Event lastChange,
-      OwnHost.View own,
-      String ownMetrics) {}
+      OwnHost.View own) {}
 
   /**
    * @param posts returns how many posts this frontend has received since its start
@@ -168,7 +167,7 @@ public final class ClusterWatch {
     askers.add(asker);
     if (asked == 0) {
       asked = 1 + replicas.hosts().size();
-      replicas.hosts().forEach(this::askReplica);
+      replicas.hosts().forEach(host -> askReplica(host, false, reply -> onReply(host, reply)));
       ownHost.look(
           seen ->
               loop.execute(
@@ -179,26 +178,44 @@ public final class ClusterWatch {
     }
   }
 
+  private void onReply(int host, Optional<StatusReply> reply) {
+    reply.ifPresent(present -> replies.put(host, present));
+    answered();
+  }
+
   private void answered() {
     if (--asked == 0) {
       tell();
     }
   }
 
-  private void askReplica(int host) {
+  /**
+   * Asks this host's timeline service for its metrics, in the format of Prometheus. The answer is
+   * empty if the service is silent.
+   */
+  public void askMetrics(Consumer<String> asker) {
+    askReplica(
+        replicas.ownHost(),
+        true,
+        reply -> asker.accept(reply.map(StatusReply::getMetrics).orElse("")));
+  }
+
+  private void askReplica(int host, boolean withMetrics, Consumer<Optional<StatusReply>> asker) {
     StoreGrpc.newStub(replicas.channel(host))
         .withDeadlineAfter(ANSWER_MS, TimeUnit.MILLISECONDS)
         .status(
-            StatusRequest.newBuilder().setWithMetrics(host == replicas.ownHost()).build(),
+            StatusRequest.newBuilder().setWithMetrics(withMetrics).build(),
             new LoopCall<>(loop, LoopCall.AUTOMATIC) {
+              private Optional<StatusReply> reply = Optional.empty();
+
               @Override
-              void onMessage(StatusReply reply) {
-                replies.put(host, reply);
+              void onMessage(StatusReply message) {
+                reply = Optional.of(message);
               }
 
               @Override
               void onEnd(Status status) {
-                answered();
+                asker.accept(reply);
               }
             });
   }
@@ -214,10 +231,7 @@ public final class ClusterWatch {
             postsPerSecond(),
             List.copyOf(events),
             lastChange(),
-            own,
-            replies
-                .getOrDefault(replicas.ownHost(), StatusReply.getDefaultInstance())
-                .getMetrics());
+            own);
     lastNanos = System.nanoTime();
     replies.clear();
     List<Consumer<View>> waiting = List.copyOf(askers);

@@ -79,6 +79,8 @@ public final class EventDecoder {
     noticed.addAll(PostingKeys.noticed(command));
     if (command instanceof Command.React react && react.isEnd()) {
       noticed.add(react.author());
+    } else if (command instanceof Command.Unfollow unfollow) {
+      noticed.add(unfollow.followee());
     } else if (command instanceof Command.RemovePost remove) {
       // The removal also ends the author's notifications about likes and boosts of the post.
       noticed.add(remove.author());
@@ -103,7 +105,7 @@ public final class EventDecoder {
     } else if (command instanceof Command.React react) {
       return reaction(react, user, users.next());
     } else if (command instanceof Command.Mute mute) {
-      return new TimelineEvent.Muted(user, users.next(), mute.off());
+      return new TimelineEvent.Muted(user, users.next(), mute.off(), mute.untilMs());
     } else if (command instanceof Command.Follow) {
       return new TimelineEvent.Followed(user, users.next());
     } else if (command instanceof Command.Unfollow) {

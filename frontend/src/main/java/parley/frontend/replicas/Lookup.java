@@ -99,18 +99,8 @@ public final class Lookup {
     return this;
   }
 
-  /**
-   * Leaves out the actions of users whom the viewer has muted, except in single commands.
-   *
-   * @param viewer empty for nobody
-   */
-  public Lookup withoutMutedBy(String viewer) {
-    request.setViewer(viewer);
-    return this;
-  }
-
-  LookupRequest request() {
-    return request.build();
+  LookupRequest request(Reader reader, long nowMs) {
+    return request.setViewer(reader.muting()).setNowMs(nowMs).build();
   }
 
   static Found found(LookupReply reply) {

@@ -33,9 +33,12 @@ public final class OlderPosts implements PostSource {
   public void read(List<Long> indexes, Consumer<Map<Long, Optional<TimelineEvent.Posted>>> then) {
     Lookup lookup = new Lookup(appliedIndex.getAsLong());
     indexes.forEach(lookup::command);
-    replicas.lookup(
-        lookup,
-        new ReplicaCallback<>(() -> true, found -> then.accept(posts(indexes, found)), () -> {}));
+    replicas
+        .as(Reader.HOST)
+        .lookup(
+            lookup,
+            new ReplicaCallback<>(
+                () -> true, found -> then.accept(posts(indexes, found)), () -> {}));
   }
 
   private Map<Long, Optional<TimelineEvent.Posted>> posts(List<Long> indexes, Lookup.Found found) {

@@ -21,21 +21,25 @@ public record PostQuery(
    * @param withOwn in a home timeline, also the reader's own posts and boosts
    * @param fewerReplies no replies to others; a home timeline still has replies to the reader, and
    *     to users whom the reader follows
-   * @param viewer no posts and boosts of users whom the viewer has muted; empty for nobody
+   * @param listed no unlisted posts, except the reader's own in a search for words
    */
   public record Filter(
-      String words, boolean withBoosts, boolean withOwn, boolean fewerReplies, String viewer) {
+      String words, boolean withBoosts, boolean withOwn, boolean fewerReplies, boolean listed) {
     /** Accepts all posts, and no boosts. */
-    public static final Filter POSTS = new Filter("", "");
+    public static final Filter POSTS = new Filter("", false, false, false, false);
 
-    /** Accepts posts with these words, for this viewer, and no boosts. Either may be empty. */
-    public Filter(String words, String viewer) {
-      this(words, false, false, false, viewer);
+    /**
+     * Accepts the posts that strangers may find.
+     *
+     * @param words see {@link Filter}
+     */
+    public static Filter listed(String words) {
+      return new Filter(words, false, false, false, true);
     }
 
     /** Returns whether a replica may have to read many posts to find a few. */
     public boolean leavesOut() {
-      return !words.isEmpty() || fewerReplies || !viewer.isEmpty();
+      return !words.isEmpty() || fewerReplies;
     }
   }
 
@@ -73,7 +77,7 @@ public record PostQuery(
         : new PostQuery(whose, behindIndex, index, oldest, filter);
   }
 
-  HistoryRequest request(int limit) {
+  HistoryRequest request(Reader reader, int limit, long nowMs) {
     HistoryRequest.Builder request =
         HistoryRequest.newBuilder()
             .setBehindIndex(behindIndex)
@@ -84,7 +88,9 @@ public record PostQuery(
             .setWithBoosts(filter.withBoosts())
             .setWithOwn(filter.withOwn())
             .setFewerReplies(filter.fewerReplies())
-            .setViewer(filter.viewer());
+            .setViewer(reader.muting())
+            .setNowMs(nowMs)
+            .setListed(filter.listed());
     if (whose instanceof Author author) {
       request.setAuthor(author.name());
     } else if (whose instanceof Followees followees) {

@@ -3,7 +3,6 @@ package parley.frontend.replicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -24,9 +23,9 @@ import parley.log.TextLinks;
  * mentions, and the author of the post that a reply answers. It knows everything that was committed
  * before. Owned by the loop.
  */
-public final class PostReferences implements CommandLane.References {
+public final class PostReferences {
   /** The mentions of this many posts fit into one question. */
-  static final int POSTS_MAX = ReplicaReader.PROFILES_MAX / TextLinks.EACH_MAX;
+  static final int POSTS_MAX = ReplicaReader.PROFILES_MAX / TextLinks.NAMES_MAX;
 
   /** Looks for a repeated post among this many of its author's newest posts. */
   private static final int NEWEST = 1_024;
@@ -60,9 +59,21 @@ public final class PostReferences implements CommandLane.References {
         && (More.decode(post.more()).isReply() || !TextLinks.names(post.text()).isEmpty());
   }
 
-  @Override
-  public void find(
-      List<Command> commands, BooleanSupplier isWanted, Consumer<CommandLane.Found> then) {
+  /**
+   * Returns the references for one lane.
+   *
+   * @param host the host by which its client reaches this one. A name in a text may have it behind
+   *     it
+   */
+  public CommandLane.References of(String host) {
+    return (commands, isWanted, then) -> find(commands, host, isWanted, then);
+  }
+
+  private void find(
+      List<Command> commands,
+      String host,
+      BooleanSupplier isWanted,
+      Consumer<CommandLane.Found> then) {
     reads.read(
         new ReadIndex.Read() {
           @Override
@@ -74,7 +85,7 @@ public final class PostReferences implements CommandLane.References {
             if (logFormat.getAsInt() < EntryCodec.CONVERSATION_FORMAT) {
               then.accept(new CommandLane.Found(commands, Optional.empty()));
             } else {
-              new Search(commands, isWanted, then).findUsers();
+              new Search(commands, host, isWanted, then).findUsers();
             }
           }
 
@@ -88,6 +99,7 @@ public final class PostReferences implements CommandLane.References {
   /** Looks up the references of some commands: first users, then answered posts. */
   private final class Search {
     private final List<Command> commands;
+    private final String host;
     private final BooleanSupplier isWanted;
     private final Consumer<CommandLane.Found> then;
     private final long asOf = timeline.appliedIndex();
@@ -98,27 +110,37 @@ public final class PostReferences implements CommandLane.References {
      */
     private final Map<String, String> users = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    Search(List<Command> commands, BooleanSupplier isWanted, Consumer<CommandLane.Found> then) {
+    Search(
+        List<Command> commands,
+        String host,
+        BooleanSupplier isWanted,
+        Consumer<CommandLane.Found> then) {
       this.commands = commands;
+      this.host = host;
       this.isWanted = isWanted;
       this.then = then;
     }
 
     void findUsers() {
       List<String> names =
-          posts().flatMap(post -> TextLinks.names(post.text()).stream()).distinct().toList();
+          posts()
+              .flatMap(post -> TextLinks.names(post.text()).stream())
+              .flatMap(name -> TextLinks.local(name, host).stream())
+              .distinct()
+              .toList();
       if (names.isEmpty()) {
         findAnswered();
         return;
       }
-      replicas.named(
-          names,
-          asOf,
-          callback(
-              found -> {
-                found.forEach(user -> users.put(user.name(), user.name()));
-                findAnswered();
-              }));
+      author()
+          .named(
+              names,
+              asOf,
+              callback(
+                  found -> {
+                    found.forEach(user -> users.put(user.name(), user.name()));
+                    findAnswered();
+                  }));
     }
 
     private void findAnswered() {
@@ -134,17 +156,18 @@ public final class PostReferences implements CommandLane.References {
       }
       Lookup lookup = new Lookup(asOf);
       answered.forEach(lookup::command);
-      replicas.lookup(
-          lookup,
-          callback(
-              found -> {
-                if (found.cutBehind() > 0 && commands.size() > 1) {
-                  // The answered posts are too large for one answer. A single one always fits.
-                  find(commands.subList(0, 1), isWanted, then);
-                } else {
-                  complete(found::post);
-                }
-              }));
+      author()
+          .lookup(
+              lookup,
+              callback(
+                  found -> {
+                    if (found.cutBehind() > 0 && commands.size() > 1) {
+                      // The answered posts are too large for one answer. A single one always fits.
+                      find(commands.subList(0, 1), host, isWanted, then);
+                    } else {
+                      complete(found::post);
+                    }
+                  }));
     }
 
     private void complete(LongFunction<PostPlace> answered) {
@@ -162,16 +185,13 @@ public final class PostReferences implements CommandLane.References {
           return;
         }
         List<String> mentions =
-            TextLinks.names(post.text()).stream()
-                .map(users::get)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
+            TextLinks.mentions(
+                post.text(),
+                name ->
+                    TextLinks.local(name, host)
+                        .flatMap(local -> Optional.ofNullable(users.get(local))));
         complete.add(
-            fitting(
-                post,
-                new More(
-                    place.index(), place.author(), mentions, more.warning(), more.pictures())));
+            fitting(post, more.withReplyTo(place.index(), place.author()).withMentions(mentions)));
       }
       then.accept(new CommandLane.Found(complete, Optional.empty()));
     }
@@ -188,17 +208,26 @@ public final class PostReferences implements CommandLane.References {
      * </ol>
      */
     private void refuse(Command.Post reply, Consumer<Outcome> outcome) {
-      replicas.posts(
-          PostQuery.newest(new PostQuery.Author(reply.author()), asOf),
-          NEWEST,
-          new ReplicaCallback<>(
-              isWanted,
-              newest ->
-                  outcome.accept(
-                      newest.posts().stream().anyMatch(p -> p.post().key().equals(reply.key()))
-                          ? Outcome.ALREADY_POSTED
-                          : Outcome.NO_SUCH_POST),
-              () -> outcome.accept(Outcome.INVALID_USER)));
+      replicas
+          .as(Reader.HOST)
+          .posts(
+              PostQuery.newest(new PostQuery.Author(reply.author()), asOf),
+              NEWEST,
+              new ReplicaCallback<>(
+                  isWanted,
+                  newest ->
+                      outcome.accept(
+                          newest.posts().stream().anyMatch(p -> p.post().key().equals(reply.key()))
+                              ? Outcome.ALREADY_POSTED
+                              : Outcome.NO_SUCH_POST),
+                  () -> outcome.accept(Outcome.INVALID_USER)));
+    }
+
+    /**
+     * Returns the questions of the author, who can only mention and answer what the author sees.
+     */
+    private ReaderQuestions author() {
+      return replicas.as(Reader.of(commands.get(0).users().get(0)));
     }
 
     private Stream<Command.Post> posts() {
@@ -220,10 +249,7 @@ public final class PostReferences implements CommandLane.References {
         .map(post::with)
         .filter(this::fits)
         .findFirst()
-        .orElseGet(
-            () ->
-                post.with(
-                    new More(more.replyTo(), "", List.of(), more.warning(), more.pictures())));
+        .orElseGet(() -> post.with(more.withReplyTo(more.replyTo(), "").withMentions(List.of())));
   }
 
   private boolean fits(Command.Post post) {

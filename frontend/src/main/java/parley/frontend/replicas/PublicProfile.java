@@ -13,6 +13,7 @@ import parley.log.Command;
  * @param followedByViewer whether the viewer of the request follows this user
  * @param followsViewer whether this user follows the viewer
  * @param mutedByViewer whether the viewer has muted this user
+ * @param mutedUntilMs the cluster's time at which the mute ends; 0 for never
  */
 public record PublicProfile(
     long id,
@@ -25,4 +26,5 @@ public record PublicProfile(
     OptionalInt posts,
     boolean followedByViewer,
     boolean followsViewer,
-    boolean mutedByViewer) {}
+    boolean mutedByViewer,
+    long mutedUntilMs) {}

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import parley.common.HostNameResolver;
 
 /**
  * Keeps one channel to each timeline service. Its settings make gRPC notice a broken network, and
@@ -56,12 +57,10 @@ public final class ReplicaChannels implements AutoCloseable {
 
   private static ManagedChannel open(
       InetSocketAddress address, ChannelCredentials credentials, String name) {
-    return NettyChannelBuilder.forAddress(address.getHostString(), address.getPort(), credentials)
+    return NettyChannelBuilder.forTarget(
+            HostNameResolver.target(address.getHostString() + ":" + address.getPort()), credentials)
         .overrideAuthority(name)
         .directExecutor()
-        // Do not use a proxy of Java's settings. It is for the web: it cuts streams, and cannot
-        // reach hosts.
-        .proxyDetector(server -> null)
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
         .keepAliveTime(10, TimeUnit.SECONDS)
         .keepAliveTimeout(1, TimeUnit.SECONDS)

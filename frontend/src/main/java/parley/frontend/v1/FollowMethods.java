@@ -124,6 +124,7 @@ final class FollowMethods {
       UnaryCall<?, ListFolloweesResponse> call, String user, long behindIndex, int size) {
     services
         .replicas()
+        .as(call.reader())
         .followees(
             user,
             services.timeline().appliedIndex(),
@@ -169,6 +170,7 @@ final class FollowMethods {
     long index = services.timeline().appliedIndex();
     services
         .replicas()
+        .as(call.reader())
         .followers(
             user,
             index,

@@ -41,10 +41,11 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
   HomeTimelineWatch(
       FrontendServices services,
       ReadBarrier readings,
+      UserNames userNames,
       Set<HomeTimelineWatch> openWatches,
       Inboxes inboxes,
       StreamCall<WatchHomeTimelineRequest, byte[]> client) {
-    super(services, readings, client);
+    super(services, readings, userNames, client);
     this.services = services;
     this.readings = readings;
     this.openWatches = openWatches;

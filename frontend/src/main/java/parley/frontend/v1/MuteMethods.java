@@ -1,10 +1,12 @@
 package parley.frontend.v1;
 
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.proto.v1.ListMutedRequest;
 import parley.proto.v1.ListMutedResponse;
 import parley.proto.v1.MuteUserRequest;
@@ -16,6 +18,9 @@ import parley.proto.v1.UnmuteUserResponse;
  * Answers MuteUser, UnmuteUser and ListMuted. Only the user may read the list. Owned by the loop.
  */
 final class MuteMethods {
+  /** A hundred years. */
+  private static final long SECONDS_MAX = TimeUnit.DAYS.toSeconds(36_500);
+
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final FollowMethods follows;
@@ -27,9 +32,17 @@ final class MuteMethods {
   }
 
   void mute(UnaryCall<?, MuteUserResponse> call, MuteUserRequest request) throws InvalidInput {
+    long seconds = request.getSeconds();
+    if (seconds < 0 || seconds > SECONDS_MAX) {
+      throw new InvalidInput(
+          "seconds",
+          "the seconds are %d; use 0 for a mute without an end, or up to %d"
+              .formatted(seconds, SECONDS_MAX));
+    }
     change(
         call,
         new Command.Mute(request.getUser(), request.getMuted(), false),
+        seconds,
         changed -> MuteUserResponse.newBuilder().setChanged(changed).build());
   }
 
@@ -38,15 +51,32 @@ final class MuteMethods {
     change(
         call,
         new Command.Mute(request.getUser(), request.getMuted(), true),
+        0,
         changed -> UnmuteUserResponse.newBuilder().setChanged(changed).build());
   }
 
-  private <R> void change(UnaryCall<?, R> call, Command.Mute mute, Function<Boolean, R> response)
+  /**
+   * @param seconds after which the mute ends; 0 for never
+   */
+  private <R> void change(
+      UnaryCall<?, R> call, Command.Mute mute, long seconds, Function<Boolean, R> response)
       throws InvalidInput {
     NamedUser user = new NamedUser("user", mute.name());
     NamedUser muted = new NamedUser("muted", mute.muted());
     follows.check(user, muted, "mute");
-    readings.whenConversing(call, () -> follows.change(call, mute, user, muted, response));
+    if (seconds == 0) {
+      readings.whenConversing(call, () -> follows.change(call, mute, user, muted, response));
+      return;
+    }
+    // A frontend that has just started learns the cluster's time with the newest index.
+    readings.whenCurrent(
+        call,
+        EntryCodec.AUDIENCE_FORMAT,
+        () -> {
+          long untilMs = services.time().nowMs() + TimeUnit.SECONDS.toMillis(seconds);
+          Command.Mute ending = new Command.Mute(user.name(), muted.name(), false, untilMs);
+          follows.change(call, ending, user, muted, response);
+        });
   }
 
   void list(UnaryCall<?, ListMutedResponse> call, ListMutedRequest request) throws InvalidInput {
@@ -75,6 +105,7 @@ final class MuteMethods {
           long index = services.timeline().appliedIndex();
           services
               .replicas()
+              .as(call.reader())
               .muted(
                   user.name(),
                   index,

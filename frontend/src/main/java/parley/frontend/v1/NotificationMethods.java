@@ -78,8 +78,8 @@ final class NotificationMethods {
             services,
             call::isPending,
             new PostingPage.Selection(
-                PostingKind.NOTICES.key(privateAccount.id()),
-                user,
+                List.of(PostingKind.NOTICES.key(privateAccount.id())),
+                call.reader().withoutMutedBy(user),
                 posting -> kinds.isEmpty() || kinds.contains(kind(posting, user)),
                 size,
                 PageSize.BYTES_MAX),

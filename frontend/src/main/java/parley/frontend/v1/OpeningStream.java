@@ -1,5 +1,6 @@
 package parley.frontend.v1;
 
+import com.google.protobuf.Message;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.function.Consumer;
@@ -30,9 +31,11 @@ import parley.frontend.replicas.PrivateAccount;
  * @param <Q> the messages of the client
  * @param <R> the messages for the client
  */
-abstract class OpeningStream<Q, R> implements StreamHandler<Q>, PendingCall, OpenCalls.OpenCall {
+abstract class OpeningStream<Q extends Message, R>
+    implements StreamHandler<Q>, PendingCall, OpenCalls.OpenCall {
   private final FrontendServices services;
   private final ReadBarrier readings;
+  private final UserNames userNames;
   private final StreamCall<Q, R> client;
   private State state = State.AWAITING_OPENING;
   private long firstNanos;
@@ -46,9 +49,14 @@ abstract class OpeningStream<Q, R> implements StreamHandler<Q>, PendingCall, Ope
     CLOSED
   }
 
-  OpeningStream(FrontendServices services, ReadBarrier readings, StreamCall<Q, R> client) {
+  OpeningStream(
+      FrontendServices services,
+      ReadBarrier readings,
+      UserNames userNames,
+      StreamCall<Q, R> client) {
     this.services = services;
     this.readings = readings;
+    this.userNames = userNames;
     this.client = client;
   }
 
@@ -116,13 +124,21 @@ abstract class OpeningStream<Q, R> implements StreamHandler<Q>, PendingCall, Ope
     }
   }
 
-  private void find(Q first) throws InvalidInput {
+  private void find(Q first) {
     become(State.FINDING_USER);
     firstNanos = System.nanoTime();
     if (services.openCalls().add(this)) {
-      onFirst(first);
+      userNames.find(this, first, this::begin);
     } else {
       end(OpenCalls.TOO_MANY, new Metadata());
+    }
+  }
+
+  private void begin(Q first) {
+    try {
+      onFirst(first);
+    } catch (InvalidInput e) {
+      CallError.invalid(e).end(this);
     }
   }
 

@@ -1,5 +1,6 @@
 package parley.frontend.v1;
 
+import com.google.protobuf.Message;
 import io.grpc.ServerServiceDefinition;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -21,6 +22,8 @@ public final class ParleyService {
   private final ClusterMethods cluster;
   private final PictureUploads uploads;
   private final UploadPlaces uploadPlaces = new UploadPlaces();
+  private final ReadBarrier readings;
+  private final UserNames userNames;
   private final Set<HomeTimelineWatch> openWatches = new LinkedHashSet<>();
 
   /** Creates the service. Its calls are answered on this loop. */
@@ -33,6 +36,8 @@ public final class ParleyService {
     this.services = services;
     this.cluster = cluster;
     this.uploads = uploads;
+    this.readings = new ReadBarrier(services);
+    this.userNames = new UserNames(services, readings);
   }
 
   /** Starts the timers. Call it before the loop starts, or on the loop. */
@@ -43,7 +48,6 @@ public final class ParleyService {
 
   /** Returns the service for the server. */
   public ServerServiceDefinition definition() {
-    ReadBarrier readings = new ReadBarrier(services);
     ResentPostLookup resentPostLookup = new ResentPostLookup(services, readings);
     Passwords passwords = new Passwords(loop);
     UploadedPictures uploadedPictures = new UploadedPictures(services, readings);
@@ -107,17 +111,26 @@ public final class ParleyService {
             .stream(
                 ParleyGrpc.getStreamPostsMethod(),
                 ParleyGrpc.getStreamPostsMethod().getResponseMarshaller(),
-                call -> new PostStream(services, readings, resentPostLookup, loop, call))
+                call -> new PostStream(services, readings, userNames, resentPostLookup, loop, call))
             .stream(
                 ParleyGrpc.getAddPictureMethod(),
                 ParleyGrpc.getAddPictureMethod().getResponseMarshaller(),
                 call ->
                     new PictureUpload(
-                        services, readings, uploadedPictures, uploads, uploadPlaces, loop, call))
+                        services,
+                        readings,
+                        userNames,
+                        uploadedPictures,
+                        uploads,
+                        uploadPlaces,
+                        loop,
+                        call))
             .stream(
                 ParleyGrpc.getWatchHomeTimelineMethod(),
                 new EncodedMarshaller(),
-                call -> new HomeTimelineWatch(services, readings, openWatches, inboxes, call))
+                call ->
+                    new HomeTimelineWatch(
+                        services, readings, userNames, openWatches, inboxes, call))
             .watching()
             .unary(ParleyGrpc.getGetClusterMethod(), cluster::get)
             .build();
@@ -128,13 +141,17 @@ public final class ParleyService {
     void answer(UnaryCall<Q, R> call, Q request) throws InvalidInput;
   }
 
-  private static <Q, R> BiConsumer<UnaryCall<Q, R>, Q> refusing(Handler<Q, R> handler) {
-    return (call, request) -> {
-      try {
-        handler.answer(call, request);
-      } catch (InvalidInput e) {
-        CallError.invalid(e).end(call);
-      }
-    };
+  private <Q extends Message, R> BiConsumer<UnaryCall<Q, R>, Q> refusing(Handler<Q, R> handler) {
+    return (call, written) ->
+        userNames.find(
+            call,
+            written,
+            request -> {
+              try {
+                handler.answer(call, request);
+              } catch (InvalidInput e) {
+                CallError.invalid(e).end(call);
+              }
+            });
   }
 }

@@ -4,6 +4,7 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -11,6 +12,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 
@@ -33,6 +36,8 @@ final class Passwords {
 
   private static final int WAITING_MAX = 100;
   private static final int IDLE_S = 10;
+
+  private static final Pattern SPACE = Pattern.compile("\\p{Zs}");
 
   private final Executor loop;
   private final ThreadPoolExecutor threads;
@@ -64,7 +69,9 @@ final class Passwords {
     if (password.isEmpty()) {
       throw new InvalidInput(field, "the %s is empty".formatted(field));
     }
-    bytes(field, password);
+    if (spellings(password).findAny().isEmpty()) {
+      throw tooLong(field, prepare(password));
+    }
   }
 
   /**
@@ -73,7 +80,10 @@ final class Passwords {
    * @param required whether the user needs a password; if not, an empty value stands for none
    */
   static void check(String field, String password, boolean required) throws InvalidInput {
-    int bytes = bytes(field, password);
+    int bytes = bytes(prepare(password)).length;
+    if (bytes > BYTES_MAX) {
+      throw tooLong(field, prepare(password));
+    }
     if (bytes == 0 && required) {
       throw new InvalidInput(field, "the %s is empty; here every user needs one".formatted(field));
     }
@@ -83,15 +93,36 @@ final class Passwords {
     }
   }
 
-  private static int bytes(String field, String password) throws InvalidInput {
-    int bytes = password.getBytes(StandardCharsets.UTF_8).length;
-    if (bytes > BYTES_MAX) {
-      throw new InvalidInput(
-          field,
-          "the %s is too long: it has %d bytes, and the limit is %d"
-              .formatted(field, bytes, BYTES_MAX));
-    }
-    return bytes;
+  private static InvalidInput tooLong(String field, String password) {
+    return new InvalidInput(
+        field,
+        "the %s is too long: it has %d bytes, and the limit is %d"
+            .formatted(field, bytes(password).length, BYTES_MAX));
+  }
+
+  private static byte[] bytes(String password) {
+    return password.getBytes(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Returns the same text however a device encodes what the user types: some send "ü" as two
+   * characters. These are the mappings of the profile OpaqueString (RFC 8265). Unlike there, no
+   * character is refused, because people have emoji in their passwords.
+   */
+  private static String prepare(String password) {
+    return Normalizer.normalize(SPACE.matcher(password).replaceAll(" "), Normalizer.Form.NFC);
+  }
+
+  /**
+   * Returns what the user's hash can be made of. Older releases hashed the characters that the
+   * device had sent, composed or not.
+   */
+  private static Stream<byte[]> spellings(String password) {
+    return Stream.of(
+            prepare(password), password, Normalizer.normalize(password, Normalizer.Form.NFD))
+        .distinct()
+        .map(Passwords::bytes)
+        .filter(bytes -> bytes.length <= BYTES_MAX);
   }
 
   /** Makes the hash of a new password. It is empty for an empty password. */
@@ -100,7 +131,7 @@ final class Passwords {
       then.accept("");
       return;
     }
-    byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
+    byte[] bytes = bytes(prepare(password));
     work(
         call,
         () ->
@@ -117,16 +148,14 @@ final class Passwords {
    * @param hash empty if the user has no password; then every password is wrong
    */
   void verify(UnaryCall<?, ?> call, String password, String hash, Consumer<Boolean> then) {
-    byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
     byte[] expected = (hash.isEmpty() ? NOBODYS : hash).getBytes(StandardCharsets.US_ASCII);
+    BCrypt.Verifyer verifyer =
+        BCrypt.verifyer(
+            BCrypt.Version.VERSION_2A, LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A));
     work(
         call,
         () ->
-            BCrypt.verifyer(
-                        BCrypt.Version.VERSION_2A,
-                        LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A))
-                    .verify(bytes, expected)
-                    .verified
+            spellings(password).anyMatch(bytes -> verifyer.verify(bytes, expected).verified)
                 && !hash.isEmpty(),
         then);
   }

@@ -7,6 +7,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Picture;
@@ -54,6 +55,7 @@ final class PictureDeletion {
   private void removePosts(long upTo) {
     services
         .replicas()
+        .as(Reader.HOST)
         .lookup(
             new Lookup(services.timeline().appliedIndex())
                 .list(PostingKind.picture(file))

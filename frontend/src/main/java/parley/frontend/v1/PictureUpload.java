@@ -78,12 +78,13 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
   PictureUpload(
       FrontendServices services,
       ReadBarrier readings,
+      UserNames userNames,
       UploadedPictures pictures,
       PictureUploads uploads,
       UploadPlaces places,
       FrontendLoop loop,
       StreamCall<AddPictureRequest, Picture> client) {
-    super(services, readings, client);
+    super(services, readings, userNames, client);
     this.services = services;
     this.readings = readings;
     this.pictures = pictures;
@@ -208,7 +209,9 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
               named.drawn().width(),
               named.drawn().height(),
               description,
-              file.length);
+              file.length,
+              named.drawn().blurhash(),
+              named.drawn().animated());
       uploads.sender().send(named.name(), UnsafeByteOperations.unsafeWrap(file), this);
       return;
     }

@@ -64,6 +64,7 @@ final class PostDetails {
     }
     services
         .replicas()
+        .as(call.reader())
         .lookup(
             lookup,
             new ReplicaCallback<>(

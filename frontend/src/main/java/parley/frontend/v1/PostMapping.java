@@ -3,6 +3,7 @@ package parley.frontend.v1;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.List;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.replicas.IndexedPost;
 import parley.log.Command;
@@ -54,11 +55,24 @@ final class PostMapping {
    * Reads the parts of a post beside its text.
    *
    * @param path the path of the request's fields, such as "post."
-   * @throws InvalidInput if no post can have the index of the answered one
+   * @throws InvalidInput if no post can have the index of the answered one, or no language the name
    */
-  static More readMore(String path, long replyTo, String warning) throws InvalidInput {
+  static More readMore(
+      String path,
+      long replyTo,
+      String warning,
+      boolean sensitive,
+      boolean unlisted,
+      String language)
+      throws InvalidInput {
     checkIndexIfAny(path + "reply_to", replyTo);
-    return new More(replyTo, "", List.of(), warning);
+    if (!language.isEmpty() && !More.isLanguage(language)) {
+      throw new InvalidInput(
+          path + "language",
+          "the %slanguage %s is no code of ISO 639, such as 'de'"
+              .formatted(path, InputRules.shown(language)));
+    }
+    return new More(replyTo, "", List.of(), warning, List.of(), sensitive, unlisted, language);
   }
 
   /**
@@ -106,6 +120,9 @@ final class PostMapping {
         .addAllTags(tags)
         .setWarning(more.warning())
         .addAllPictures(more.pictures().stream().map(PostMapping::picture).toList())
+        .setSensitive(more.sensitive())
+        .setUnlisted(more.unlisted())
+        .setLanguage(more.language())
         .build();
   }
 
@@ -116,6 +133,8 @@ final class PostMapping {
         .setWidth(picture.width())
         .setHeight(picture.height())
         .setDescription(picture.about())
+        .setBlurhash(picture.blurhash())
+        .setAnimated(picture.animated())
         .build();
   }
 

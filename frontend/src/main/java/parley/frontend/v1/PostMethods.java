@@ -16,6 +16,7 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Reader;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Outcome;
@@ -58,6 +59,14 @@ final class PostMethods {
     services.rules().checkAsked("author", request.getAuthor());
     services.rules().checkPost("", request.getText(), request.getWarning());
     checkRequestId(request.getRequestId());
+    More more =
+        PostMapping.readMore(
+            "",
+            request.getReplyTo(),
+            request.getWarning(),
+            request.getSensitive(),
+            request.getUnlisted(),
+            request.getLanguage());
     Command.Post post =
         PostMapping.command(
                 request.getAuthor(),
@@ -67,13 +76,11 @@ final class PostMethods {
                 request.hasAuthorTime(),
                 writer(request.getRequestId()),
                 SEQUENCE)
-            .with(PostMapping.readMore("", request.getReplyTo(), request.getWarning()));
+            .with(more);
     if (request.getPicturesCount() > 0) {
       findPictures(call, request.getPicturesList(), post);
-    } else if (post.more().isEmpty()) {
-      submit(call, post);
     } else {
-      readings.whenConversing(call, () -> submit(call, post));
+      submit(call, post, more);
     }
   }
 
@@ -94,8 +101,7 @@ final class PostMethods {
         new NamedUser("author", post.author()),
         "pictures.id",
         shown.stream().map(ShownPicture::getId).toList(),
-        found ->
-            submit(call, post.with(More.decode(post.more()).withPictures(describe(found, shown)))));
+        found -> submit(call, post, More.decode(post.more()).withPictures(describe(found, shown))));
   }
 
   private static List<Picture> describe(List<Picture> pictures, List<ShownPicture> shown) {
@@ -124,6 +130,7 @@ final class PostMethods {
           }
           services
               .replicas()
+              .as(Reader.HOST)
               .posts(
                   PostQuery.newest(new PostQuery.Author(author), index),
                   1,
@@ -183,6 +190,10 @@ final class PostMethods {
     }
   }
 
+  private void submit(UnaryCall<?, Post> call, Command.Post post, More more) {
+    readings.whenKnown(call, more.format(), () -> submit(call, post.with(more)));
+  }
+
   private void submit(UnaryCall<?, Post> call, Command.Post post) {
     if (underWay == UNDER_WAY_MAX) {
       call.fail(OpenCalls.TOO_MANY, new Metadata());
@@ -199,6 +210,7 @@ final class PostMethods {
     CommandLane commands =
         services.commands(
             call.caller(),
+            call.host(),
             (command, outcome, index) -> {
               underWay--;
               onOutcome(call, new IndexedPost(index, (Command.Post) command), outcome);

@@ -39,6 +39,7 @@ final class PostPage {
 
   private final int size;
   private final Source source;
+  private final boolean leavesOut;
   private final Receiver then;
 
   /** In the order of the search. */
@@ -53,8 +54,12 @@ final class PostPage {
   private int asked = FIRST_POSTS / 2;
   private int answers;
 
-  PostPage(int size, Source source, Receiver then) {
+  /**
+   * @param leavesOut whether a replica may have to read many posts to find a few
+   */
+  PostPage(int size, boolean leavesOut, Source source, Receiver then) {
     this.size = size;
+    this.leavesOut = leavesOut;
     this.source = source;
     this.then = then;
   }
@@ -82,7 +87,7 @@ final class PostPage {
     } else if (found.goOnAt() == 0) {
       // The replica has looked at everything.
       end(0);
-    } else if (isFull() || rest.filter().leavesOut() && answers >= SEARCHES_MAX) {
+    } else if (isFull() || leavesOut && answers >= SEARCHES_MAX) {
       // The replica has stopped early, and this page has waited long enough.
       end(found.goOnAt() + 1);
     } else {

@@ -3,6 +3,7 @@ package parley.frontend.v1;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Reader;
 
 /** Reads pages of posts with their details. Owned by the loop. */
 final class PostPages {
@@ -18,18 +19,24 @@ final class PostPages {
    * Reads a page as of the newest index that this frontend has applied.
    *
    * @param user the user in the query; the call ends if there is no such user
+   * @param reader who reads the posts
    */
   void read(
       PendingCall call,
       NamedUser user,
       Viewer viewer,
+      Reader reader,
       PostQuery query,
       int size,
       PostPage.Receiver then) {
     new PostPage(
             size,
+            query.filter().leavesOut() || !reader.muting().isEmpty(),
             (rest, limit, page) ->
-                services.replicas().posts(rest, limit, ReadBarrier.asker(call, user, page)),
+                services
+                    .replicas()
+                    .as(reader)
+                    .posts(rest, limit, ReadBarrier.asker(call, user, page)),
             (posts, next) ->
                 details.add(call, viewer, posts, detailed -> then.accept(detailed, next)))
         .read(query);

@@ -9,6 +9,7 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.OutcomeListener;
 import parley.log.Command;
+import parley.log.More;
 import parley.log.Outcome;
 import parley.proto.v1.StreamPostsRequest;
 import parley.proto.v1.StreamPostsRequest.NewPost;
@@ -48,15 +49,16 @@ final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResp
   PostStream(
       FrontendServices services,
       ReadBarrier readings,
+      UserNames userNames,
       ResentPostLookup resentPostLookup,
       FrontendLoop loop,
       StreamCall<StreamPostsRequest, StreamPostsResponse> client) {
-    super(services, readings, client);
+    super(services, readings, userNames, client);
     this.services = services;
     this.readings = readings;
     this.resentPostLookup = resentPostLookup;
     this.loop = loop;
-    this.commands = services.commands(client.caller(), this);
+    this.commands = services.commands(client.caller(), client.host(), this);
     services.budget().addStream();
     request(1);
   }
@@ -96,6 +98,14 @@ final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResp
     if (state() == State.REFUSING) {
       return;
     }
+    More more =
+        PostMapping.readMore(
+            "post.",
+            post.getReplyTo(),
+            post.getWarning(),
+            false,
+            post.getUnlisted(),
+            post.getLanguage());
     Command.Post command =
         PostMapping.command(
                 author,
@@ -105,9 +115,9 @@ final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResp
                 post.hasAuthorTime(),
                 writer,
                 post.getSequence())
-            .with(PostMapping.readMore("post.", post.getReplyTo(), post.getWarning()));
-    if (!command.more().isEmpty() && !services.hasConversations()) {
-      fail(FrontendServices.NOT_YET, new Metadata());
+            .with(more);
+    if (!services.knows(more.format())) {
+      fail(FrontendServices.notYet(more.format()), new Metadata());
       return;
     }
     take(command);

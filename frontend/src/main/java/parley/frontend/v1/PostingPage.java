@@ -2,6 +2,7 @@ package parley.frontend.v1;
 
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -9,6 +10,7 @@ import java.util.function.Predicate;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Command.React;
@@ -28,12 +30,13 @@ final class PostingPage {
   /**
    * Selects the entries.
    *
-   * @param key the key of the list
-   * @param viewer entries of users whom this user has muted are left out; empty for nobody
+   * @param keys the keys of one list, or of several that are read as one
+   * @param reader who reads the entries
    * @param isShown whether an entry may be shown
    * @param bytesMax the page ends with the post that reaches this size
    */
-  record Selection(long key, String viewer, Predicate<Posting> isShown, int size, int bytesMax) {}
+  record Selection(
+      List<Long> keys, Reader reader, Predicate<Posting> isShown, int size, int bytesMax) {}
 
   /** Takes the finished page. */
   interface Receiver {
@@ -82,18 +85,20 @@ final class PostingPage {
     }
     oldest = oldestWanted;
     int limit = Math.min(AT_ONCE, selection.size() + 1);
+    Lookup lookup =
+        new Lookup(services.timeline().appliedIndex())
+            .part(behind, upTo, oldest, limit)
+            .withPosts();
+    selection.keys().forEach(lookup::list);
     services
         .replicas()
+        .as(selection.reader())
         .lookup(
-            new Lookup(services.timeline().appliedIndex())
-                .list(selection.key())
-                .part(behind, upTo, oldest, limit)
-                .withPosts()
-                .withoutMutedBy(selection.viewer()),
+            lookup,
             new ReplicaCallback<>(
                 isWanted,
                 found -> {
-                  List<Long> indexes = found.lists().get(0);
+                  List<Long> indexes = joined(found.lists(), limit);
                   long last = add(indexes, found);
                   if (last != 0) {
                     end(last);
@@ -108,6 +113,12 @@ final class PostingPage {
                   }
                 },
                 () -> {}));
+  }
+
+  /** Joins lists into one of the same order, and keeps its beginning, for which they suffice. */
+  private List<Long> joined(List<List<Long>> lists, int limit) {
+    Comparator<Long> order = oldest ? Comparator.naturalOrder() : Comparator.reverseOrder();
+    return lists.stream().flatMap(List::stream).distinct().sorted(order).limit(limit).toList();
   }
 
   /**

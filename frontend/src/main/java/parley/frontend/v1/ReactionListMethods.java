@@ -72,7 +72,11 @@ final class ReactionListMethods {
         call,
         viewer,
         new PostingPage.Selection(
-            key, "", posting -> posting.post().isPresent(), size, PageSize.BYTES_MAX),
+            List.of(key),
+            call.reader(),
+            posting -> posting.post().isPresent(),
+            size,
+            PageSize.BYTES_MAX),
         stretch,
         (posts, next) ->
             call.reply(
@@ -102,7 +106,11 @@ final class ReactionListMethods {
                     services,
                     call::isPending,
                     new PostingPage.Selection(
-                        list.key(request.getIndex()), "", posting -> true, size, Integer.MAX_VALUE),
+                        List.of(list.key(request.getIndex())),
+                        call.reader(),
+                        posting -> true,
+                        size,
+                        Integer.MAX_VALUE),
                     (postings, next) ->
                         userMethods.read(
                             call,

@@ -9,6 +9,7 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
+import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command.React;
 import parley.log.Outcome;
@@ -138,6 +139,7 @@ final class ReactionMethods {
     long list = kind.mine().mine(userId, index);
     services
         .replicas()
+        .as(Reader.of(user))
         .lookup(
             new Lookup(asOf)
                 .command(index)

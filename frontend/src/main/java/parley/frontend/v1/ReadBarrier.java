@@ -11,6 +11,7 @@ import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.ReadIndex;
 import parley.frontend.replicas.ReplicaCallback;
+import parley.log.EntryCodec;
 import parley.proto.v1.Range;
 
 /**
@@ -45,36 +46,38 @@ final class ReadBarrier {
   }
 
   /**
-   * Continues if all hosts know replies, reactions and mutes. A frontend that has just started must
-   * read the timeline first to know this.
+   * Continues if all hosts know this format of the log. A frontend that has just started must read
+   * the timeline first to know this.
    */
-  void whenConversing(PendingCall call, Runnable then) {
-    if (services.hasConversations()) {
+  void whenKnown(PendingCall call, int format, Runnable then) {
+    if (services.knows(format)) {
       then.run();
-      return;
+    } else {
+      whenCurrent(call, format, then);
     }
+  }
+
+  /** Continues when this frontend is up to date, if all hosts know this format of the log. */
+  void whenCurrent(PendingCall call, int format, Runnable then) {
     whenCurrent(
         call,
         () -> {
-          if (services.hasConversations()) {
+          if (services.knows(format)) {
             then.run();
           } else {
-            call.fail(FrontendServices.NOT_YET, new Metadata());
+            call.fail(FrontendServices.notYet(format), new Metadata());
           }
         });
   }
 
+  /** Continues if all hosts know replies, reactions and mutes. */
+  void whenConversing(PendingCall call, Runnable then) {
+    whenKnown(call, EntryCodec.CONVERSATION_FORMAT, then);
+  }
+
   /** Continues when this frontend is up to date, if all hosts know pictures. */
   void whenCurrentWithPictures(PendingCall call, Runnable then) {
-    whenCurrent(
-        call,
-        () -> {
-          if (services.hasPictures()) {
-            then.run();
-          } else {
-            call.fail(FrontendServices.NO_PICTURES_YET, new Metadata());
-          }
-        });
+    whenCurrent(call, EntryCodec.PICTURE_FORMAT, then);
   }
 
   /** Continues if the user exists. */

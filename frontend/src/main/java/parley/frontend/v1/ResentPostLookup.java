@@ -9,6 +9,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Reader;
 
 /**
  * Finds the earlier posts of one writer among the newest posts of its author. Clients need them
@@ -46,6 +47,7 @@ final class ResentPostLookup {
         () ->
             services
                 .replicas()
+                .as(Reader.HOST)
                 .posts(
                     PostQuery.newest(
                         new PostQuery.Author(author),

@@ -1,5 +1,7 @@
 package parley.frontend.v1;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import parley.frontend.call.FrontendServices;
@@ -7,11 +9,11 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PostQuery;
+import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.log.TextLinks;
 import parley.log.WordMatcher;
 import parley.proto.v1.Post;
-import parley.proto.v1.Range;
 import parley.proto.v1.SearchPostsRequest;
 import parley.proto.v1.SearchPostsResponse;
 
@@ -22,6 +24,9 @@ import parley.proto.v1.SearchPostsResponse;
 final class SearchMethods {
   /** A search for words in everybody's posts goes back this far. */
   private static final long SEARCHED_MAX = 100_000;
+
+  /** The most further tags of each kind. */
+  private static final int TAGS_MAX = 4;
 
   private final FrontendServices services;
   private final ReadBarrier readings;
@@ -37,6 +42,9 @@ final class SearchMethods {
       throws InvalidInput {
     String words = request.getQuery();
     services.rules().checkText("query", words);
+    if (!request.getAuthor().isEmpty()) {
+      services.rules().checkAsked("author", request.getAuthor());
+    }
     if (!request.getTag().isEmpty()) {
       searchTag(call, request);
       return;
@@ -44,30 +52,27 @@ final class SearchMethods {
     if (words.isBlank()) {
       throw new InvalidInput("query", "the query has no words");
     }
-    if (request.hasRange()) {
-      throw new InvalidInput("range", "a range needs a tag");
-    }
     NamedUser author = new NamedUser("author", request.getAuthor());
     boolean all = author.name().isEmpty();
-    if (!all) {
-      services.rules().checkAsked(author.field(), author.name());
-    }
     int size = PageSize.of(request.getPageSize());
     readings.whenHere(
         call,
         request.getViewer(),
         ResumeToken.SEARCH,
         request.getPageToken(),
-        Range.getDefaultInstance(),
+        request.getRange(),
         (stretch, viewer) -> {
           Stretch searched = all ? stretch.newest(SEARCHED_MAX) : stretch;
+          // A search in one user's posts also finds them if the viewer has muted this user.
+          boolean isFor = all || viewer.reader(call).muting().equals(author.name());
           pages.read(
               call,
               author,
               viewer,
+              isFor ? viewer.reader(call) : call.reader(),
               searched.query(
                   all ? new PostQuery.Everybody() : new PostQuery.Author(author.name()),
-                  new PostQuery.Filter(words, all ? viewer.muting() : "")),
+                  PostQuery.Filter.listed(words)),
               size,
               (posts, next) ->
                   call.reply(
@@ -80,13 +85,8 @@ final class SearchMethods {
 
   private void searchTag(UnaryCall<?, SearchPostsResponse> call, SearchPostsRequest request)
       throws InvalidInput {
-    String tag = tag(request.getTag());
-    if (!request.getAuthor().isEmpty()) {
-      throw new InvalidInput("author", "use either a tag or an author, not both");
-    }
     int size = PageSize.of(request.getPageSize());
-    Predicate<String> words =
-        request.getQuery().isBlank() ? text -> true : new WordMatcher(request.getQuery());
+    Wish wish = Wish.of(request);
     readings.whenHere(
         call,
         request.getViewer(),
@@ -95,16 +95,16 @@ final class SearchMethods {
         request.getRange(),
         (stretch, viewer) -> {
           if (!services.hasConversations()) {
-            call.fail(FrontendServices.NOT_YET);
+            call.fail(FrontendServices.notYet(EntryCodec.CONVERSATION_FORMAT));
             return;
           }
           pages.read(
               call,
               viewer,
               new PostingPage.Selection(
-                  PostingKind.tag(tag),
-                  viewer.muting(),
-                  posting -> posting.post().filter(post -> has(post, tag, words)).isPresent(),
+                  wish.tags().stream().map(PostingKind::tag).toList(),
+                  wish.author().isEmpty() ? viewer.reader(call) : call.reader(),
+                  posting -> posting.post().filter(wish).isPresent(),
                   size,
                   PageSize.BYTES_MAX),
               stretch,
@@ -117,19 +117,66 @@ final class SearchMethods {
         });
   }
 
-  /** Checks the tag itself, because another tag may share the list. */
-  private static boolean has(Post post, String tag, Predicate<String> words) {
-    return post.getTagsList().contains(tag) && words.test(post.getText());
-  }
+  /**
+   * Accepts the posts that a request for tags wants.
+   *
+   * @param tags a post needs one of these. The lists of the posting index do not suffice, because
+   *     other tags may share them
+   * @param also a post needs all of these
+   * @param not a post may have none of these
+   * @param author empty for everybody
+   */
+  private record Wish(
+      List<String> tags,
+      List<String> also,
+      List<String> not,
+      String author,
+      Predicate<String> words)
+      implements Predicate<Post> {
 
-  private static String tag(String named) throws InvalidInput {
-    String tag = TextLinks.tag(named.startsWith("#") ? named.substring(1) : named);
-    if (!TextLinks.tags("#" + tag).equals(List.of(tag))) {
-      throw new InvalidInput(
-          "tag",
-          "the tag %s is no hashtag: use letters, digits and '_'"
-              .formatted(InputRules.shown(named)));
+    static Wish of(SearchPostsRequest request) throws InvalidInput {
+      List<String> tags = new ArrayList<>();
+      tags.add(tag("tag", request.getTag()));
+      tags.addAll(tags("or_tags", request.getOrTagsList()));
+      return new Wish(
+          tags,
+          tags("and_tags", request.getAndTagsList()),
+          tags("not_tags", request.getNotTagsList()),
+          request.getAuthor(),
+          request.getQuery().isBlank() ? text -> true : new WordMatcher(request.getQuery()));
     }
-    return tag;
+
+    private static List<String> tags(String field, List<String> named) throws InvalidInput {
+      if (named.size() > TAGS_MAX) {
+        throw new InvalidInput(
+            field,
+            "%d tags are too many: the limit is %d in %s".formatted(named.size(), TAGS_MAX, field));
+      }
+      List<String> tags = new ArrayList<>();
+      for (String one : named) {
+        tags.add(tag(field, one));
+      }
+      return tags;
+    }
+
+    private static String tag(String field, String named) throws InvalidInput {
+      return TextLinks.asTag(named)
+          .orElseThrow(
+              () ->
+                  new InvalidInput(
+                      field,
+                      "the tag %s is no hashtag: use letters, digits and '_'"
+                          .formatted(InputRules.shown(named))));
+    }
+
+    @Override
+    public boolean test(Post post) {
+      List<String> present = post.getTagsList();
+      return !Collections.disjoint(present, tags)
+          && present.containsAll(also)
+          && Collections.disjoint(present, not)
+          && (author.isEmpty() || author.equals(post.getAuthor()))
+          && words.test(post.getText());
+    }
   }
 }

@@ -104,6 +104,7 @@ final class SignInMethods {
                         call.reply(
                             SignInResponse.newBuilder()
                                 .setToken(token.text())
+                                .setName(name)
                                 .setExpireTime(PostMapping.time(expiresMs))
                                 .build());
                       } else {

@@ -23,7 +23,7 @@ import parley.proto.v1.Post;
 /** Answers GetPost and GetThread: one post, and the conversation around it. Owned by the loop. */
 final class ThreadMethods {
   private static final PostQuery.Filter WITH_BOOSTS =
-      new PostQuery.Filter("", true, false, false, "");
+      new PostQuery.Filter("", true, false, false, false);
 
   private final FrontendServices services;
   private final ReadBarrier readings;
@@ -67,6 +67,7 @@ final class ThreadMethods {
     }
     services
         .replicas()
+        .as(call.reader())
         .posts(
             new PostQuery(new PostQuery.Everybody(), index - 1, index, false, WITH_BOOSTS),
             1,
@@ -128,13 +129,13 @@ final class ThreadMethods {
     long asOf = services.timeline().appliedIndex();
     services
         .replicas()
+        .as(viewer.reader(call))
         .lookup(
             new Lookup(asOf)
                 .command(post)
                 .list(PostingKind.REPLIES.key(post))
                 .part(behind, asOf, true, ThreadReplies.LOOKED_UP)
-                .withThreads()
-                .withoutMutedBy(viewer.muting()),
+                .withThreads(),
             new ReplicaCallback<>(call::isPending, then, () -> {}));
   }
 

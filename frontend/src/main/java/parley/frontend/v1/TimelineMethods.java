@@ -41,7 +41,8 @@ final class TimelineMethods {
     int size = PageSize.of(request.getPageSize());
     // A reader of one user's posts wants to see them, even if that user is muted.
     PostQuery.Filter filter =
-        new PostQuery.Filter("", request.getWithBoosts(), false, request.getWithoutReplies(), "");
+        new PostQuery.Filter(
+            "", request.getWithBoosts(), false, request.getWithoutReplies(), false);
     readings.whenHere(
         call,
         request.getViewer(),
@@ -53,6 +54,7 @@ final class TimelineMethods {
                 call,
                 author,
                 viewer,
+                call.reader(),
                 stretch.query(new PostQuery.Author(author.name()), filter),
                 size,
                 (posts, next) ->
@@ -91,15 +93,12 @@ final class TimelineMethods {
       PrivateAccount privateAccount) {
     PostQuery.Filter filter =
         new PostQuery.Filter(
-            "",
-            request.getWithBoosts(),
-            request.getWithOwn(),
-            request.getFewerReplies(),
-            user.name());
+            "", request.getWithBoosts(), request.getWithOwn(), request.getFewerReplies(), false);
     pages.read(
         call,
         user,
         new Viewer(user.name(), privateAccount.id(), true),
+        call.reader().withoutMutedBy(user.name()),
         stretch.query(new PostQuery.Followees(user.name(), false, stretch.asOf()), filter),
         size,
         (posts, next) ->
@@ -158,7 +157,8 @@ final class TimelineMethods {
                 call,
                 NamedUser.NOBODY,
                 viewer,
-                stretch.query(new PostQuery.Everybody(), new PostQuery.Filter("", viewer.muting())),
+                viewer.reader(call),
+                stretch.query(new PostQuery.Everybody(), PostQuery.Filter.listed("")),
                 size,
                 (posts, next) ->
                     call.reply(

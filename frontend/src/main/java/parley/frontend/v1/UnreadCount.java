@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Reader;
 import parley.log.PostingKind;
 
 /**
@@ -57,8 +58,8 @@ final class UnreadCount {
             services,
             isWanted,
             new PostingPage.Selection(
-                PostingKind.NOTICES.key(privateAccount.id()),
-                user,
+                List.of(PostingKind.NOTICES.key(privateAccount.id())),
+                Reader.of(user).withoutMutedBy(user),
                 posting -> true,
                 MAX,
                 Integer.MAX_VALUE),

@@ -10,6 +10,7 @@ import java.util.function.LongConsumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Command.AddPicture;
@@ -100,10 +101,14 @@ final class UploadedPictures {
         });
   }
 
-  /** Reads a user's profile as of the newest index that this frontend has applied. */
+  /**
+   * Reads a user's profile as of the newest index that this frontend has applied. It is empty if
+   * there is no such user.
+   */
   void readProfile(PendingCall call, NamedUser user, Consumer<Command.Profile> then) {
     services
         .replicas()
+        .as(Reader.HOST)
         .profiles(
             List.of(user.name()),
             List.of(),
@@ -111,13 +116,7 @@ final class UploadedPictures {
             services.timeline().appliedIndex(),
             new ReplicaCallback<>(
                 call::isPending,
-                found -> {
-                  if (found.isEmpty()) {
-                    CallError.noUser(user).end(call);
-                  } else {
-                    then.accept(found.get(0).own());
-                  }
-                },
+                found -> then.accept(found.isEmpty() ? Command.Profile.EMPTY : found.get(0).own()),
                 () -> {}));
   }
 
@@ -223,6 +222,9 @@ final class UploadedPictures {
   }
 
   private void lookup(PendingCall call, Lookup lookup, Consumer<Lookup.Found> then) {
-    services.replicas().lookup(lookup, new ReplicaCallback<>(call::isPending, then, () -> {}));
+    services
+        .replicas()
+        .as(Reader.HOST)
+        .lookup(lookup, new ReplicaCallback<>(call::isPending, then, () -> {}));
   }
 }

@@ -1,17 +1,22 @@
 package parley.frontend.v1;
 
+import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Picture;
+import parley.log.PostingKind;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.BatchGetUsersResponse;
 import parley.proto.v1.CreateUserRequest;
@@ -101,6 +106,9 @@ final class UserMethods {
   /**
    * Finds the picture for the new profile. The command replaces the whole profile, so it must
    * include a picture that should stay.
+   *
+   * <p>A missing user is no error here, because the log reports it. Monitors take that answer as
+   * proof of a commit ({@code ClusterProbe}).
    */
   private void findPicture(
       UnaryCall<?, User> call, NamedUser user, UpdateUserRequest request, Consumer<Picture> then) {
@@ -186,11 +194,13 @@ final class UserMethods {
     }
     List<Integer> ids = new ArrayList<>(request.getIdsCount());
     for (long id : request.getIdsList()) {
-      if (id < 1 || id > Integer.MAX_VALUE) {
+      if (id < 1) {
         throw new InvalidInput("ids", "there is no user with the id %d".formatted(id));
       }
       // Ids begin with 1 in this interface, and with 0 inside.
-      ids.add((int) (id - 1));
+      if (id <= Integer.MAX_VALUE) {
+        ids.add((int) (id - 1));
+      }
     }
     Viewer.check(services.rules(), request.getViewer());
     readings.whenCurrent(
@@ -201,8 +211,52 @@ final class UserMethods {
                 request.getNamesList(),
                 ids,
                 request.getViewer(),
+                found -> {
+                  if (request.getWithLastPosts()) {
+                    readLastPosts(call, found, users -> reply(call, users));
+                  } else {
+                    reply(call, found);
+                  }
+                }));
+  }
+
+  private static void reply(UnaryCall<?, BatchGetUsersResponse> call, List<User> users) {
+    call.reply(BatchGetUsersResponse.newBuilder().addAllUsers(users).build());
+  }
+
+  /** Adds the time of the newest post to each user. */
+  private void readLastPosts(UnaryCall<?, ?> call, List<User> users, Consumer<List<User>> then) {
+    if (users.isEmpty() || !services.hasConversations()) {
+      then.accept(users);
+      return;
+    }
+    Lookup newest = new Lookup(services.timeline().appliedIndex());
+    users.forEach(user -> newest.list(PostingKind.POSTS.key(user.getId() - 1)));
+    services
+        .replicas()
+        .as(call.reader())
+        .lookup(
+            newest,
+            new ReplicaCallback<>(
+                call::isPending,
                 found ->
-                    call.reply(BatchGetUsersResponse.newBuilder().addAllUsers(found).build())));
+                    then.accept(
+                        Streams.zip(
+                                users.stream(),
+                                found.lists().stream(),
+                                (user, posts) -> withLastPost(user, posts, found.commands()))
+                            .toList()),
+                () -> {}));
+  }
+
+  private static User withLastPost(User user, List<Long> newest, Map<Long, Command> commands) {
+    long timeMs =
+        newest.stream()
+            .map(commands::get)
+            .filter(Objects::nonNull)
+            .mapToLong(Command::timeMs)
+            .sum();
+    return timeMs == 0 ? user : user.toBuilder().setLastPostTime(PostMapping.time(timeMs)).build();
   }
 
   void list(UnaryCall<?, ListUsersResponse> call, ListUsersRequest request) throws InvalidInput {
@@ -223,6 +277,7 @@ final class UserMethods {
     long index = services.timeline().appliedIndex();
     services
         .replicas()
+        .as(call.reader())
         .usersWith(
             request.getQuery(),
             request.getViewer(),
@@ -267,6 +322,7 @@ final class UserMethods {
     }
     services
         .replicas()
+        .as(call.reader())
         .profiles(
             names,
             ids,
@@ -295,7 +351,9 @@ final class UserMethods {
                 found.mayActAs()
                     ? users
                     : users.stream()
-                        .map(user -> user.toBuilder().clearMutedByViewer().build())
+                        .map(
+                            user ->
+                                user.toBuilder().clearMutedByViewer().clearMuteEndTime().build())
                         .toList()));
   }
 
@@ -317,6 +375,9 @@ final class UserMethods {
             .setFollowsViewer(publicProfile.followsViewer())
             .setMutedByViewer(publicProfile.mutedByViewer());
     publicProfile.posts().ifPresent(user::setPostCount);
+    if (publicProfile.mutedUntilMs() != 0) {
+      user.setMuteEndTime(PostMapping.time(publicProfile.mutedUntilMs()));
+    }
     if (!publicProfile.own().picture().isNone()) {
       user.setPicture(PostMapping.picture(publicProfile.own().picture()));
     }

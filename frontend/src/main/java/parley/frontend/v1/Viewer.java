@@ -2,6 +2,8 @@ package parley.frontend.v1;
 
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.Reader;
 
 /**
  * The user for whom posts are shown.
@@ -23,8 +25,8 @@ record Viewer(String name, int id, boolean mayActAs) {
     return id >= 0;
   }
 
-  /** Returns the user whose mutes apply; empty for nobody. */
-  String muting() {
-    return mayActAs ? name : "";
+  /** Returns who reads for this viewer: the caller, without what the viewer has muted. */
+  Reader reader(PendingCall call) {
+    return call.reader().withoutMutedBy(mayActAs ? name : "");
   }
 }

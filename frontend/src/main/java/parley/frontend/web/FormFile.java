@@ -91,7 +91,8 @@ final class FormFile extends DefaultHttpDataFactory {
     return new MemoryFileUpload(field, filename, type, encoding, charset, size) {
       @Override
       public void addContent(ByteBuf piece, boolean isLast) {
-        if (isWanted) {
+        // Browsers send a nameless, empty file for a field that nobody has touched.
+        if (isWanted && (piece.isReadable() || !filename.isEmpty())) {
           file.accept(ByteBufUtil.getBytes(piece));
         }
         piece.release();

@@ -25,6 +25,8 @@ import parley.frontend.call.Connections;
  * @param attributes the attributes of the connection
  * @param thread the thread of the connection
  * @param scheme {@code http} or {@code https}
+ * @param host the host by which the client reaches this one, with its port if that is not the usual
+ *     one; empty before the first request
  * @param isSecret whether nobody on the network can read what the client sends
  * @param proxy whether the other end may be a proxy, whose headers describe its clients
  */
@@ -33,6 +35,7 @@ record HttpCaller(
     Connections connections,
     Executor thread,
     String scheme,
+    String host,
     boolean isSecret,
     Proxy proxy) {
   private static final String HTTP = "http";
@@ -76,15 +79,20 @@ record HttpCaller(
         connections,
         channel.eventLoop(),
         isEncrypted ? HTTPS : HTTP,
+        "",
         isNear || isEncrypted,
         isNear ? Proxy.NEAR : proxies.contains(from.getAddress()) ? Proxy.NAMED : Proxy.NONE);
   }
 
   /** Describes the client that has sent these headers, perhaps through a proxy. */
   HttpCaller of(HttpHeaders request) {
+    String requested =
+        forwarded(request, "x-forwarded-host").stream()
+            .findFirst()
+            .orElseGet(() -> request.get("host", "localhost"));
     List<String> schemes = forwarded(request, "x-forwarded-proto");
     if (schemes.isEmpty()) {
-      return this;
+      return new HttpCaller(attributes, connections, thread, scheme, requested, isSecret, proxy);
     }
     // Each proxy on the way may have added its scheme. The client's is the first.
     boolean isEncrypted = ENCRYPTED.containsAll(schemes);
@@ -93,6 +101,7 @@ record HttpCaller(
         connections,
         thread,
         ENCRYPTED.contains(schemes.get(0)) ? HTTPS : HTTP,
+        requested,
         isEncrypted || proxy == Proxy.NEAR,
         proxy);
   }
@@ -100,12 +109,8 @@ record HttpCaller(
   /**
    * Returns the address by which this client reaches this host, such as {@code http://host1:8055}.
    */
-  String origin(HttpHeaders request) {
-    return scheme
-        + "://"
-        + forwarded(request, "x-forwarded-host").stream()
-            .findFirst()
-            .orElseGet(() -> request.get("host", "localhost"));
+  String origin() {
+    return scheme + "://" + host;
   }
 
   /** Returns the values of a proxy's header; none if the other end cannot be a proxy. */

@@ -321,8 +321,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   }
 
   private HttpResponse withHeaders(HttpResponse answer, Response response) {
-    web.headers().forEach(answer.headers()::set);
-    response.headers().forEach(answer.headers()::set);
+    web.addHeaders(response, answer.headers());
     HttpUtil.setKeepAlive(answer, !isLast());
     return answer;
   }

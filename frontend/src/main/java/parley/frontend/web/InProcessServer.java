@@ -76,6 +76,11 @@ final class InProcessServer implements ServerInterceptor, AutoCloseable {
               public Attributes getAttributes() {
                 return httpCaller.attributes();
               }
+
+              @Override
+              public String getAuthority() {
+                return httpCaller.host();
+              }
             },
             headers);
     return takesPlaintext || httpCaller.isSecret()

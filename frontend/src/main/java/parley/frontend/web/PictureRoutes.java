@@ -1,12 +1,17 @@
 package parley.frontend.web;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import parley.frontend.pictures.LetterAvatar;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSource;
 
-/** Serves pictures at {@code /media/NAME}, and smaller ones at {@code /media/NAME/small}. */
+/**
+ * Serves pictures at {@code /media/NAME}, and smaller ones at {@code /media/NAME/small}. A user
+ * without a picture has a letter at {@code /avatars/USERNAME}.
+ */
 final class PictureRoutes {
   /** A picture never changes, but browsers must forget a removed one within an hour. */
   private static final String KEEP = "max-age=3600";
@@ -19,6 +24,11 @@ final class PictureRoutes {
   static void addTo(Router router, PictureSource source) {
     add(router, source, "/media/{name}", PictureFile::large);
     add(router, source, "/media/{name}/small", PictureFile::small);
+    add(
+        router,
+        name -> CompletableFuture.supplyAsync(() -> LetterAvatar.of(name)),
+        "/avatars/{name}",
+        UnaryOperator.identity());
   }
 
   private static void add(

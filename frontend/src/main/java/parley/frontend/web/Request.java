@@ -1,5 +1,6 @@
 package parley.frontend.web;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
@@ -14,6 +15,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
+import io.grpc.netty.shaded.io.netty.handler.codec.DecoderException;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
@@ -29,6 +31,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -48,6 +51,9 @@ public final class Request {
    * A parameter of the query, for clients that cannot send headers, such as browsers' EventSource.
    */
   static final String TOKEN = "access_token";
+
+  /** Each field in an object repeats the object's name, so a long one would take much memory. */
+  private static final int NAME_LENGTH_MAX = 100;
 
   private final HttpRequest head;
   private final HttpCaller client;
@@ -144,7 +150,7 @@ public final class Request {
    * Returns the address by which the client reached this host, such as {@code https://host1:8055}.
    */
   public String origin() {
-    return client.origin(head.headers());
+    return client.origin();
   }
 
   /** Returns whether nobody on the network can read what the client sends. */
@@ -170,10 +176,18 @@ public final class Request {
 
   /** Returns all values of a parameter, in order; empty if there are none. */
   public List<String> values(String name) {
-    return values().getOrDefault(name, List.of());
+    return read().getOrDefault(name, List.of());
   }
 
-  private Map<String, List<String>> values() {
+  /**
+   * Returns all parameters by name, each with all its values. Fields inside a field of a JSON
+   * object have names as in a form, such as {@code source[privacy]} and {@code fields[0][name]}.
+   */
+  public Map<String, List<String>> values() {
+    return Collections.unmodifiableMap(read());
+  }
+
+  private Map<String, List<String>> read() {
     if (values == null) {
       values = new LinkedHashMap<>();
       query().forEach((key, all) -> values.put(key, new ArrayList<>(all)));
@@ -190,7 +204,7 @@ public final class Request {
   }
 
   private void addValue(String name, String value) {
-    values().computeIfAbsent(name, absent -> new ArrayList<>()).add(value);
+    read().computeIfAbsent(name, absent -> new ArrayList<>()).add(value);
   }
 
   /** Returns the body as text. */
@@ -310,17 +324,18 @@ public final class Request {
   }
 
   private void addField(String name, JsonElement value) {
-    List<String> all = values.computeIfAbsent(name, absent -> new ArrayList<>());
-    if (value.isJsonArray()) {
-      value.getAsJsonArray().forEach(each -> add(all, each));
-    } else {
-      add(all, value);
+    if (name.length() > NAME_LENGTH_MAX) {
+      throw invalid("the body has a field with too long a name");
     }
-  }
-
-  private static void add(List<String> all, JsonElement value) {
-    if (!value.isJsonNull()) {
-      all.add(value.isJsonPrimitive() ? value.getAsString() : value.toString());
+    if (value.isJsonPrimitive()) {
+      addValue(name, value.getAsString());
+    } else if (value instanceof JsonObject object) {
+      object.asMap().forEach((part, each) -> addField("%s[%s]".formatted(name, part), each));
+    } else if (value instanceof JsonArray array) {
+      for (int i = 0; i < array.size(); i++) {
+        JsonElement each = array.get(i);
+        addField(each.isJsonPrimitive() ? name : "%s[%d]".formatted(name, i), each);
+      }
     }
   }
 
@@ -342,7 +357,7 @@ public final class Request {
           addValue(field.getName(), field.getValue());
         }
       }
-    } catch (HttpPostRequestDecoder.ErrorDataDecoderException | IOException e) {
+    } catch (DecoderException | IOException e) {
       throw invalid("the body is no form");
     } finally {
       if (form != null) {

@@ -3,7 +3,11 @@ package parley.frontend.web;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -17,6 +21,12 @@ import java.util.function.Function;
 public record Response(
     int status, Map<String, String> headers, byte[] body, Consumer<Outlet> live) {
   private static final String TYPE = "content-type";
+  private static final String DATE = "date";
+
+  /** The only form of a time that HTTP permits in new headers. */
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.ENGLISH)
+          .withZone(ZoneOffset.UTC);
 
   /** Takes text as fast as the client reads it. On the connection's thread only. */
   public interface Outlet {
@@ -104,6 +114,15 @@ public record Response(
   /** Returns the same answer with another status. */
   public Response withStatus(int other) {
     return new Response(other, headers, body, live);
+  }
+
+  /**
+   * Returns the same answer with the time at which it is sent, unless it has one.
+   *
+   * @param ms milliseconds since 1970
+   */
+  public Response sentAt(long ms) {
+    return headers.containsKey(DATE) ? this : with(DATE, TIME.format(Instant.ofEpochMilli(ms)));
   }
 
   /**

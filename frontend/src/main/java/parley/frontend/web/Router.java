@@ -3,8 +3,11 @@ package parley.frontend.web;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,6 +18,7 @@ import java.util.concurrent.CompletionStage;
  */
 public final class Router {
   private final List<Route> routes = new ArrayList<>();
+  private final Map<String, Handler> areas = new LinkedHashMap<>();
   private final Handler otherwise;
 
   /** Answers requests on the connection's thread, so it must not wait. */
@@ -96,9 +100,28 @@ public final class Router {
     return this;
   }
 
+  /**
+   * Adds a handler for all requests below a path that no route answers. There, a slash at the end
+   * of a path means nothing.
+   *
+   * @param path ends with a slash
+   */
+  public Router addArea(String path, Handler handler) {
+    areas.put(path, handler);
+    return this;
+  }
+
+  /** Returns all routes, each as it was added. */
+  List<String> routes() {
+    return routes.stream()
+        .map(route -> route.method + " " + String.join("/", route.path))
+        .distinct()
+        .toList();
+  }
+
   /** Returns whether the body of such a request is read while it arrives. */
   boolean isStreamed(String method, String path, String type) {
-    String[] asked = path.split("/", -1);
+    String[] asked = split(path);
     return routes.stream()
         .filter(route -> route.method.equals(method) && route.fits(asked))
         .findFirst()
@@ -108,7 +131,7 @@ public final class Router {
   }
 
   CompletionStage<Response> answer(Request request) {
-    String[] path = request.path().split("/", -1);
+    String[] path = split(request.path());
     TreeSet<String> others = new TreeSet<>();
     for (Route route : routes) {
       boolean fits = route.fits(path);
@@ -118,22 +141,46 @@ public final class Router {
         others.add(route.method);
       }
     }
-    return others.isEmpty()
-        ? otherwise.answer(request)
+    if (request.method().equals("OPTIONS")) {
+      return CompletableFuture.completedStage(permit(request, others));
+    }
+    Optional<Handler> area = area(request.path());
+    return others.isEmpty() || area.isPresent()
+        ? area.orElse(otherwise).answer(request)
         : CompletableFuture.completedStage(refuse(request, String.join(", ", others)));
   }
 
-  /** Creates the answer for a method that the path does not have. It names the others. */
+  private Optional<Handler> area(String path) {
+    return areas.entrySet().stream()
+        .filter(area -> path.startsWith(area.getKey()))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  private String[] split(String path) {
+    boolean isOpen = path.endsWith("/") && area(path).isPresent();
+    return path.substring(0, path.length() - (isOpen ? 1 : 0)).split("/", -1);
+  }
+
+  /**
+   * Lets scripts of other pages send any request, even one that will fail. Otherwise a browser
+   * hides the reason from them.
+   *
+   * @param methods the methods of the path; empty if they are unknown
+   */
+  private static Response permit(Request request, Set<String> methods) {
+    Response permission =
+        new Response(204, Map.of(), new byte[0], null)
+            .with("access-control-allow-methods", "GET, POST, PUT, PATCH, DELETE")
+            .with(
+                "access-control-allow-headers",
+                request.header("access-control-request-headers").orElse("authorization"))
+            .with("access-control-max-age", "86400");
+    return methods.isEmpty() ? permission : permission.with("allow", String.join(", ", methods));
+  }
+
+  /** Creates the error for a method that the path does not have. It names the others. */
   static Response refuse(Request request, String others) {
-    if (request.method().equals("OPTIONS")) {
-      return new Response(204, Map.of(), new byte[0], null)
-          .with("allow", others)
-          .with("access-control-allow-methods", others)
-          .with(
-              "access-control-allow-headers",
-              "authorization, content-type, idempotency-key, last-event-id")
-          .with("access-control-max-age", "86400");
-    }
     return Response.error(
             405,
             "UNIMPLEMENTED",

@@ -3,6 +3,7 @@ package parley.frontend.web;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaders;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import java.net.InetAddress;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import parley.frontend.call.Connections;
@@ -57,6 +59,7 @@ public final class Web implements AutoCloseable {
   private final Router router = new Router(this::file);
   private final Map<String, String> headers;
   private final Set<InetAddress> proxies;
+  private final LongSupplier clusterMs;
   private volatile boolean serving;
 
   /**
@@ -64,17 +67,20 @@ public final class Web implements AutoCloseable {
    * @param services the services of the gRPC port
    * @param hosts the addresses of all hosts' pages, such as {@code http://host1:8055}
    * @param pictures reads picture files
+   * @param clusterMs cluster time, in milliseconds since 1970; 0 while it is unknown
    */
   public Web(
       Connections connections,
       List<ServerServiceDefinition> services,
       Collection<String> hosts,
       PictureSource pictures,
-      WebSettings settings) {
+      WebSettings settings,
+      LongSupplier clusterMs) {
     this.connections = connections;
     this.services = new InProcessServer(services, settings.takesPlaintext());
     this.files = new StaticFiles(settings);
     this.proxies = settings.proxies();
+    this.clusterMs = clusterMs;
     this.headers =
         Map.of(
             POLICY,
@@ -130,9 +136,11 @@ public final class Web implements AutoCloseable {
     services.close();
   }
 
-  /** Returns the headers of all answers. An answer may replace them. */
-  Map<String, String> headers() {
-    return headers;
+  /** Adds the headers that all answers have, and then those of this answer. */
+  void addHeaders(Response response, HttpHeaders to) {
+    headers.forEach(to::set);
+    long nowMs = clusterMs.getAsLong();
+    (nowMs == 0 ? response : response.sentAt(nowMs)).headers().forEach(to::set);
   }
 
   Channel parley(HttpRequestCalls calls) {

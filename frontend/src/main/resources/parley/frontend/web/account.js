@@ -64,7 +64,7 @@ async function signIn(name, password) {
     'password',
     'Wrong username or password.',
   );
-  setSession(name, answer.token);
+  setSession(answer.name ?? name, answer.token); // the reader may have typed other capital letters
 }
 
 /** The field for a username, in both forms. */
@@ -123,7 +123,8 @@ function checkName(name) {
   }
 }
 
-function checkNewPassword(field, password) {
+function checkNewPassword(field, typed) {
+  const password = typed.normalize(); // as hosts count it
   if (bytes(password) < PASSWORD_BYTES_MIN) {
     throw wrong(field, `Too short: use at least ${PASSWORD_BYTES_MIN} characters.`);
   } else if (bytes(password) > PASSWORD_BYTES_MAX) {
@@ -334,9 +335,9 @@ function password(mine) {
       h(
         'p',
         {},
-        'Your account has no password, so anyone can post as you or delete it. To set one, ask an administrator to run “parley account ',
-        h('bdi', {}, mine.name),
-        '”.',
+        'Your account has no password, so anyone can post as you or delete it. To set one, ask an administrator to run ',
+        h('code', {}, `parley account ${mine.name}`),
+        '.',
       ),
     );
   }
@@ -440,7 +441,11 @@ async function leave(mine) {
   if (
     await sure(
       'Delete your account?',
-      `This deletes ${mine.name} and all your posts. It can’t be undone, and no one can use this username again.`,
+      [
+        'This deletes ',
+        h('bdi', {}, mine.name),
+        ' and all your posts. It can’t be undone, and no one can use this username again.',
+      ],
       'Delete account',
     )
   ) {

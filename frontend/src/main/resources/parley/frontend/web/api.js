@@ -52,7 +52,7 @@ function input({ name, schema, required, description }) {
   const kind = type === 'array' ? 'one or more, comma-separated' : type === 'boolean' ? 'true or false' : format;
   const secret = /password/i.test(name) && 'password';
   return field(
-    name + (required ? ' (required)' : ''),
+    [h('bdi', {}, name), required && ' (required)'].filter(Boolean),
     h('input', { name, type: secret || 'text', placeholder: kind, autocomplete: 'off' }),
     description,
   );

@@ -208,6 +208,18 @@ function drawSession() {
 
 // ------------------------------------------------------------ keys
 
+// While an input method composes a word, its keys belong to it. So no part of the page hears of them. Safari reports the
+// key that ends the word only afterwards, with the code 229.
+addEventListener(
+  'keydown',
+  event => {
+    if (event.isComposing || event.keyCode === 229) {
+      event.stopPropagation();
+    }
+  },
+  { capture: true },
+);
+
 const KEYS = [
   ['j', 'Next post'],
   ['k', 'Previous post'],
@@ -232,10 +244,14 @@ function step(by) {
   next?.scrollIntoView({ block: 'nearest' });
 }
 
-/** Presses a button of the post that has the focus, or else of the post that the view shows. */
+/**
+ * Presses a button of the post that has the focus, or else of the post that the view shows. If the button is hidden with
+ * what an author has marked as sensitive, it shows that first.
+ */
 function press(action) {
   const post = document.activeElement.closest('article.post') ?? main.querySelector('article.large');
-  post?.querySelector(`[data-action=${action}]`)?.click();
+  const button = post?.querySelector(`[data-action=${action}]`);
+  (button?.closest('[hidden]') ? post.querySelector('[data-action=unfold]') : button)?.click();
 }
 
 const ACTIONS = {

@@ -11,6 +11,7 @@ const KEPT_MS = 20 * 60 * 60_000; // a post may use a picture within a day after
 export class Attachments {
   #items = [];
   #reminder = h('p', { class: 'reminder' });
+  #sensitive = h('input', { type: 'checkbox', name: 'sensitive' });
   #list = h('ul', { 'aria-label': 'Pictures' });
   #files = h('input', {
     type: 'file',
@@ -22,7 +23,14 @@ export class Attachments {
       this.#files.value = ''; // so that the same file can be chosen again
     },
   });
-  element = h('div', { class: 'attachments' }, this.#list, this.#reminder, this.#files);
+  element = h(
+    'div',
+    { class: 'attachments' },
+    this.#list,
+    this.#reminder,
+    h('label', { class: 'choice' }, this.#sensitive, 'Hide the pictures until people ask for them'),
+    this.#files,
+  );
 
   /** Called after each change. */
   onchange = () => {};
@@ -37,6 +45,15 @@ export class Attachments {
 
   get hasFailed() {
     return this.#items.some(item => item.problem);
+  }
+
+  /** Whether readers see the pictures only when they ask for them. */
+  get sensitive() {
+    return this.count > 0 && this.#sensitive.checked;
+  }
+
+  set sensitive(sensitive) {
+    this.#sensitive.checked = Boolean(sensitive);
   }
 
   /** The uploaded pictures, in the form that a post needs. */
@@ -91,6 +108,11 @@ export class Attachments {
       const progress = part => (item.progress.value = part);
       item.picture = await uploadPicture(item.read, { progress, signal: item.upload.signal });
       item.picture.time = Date.now();
+      if (item.picture.animated || item.read.isStill) {
+        // The browser's preview is the first picture of the animation. People see another one.
+        item.element.querySelector('canvas')?.replaceWith(image(item.picture, { small: true, alt: '' }));
+      }
+      item.note.textContent = item.read.isStill ? 'It won’t move: people see this picture of it.' : '';
       say('Picture uploaded', true);
     } catch (error) {
       item.problem = error.message;
@@ -119,6 +141,7 @@ export class Attachments {
     this.#items.push(item);
     item.progress = h('progress', { 'aria-label': 'Upload', max: '1', hidden: true });
     item.status = h('p', { class: 'problem', role: 'alert' });
+    item.note = h('p', { class: 'reminder', role: 'status' });
     const description = h('textarea', {
       rows: '2',
       dir: 'auto',
@@ -135,7 +158,7 @@ export class Attachments {
       'li',
       {},
       preview,
-      h('div', {}, description, item.progress, item.status),
+      h('div', {}, description, item.progress, item.note, item.status),
       h(
         'button',
         {

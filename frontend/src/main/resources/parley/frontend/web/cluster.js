@@ -41,7 +41,7 @@ function hostRow(host, answering) {
       { scope: 'row' },
       `Host ${host.id} `,
       Number(host.id) === answering && h('span', { class: 'tag' }, 'this host'),
-      h('small', {}, host.address),
+      h('small', { translate: 'no' }, host.address),
     ),
     h('td', {}, host.role ? (ROLES[host.role] ?? host.role) : 'Not responding'),
     h(

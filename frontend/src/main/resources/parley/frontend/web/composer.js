@@ -23,14 +23,17 @@ function draftOf(answered) {
 }
 
 /** Stores a draft. Of unsent replies, it keeps those to the 100 newest posts. */
-function keepDraft(answered, { text, warning, pictures } = {}) {
+function keepDraft(answered, { text, warning, pictures, sensitive } = {}) {
   remember(
     draftName(answered),
-    warning || pictures?.length ? { text, warning: warning || undefined, pictures } : text || null,
+    warning || pictures?.length ? { text, warning: warning || undefined, pictures, sensitive } : text || null,
   );
   const answers = keys(`draft.${me()} `).sort((a, b) => indexIn(a) - indexIn(b));
   answers.slice(0, -ANSWERS_MAX).forEach(old => remember(old, null));
 }
+
+/** Returns what belongs to the pictures of a draft or post. */
+const picturesIn = ({ pictures, sensitive }) => ({ pictures, sensitive });
 
 const attached = new Map();
 
@@ -39,7 +42,7 @@ function attachmentsOf(answered) {
   const name = draftName(answered);
   if (!attached.has(name)) {
     attached.set(name, new Attachments());
-    attached.get(name).pictures = draftOf(answered).pictures;
+    Object.assign(attached.get(name), picturesIn(draftOf(answered)));
   }
   return attached.get(name);
 }
@@ -107,7 +110,7 @@ export function composer({ answered, done = () => {} } = {}) {
 
   function keep() {
     const isNew = text.value === beginning && !warning.value && !attachments.count;
-    keepDraft(answered, isNew ? {} : { text: text.value, warning: warning.value, pictures: attachments.pictures });
+    keepDraft(answered, isNew ? {} : { text: text.value, warning: warning.value, ...picturesIn(attachments) });
   }
 
   function draw() {
@@ -135,9 +138,9 @@ export function composer({ answered, done = () => {} } = {}) {
       text: text.value,
       ...(warning.value.trim() && { warning: warning.value.trim() }),
       ...(answered && { replyTo: String(answered.index), replyToAuthor: answered.author }),
-      ...(attachments.count && { pictures: attachments.pictures }),
+      ...(attachments.count && picturesIn(attachments)),
     });
-    attachments.pictures = [];
+    Object.assign(attachments, picturesIn({}));
     keepDraft(answered);
     fill({ text: beginning });
     done();
@@ -215,7 +218,7 @@ export function write(post) {
   const here = answered ? null : document.querySelector('main [data-composer]');
   if (post) {
     keepDraft(answered, post);
-    attachmentsOf(answered).pictures = post.pictures;
+    Object.assign(attachmentsOf(answered), picturesIn(post));
     here?.refresh();
   }
   if (here && here.getBoundingClientRect().bottom > 60) {

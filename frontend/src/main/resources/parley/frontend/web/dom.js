@@ -1,11 +1,17 @@
 /** Creates elements from data, so that no text is ever read as markup. */
 
+/** These show names, codes and times. A browser that translates the page would make others of them. */
+const AS_IT_IS = ['bdi', 'code', 'kbd', 'pre', 'time'];
+
 /**
  * Creates an element with attributes, listeners (`onclick`, ...) and children. Texts stay texts. Leaves out absent
  * values.
  */
 export function h(tag, attributes = {}, ...children) {
   const element = document.createElement(tag);
+  if (AS_IT_IS.includes(tag)) {
+    element.translate = false;
+  }
   for (const [name, value] of Object.entries(attributes)) {
     if (typeof value === 'function') {
       element.addEventListener(name.slice(2), value);
@@ -33,15 +39,15 @@ export const soon = () => new Promise(resolve => setTimeout(resolve, 500));
 let silence;
 
 /**
- * Shows a short message for some seconds. With `unseen`, only screen readers get it, because others see the change
- * itself.
+ * Shows a short message for some seconds: a text, or an array of texts and elements. With `unseen`, only screen readers
+ * get it, because others see the change itself.
  */
-export function say(text, unseen = false) {
+export function say(message, unseen = false) {
   const status = document.getElementById('said');
   status.classList.toggle('unseen', unseen);
   clearTimeout(silence);
-  status.textContent = text;
-  silence = setTimeout(() => status.replaceChildren(), 3000 + 60 * text.length);
+  status.replaceChildren(...[message].flat());
+  silence = setTimeout(() => status.replaceChildren(), 3000 + 60 * status.textContent.length);
 }
 
 /** Opens a dialog. `closed` resolves with the button that closed it. The dialog then leaves the page. */

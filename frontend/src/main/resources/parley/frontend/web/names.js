@@ -1,5 +1,6 @@
 /** Completes @names while the reader writes: first with people on the page, then with all others. */
 import { h, say } from './dom.js';
+import { BEGUN_NAME } from './links.js';
 import { call, query } from './net.js';
 import { avatar, metNames } from './people.js';
 import { me } from './session.js';
@@ -7,9 +8,6 @@ import { count } from './text.js';
 
 const SHOWN_MAX = 5;
 const PAUSE_MS = 150;
-
-/** Matches the beginning of a name before the cursor. Mail addresses do not match, because their @ is inside a word. */
-const BEGUN = /(?<![\w@./-])@([\w.-]+)$/;
 
 let lists = 0;
 
@@ -29,7 +27,7 @@ export function nameCompletion(text) {
   let asking;
 
   const begun = () =>
-    text.selectionStart === text.selectionEnd && text.value.slice(0, text.selectionStart).match(BEGUN)?.[1];
+    text.selectionStart === text.selectionEnd && text.value.slice(0, text.selectionStart).match(BEGUN_NAME)?.[1];
 
   function show(names) {
     const shown = names.slice(0, SHOWN_MAX);
@@ -48,7 +46,7 @@ export function nameCompletion(text) {
             onclick: () => take(name),
           },
           avatar(name),
-          `@${name}`,
+          h('bdi', {}, `@${name}`),
         ),
       ),
     );

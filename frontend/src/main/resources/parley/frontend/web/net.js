@@ -194,6 +194,10 @@ export async function upload(address, file, { progress, signal }) {
 /** Returns how many hosts may have a file. */
 export const hostCount = () => bases.length;
 
+/** Returns whether a host, with or without its port, has this cluster's page. */
+export const isOwnHost = host =>
+  bases.map(base => new URL(base)).some(own => [own.host, own.hostname].includes(host.toLowerCase()));
+
 /** Returns the address of a file. Further attempts go to other hosts. */
 export const fileAddress = (file, attempt = 0) => bases[attempt % bases.length] + file;
 
@@ -213,10 +217,10 @@ export async function cluster() {
   const answer = await call('GET', '/v1/cluster');
   const learnt = [];
   for (const host of answer.hosts ?? []) {
-    if (host.webAddress) {
-      const base = new URL(
-        /^https?:/.test(host.webAddress) ? host.webAddress : `${location.protocol}//${host.webAddress}`,
-      ).origin;
+    const address = /^https?:/.test(host.webAddress) ? host.webAddress : `${location.protocol}//${host.webAddress}`;
+    // Browsers refuse some names that machines can resolve, such as web.1.
+    if (host.webAddress && URL.canParse(address)) {
+      const base = new URL(address).origin;
       if (!names.has(base) || host.id === answer.answeringHost) {
         names.set(base, `host ${host.id}`);
       }

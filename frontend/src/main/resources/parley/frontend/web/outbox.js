@@ -64,7 +64,7 @@ export function discard(entry) {
 /**
  * Sends a post now, or as soon as a host can be reached.
  *
- * @param post its `text`; perhaps a `warning` and `pictures`; for a reply, `replyTo` and `replyToAuthor`
+ * @param post its `text`; perhaps a `warning`, `pictures` and whether these are `sensitive`; for a reply, `replyTo` and `replyToAuthor`
  */
 export function send(post) {
   keep({
@@ -114,10 +114,10 @@ async function sendPost(entry) {
     }
   }
   keep(entry, { attempts: entry.attempts + 1 });
-  const { text, warning, replyTo } = entry;
+  const { text, warning, sensitive, replyTo } = entry;
   const pictures = entry.pictures?.map(({ id, description }) => ({ id, description }));
   const post = await call('POST', path`/v1/users/${entry.author}/posts`, {
-    body: { text, warning, replyTo, pictures, authorTime: new Date(entry.time).toISOString() },
+    body: { text, warning, sensitive, replyTo, pictures, authorTime: new Date(entry.time).toISOString() },
     key: entry.key,
   });
   if (entry.state !== 'safe') {

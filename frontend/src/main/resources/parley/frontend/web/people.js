@@ -4,7 +4,7 @@ import { Feed } from './feed.js';
 import { call, path, query } from './net.js';
 import { image } from './pictures.js';
 import { me, tell } from './session.js';
-import { count } from './text.js';
+import { count, exactly } from './text.js';
 
 const known = new Map();
 const asked = new Map();
@@ -17,7 +17,12 @@ export function avatar(name, large) {
   }
   const element = h(
     'span',
-    { class: `avatar tone-${tone % 12}${large ? ' large' : ''}`, 'data-avatar': name, 'aria-hidden': 'true' },
+    {
+      class: `avatar tone-${tone % 12}${large ? ' large' : ''}`,
+      'data-avatar': name,
+      'aria-hidden': 'true',
+      translate: 'no',
+    },
     name[0].toUpperCase(),
   );
   if (!known.has(name)) {
@@ -98,11 +103,11 @@ async function ask() {
 
 /** Creates a link to a person's page. It has both names, because anyone can take any display name. */
 export function nameLink(name, displayName = called(name)) {
-  return h('a', { href: `/@${name}`, class: 'person-link' }, displayName, h('span', { class: 'handle' }, `@${name}`));
+  return h('a', { href: `/@${name}`, class: 'person-link' }, displayName, h('bdi', { class: 'handle' }, `@${name}`));
 }
 
 /** Creates a short link to a person. It has the username, which only one person can have. */
-export const userLink = name => h('a', { href: `/@${name}`, class: 'user' }, name);
+export const userLink = name => h('a', { href: `/@${name}`, class: 'user' }, h('bdi', {}, name));
 
 /**
  * People whom the reader has followed or unfollowed since the page was loaded. Lists that were loaded earlier have the
@@ -134,7 +139,7 @@ async function toggleFollow({ currentTarget: button }) {
     changed.set(name, following);
     drawPeople(document);
     tell('home');
-    say(following ? `You’re following ${name}` : `You unfollowed ${name}`);
+    say([following ? 'You’re following ' : 'You unfollowed ', h('bdi', {}, name)]);
   } catch (error) {
     say(error.message);
   } finally {
@@ -168,14 +173,17 @@ export function muteButton(user) {
     {
       class: 'link',
       'data-mute': user.name,
+      title: user.muteEndTime && `Muted until ${exactly(user.muteEndTime)}`,
       onclick: async () => {
         button.disabled = true;
         try {
           await call(muted ? 'DELETE' : 'PUT', path`/v1/users/${me()}/muted/${user.name}`);
           muted = !muted;
           button.textContent = label();
+          button.removeAttribute('title');
           tell('home');
-          say(muted ? `You won’t see posts by ${user.name} any more. They won’t know.` : `You unmuted ${user.name}`);
+          const them = h('bdi', {}, user.name);
+          say(muted ? ['You won’t see posts by ', them, ' any more. They won’t know.'] : ['You unmuted ', them]);
         } catch (error) {
           say(error.message);
         } finally {

@@ -1,6 +1,7 @@
 /** Shows pictures: small ones in posts, and a large one in a dialog. */
 import { h, icon, openDialog } from './dom.js';
 import { fileAddress, hostCount } from './net.js';
+import { Zoom } from './zoom.js';
 
 const SWIPE_PX = 40;
 const TALLEST = 1 / 2; // the narrowest shape in a post, width by height
@@ -39,6 +40,7 @@ export function pictureGrid({ pictures = [] }) {
           // The description replaces a picture that is gone.
           lost: () => button.replaceChildren(picture.description || 'This picture is no longer available.'),
         }),
+        picture.animated && h('span', { class: 'moving' }, 'GIF'),
       );
       button.style.setProperty('--width', picture.width);
       button.style.setProperty('--ratio', Math.max(TALLEST, picture.width / picture.height));
@@ -48,53 +50,60 @@ export function pictureGrid({ pictures = [] }) {
   return grid;
 }
 
-/** Shows a picture as large as the window, with its description. Arrow keys lead to the others. */
+/** Shows all of a picture in the window, with its description. People can enlarge it, and go on to the others. */
 function openPictures(pictures, first) {
-  const frame = h('div', { class: 'frame' });
+  const sheet = h('div', { class: 'sheet' });
+  const frame = h('div', { class: 'frame' }, sheet);
   const caption = h('p', { class: 'caption', role: 'status', dir: 'auto' });
+  const zoom = new Zoom(frame, sheet);
   let shown;
 
   function show(i) {
     shown = (i + pictures.length) % pictures.length;
     const picture = pictures[shown];
-    // The caption describes the picture. The small one is already loaded, and stays until the large one is.
-    const small = image(picture, { small: true, alt: '' });
-    const large = image(picture, { alt: '', onload: () => small.replaceWith(large) });
-    frame.replaceChildren(small);
+    // The caption describes the picture. The small one is already loaded, and covers the large one until that is, too.
+    // It stays in the page, because a finger may be on it.
+    const small = image(picture, { small: true, alt: '', draggable: 'false' });
+    const hide = () => small.classList.add('gone');
+    sheet.replaceChildren(image(picture, { alt: '', draggable: 'false', onload: hide }), small);
+    sheet.style.setProperty('--width', picture.width);
+    sheet.style.setProperty('--ratio', picture.width / picture.height);
+    zoom.restart(picture.width);
     const place = pictures.length > 1 && h('span', { class: 'place' }, `${shown + 1} of ${pictures.length} `);
     caption.replaceChildren(...[place, picture.description || 'No description'].filter(Boolean));
     caption.classList.toggle('muted', !picture.description);
   }
 
-  const button = (action, label, onclick) =>
-    h('button', { 'data-action': action, 'aria-label': label, title: label, onclick }, icon(action));
+  const button = (action, name, label, onclick) =>
+    h('button', { 'data-action': action, 'aria-label': label, title: label, onclick }, icon(name));
+  const enlarge = button('enlarge', 'search', 'Enlarge', () => zoom.toggle());
   const { dialog } = openDialog(
     pictures.length > 1 ? 'Pictures' : 'Picture',
     frame,
     caption,
-    button('close', 'Close', () => dialog.close()),
+    button('close', 'close', 'Close', () => dialog.close()),
+    enlarge,
     pictures.length > 1 && [
-      button('previous', 'Previous picture', () => show(shown - 1)),
-      button('next', 'Next picture', () => show(shown + 1)),
+      button('previous', 'previous', 'Previous picture', () => show(shown - 1)),
+      button('next', 'next', 'Next picture', () => show(shown + 1)),
     ],
   );
   dialog.classList.add('viewer');
-  dialog.addEventListener('keydown', ({ key }) => {
-    const by = { ArrowRight: 1, ArrowLeft: -1 }[key];
-    if (by && pictures.length > 1) {
-      show(shown + by);
+  zoom.onchange = () => {
+    enlarge.setAttribute('aria-pressed', zoom.isEnlarged);
+    frame.classList.toggle('enlarged', zoom.isEnlarged);
+  };
+  zoom.onpush = way => Math.abs(way) > SWIPE_PX && pictures.length > 1 && show(shown - Math.sign(way));
+  zoom.onleave = () => dialog.close();
+  dialog.addEventListener('keydown', event => {
+    const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (event.ctrlKey || event.metaKey || event.altKey) {
+      return; // the browser zooms the page
     }
-  });
-  frame.addEventListener('click', ({ target }) => target === frame && dialog.close());
-  let touched;
-  frame.addEventListener(
-    'pointerdown',
-    event => (touched = event.pointerType === 'touch' && event.isPrimary && event.clientX),
-  );
-  frame.addEventListener('pointerup', event => {
-    const way = touched && visualViewport.scale === 1 ? event.clientX - touched : 0;
-    if (Math.abs(way) > SWIPE_PX && pictures.length > 1) {
-      show(shown - Math.sign(way));
+    if (zoom.press(event.key)) {
+      event.preventDefault();
+    } else if (by && pictures.length > 1) {
+      show(shown + by);
     }
   });
   show(first);

@@ -1,12 +1,13 @@
 /** Shows one post, and loads posts for lists. */
 import { composer } from './composer.js';
 import { h, icon, say, sure } from './dom.js';
+import { linked } from './links.js';
 import { call, path, query } from './net.js';
 import { avatar, introduce, nameLink, userLink } from './people.js';
 import { pictureGrid } from './pictures.js';
 import { drawReactions, learn, reactionsTo } from './reactions.js';
 import { me, tell } from './session.js';
-import { linked, timeOf } from './text.js';
+import { timeOf } from './text.js';
 
 const LONG_BYTES = 1_500;
 const LONG_LINES = 16;
@@ -19,7 +20,8 @@ const NUMBERS_MS = 20_000;
 export function contentOf(post) {
   const text = post.text ?? '';
   const long = !post.open && (text.length > LONG_BYTES || text.split('\n', LONG_LINES + 1).length > LONG_LINES);
-  const element = h('p', { class: long ? 'text long' : 'text', dir: 'auto' }, linked(text, post.mentions));
+  const look = { class: long ? 'text long' : 'text', dir: 'auto', lang: post.language };
+  const element = h('p', look, linked(text, post.mentions));
   const more =
     long &&
     h(
@@ -35,12 +37,14 @@ export function contentOf(post) {
       },
       'Show more',
     );
-  const content = [element, more, pictureGrid(post)].filter(Boolean);
-  return post.warning ? folded(post, ...content) : content;
+  const grid = pictureGrid(post);
+  const isHidden = grid && post.sensitive && !post.warning;
+  const content = [element, more, isHidden ? folded(post, 'Sensitive pictures', grid) : grid].flat().filter(Boolean);
+  return post.warning ? folded(post, post.warning, ...content) : content;
 }
 
-/** Hides content behind its warning until the reader opens it. */
-function folded(post, ...content) {
+/** Hides content behind a warning until the reader opens it. */
+function folded(post, warning, ...content) {
   const body = h('div', {}, content);
   const draw = () => {
     body.hidden = !post.unfolded;
@@ -55,7 +59,7 @@ function folded(post, ...content) {
     },
   });
   draw();
-  return [h('div', { class: 'warning' }, h('p', { dir: 'auto' }, post.warning), button), body];
+  return [h('div', { class: 'warning' }, h('p', { dir: 'auto' }, warning), button), body];
 }
 
 async function remove(post) {
@@ -103,9 +107,9 @@ function answer(article, post, button) {
 
 /** Creates a link to the post that this one answers. */
 function answeredLink({ replyTo, replyToAuthor }) {
-  const whom = replyToAuthor === me() ? 'you' : replyToAuthor || 'a deleted post';
+  const whom = replyToAuthor === me() ? 'you' : replyToAuthor ? h('bdi', {}, replyToAuthor) : 'a deleted post';
   const address = replyToAuthor && `/@${replyToAuthor}/${replyTo}`;
-  return h(address ? 'a' : 'span', { class: 'answered', href: address }, icon('reply'), `in reply to ${whom}`);
+  return h(address ? 'a' : 'span', { class: 'answered', href: address }, icon('reply'), 'in reply to ', whom);
 }
 
 /**
@@ -136,6 +140,7 @@ export function postElement(post, { why, inThread } = {}) {
       {},
       nameLink(post.author),
       post.state === 'safe' && h('span', { class: 'tag safe' }, 'posted'),
+      post.unlisted && h('span', { class: 'tag', title: 'Not in public timelines and searches' }, 'unlisted'),
       time && h('a', { href: address, class: 'when' }, timeOf(time)),
     ),
     Number(post.replyTo) && !inThread ? answeredLink(post) : null,

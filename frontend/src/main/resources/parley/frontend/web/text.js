@@ -1,75 +1,11 @@
-/** Shows texts with links, and times in a short form such as "5 min". */
+/** Measures texts, and shows times and numbers in a short form such as "5 min". */
 import { h } from './dom.js';
-
-/**
- * Matches addresses, @names and #tags. An address may still end with punctuation of its sentence. Hosts use the same
- * rule: see `TextLinks.java`, which explains it.
- */
-const LINK = new RegExp(
-  '[Hh][Tt]{2}[Pp][Ss]?://[\\p{L}\\p{N}[][^\\s<>"]*' +
-    '|(?<![\\w@./-])@(?![\\w.-]*\\w@[\\p{L}\\p{N}])[\\w.-]*\\w' +
-    '|(?<![\\p{L}\\p{M}\\p{N}_&/#])#(?=[\\p{N}_]*\\p{L})[\\p{L}\\p{M}\\p{N}_\\u200C]+',
-  'gu',
-);
-const PUNCTUATION = ".,;:!?'‘’“”«»…";
-const BRACKETS = { ')': '(', ']': '[', '}': '{' };
 
 /** Returns the length of a text as the cluster measures it, in UTF-8. */
 export const bytes = text => new TextEncoder().encode(text).length;
 
 /** Returns whether a text is invisible, because it has only blanks and characters without a shape. */
 export const isBlank = text => /^[\s\p{Cc}\p{Default_Ignorable_Code_Point}]*$/u.test(text);
-
-/**
- * Makes links of the addresses, @names and #tags in a text. Everything else stays as it was written. If `mentions` are
- * given, only these names become links, because the others are no users. Case does not matter.
- */
-export function linked(text, mentions) {
-  const nodes = [];
-  let end = 0;
-  for (const match of text.matchAll(LINK)) {
-    const word = '@#'.includes(match[0][0]) ? match[0] : trimmed(match[0]);
-    const link = inside(word, mentions) ?? outside(word);
-    if (link) {
-      nodes.push(text.slice(end, match.index), link);
-      end = match.index + word.length;
-    }
-  }
-  return [...nodes, text.slice(end)];
-}
-
-/** Removes punctuation at the end of a link, and closing brackets that the link has not opened. */
-function trimmed(link) {
-  const unopened = { ')': 0, ']': 0, '}': 0 };
-  for (const letter of link) {
-    for (const [closing, opening] of Object.entries(BRACKETS)) {
-      unopened[closing] += (letter === closing) - (letter === opening);
-    }
-  }
-  let end = link.length;
-  for (; ; end--) {
-    const last = link[end - 1];
-    if (last in unopened ? unopened[last]-- <= 0 : !PUNCTUATION.includes(last)) {
-      return link.slice(0, end);
-    }
-  }
-}
-
-function inside(word, mentions = [word.slice(1)]) {
-  if (word.startsWith('@')) {
-    const name = word.slice(1).toLowerCase();
-    const user = mentions.find(mention => mention.toLowerCase() === name);
-    return user && h('a', { href: `/@${user}` }, word);
-  }
-  return word.startsWith('#') ? h('a', { href: `/tags/${word.slice(1)}` }, word) : null;
-}
-
-function outside(address) {
-  if (!URL.canParse(address)) {
-    return null;
-  }
-  return h('a', { href: address, target: '_blank', rel: 'noopener nofollow noreferrer', dir: 'ltr' }, address);
-}
 
 const LANGUAGE = navigator.language.startsWith('en') ? navigator.language : 'en-GB';
 const format = options => new Intl.DateTimeFormat(LANGUAGE, options);

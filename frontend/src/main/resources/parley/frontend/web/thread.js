@@ -17,7 +17,7 @@ function drawFacts(element, { author, index, createTime }) {
   const people = (number, one, show) =>
     number > 0 ? [' · ', h('a', { href: `/@${author}/${index}?show=${show}` }, count(number, one))] : [];
   element.replaceChildren(
-    createTime ? exactly(createTime) : '',
+    createTime ? h('time', { datetime: createTime }, exactly(createTime)) : '',
     ...people(boosts, 'boost', 'boosts'),
     ...people(likes, 'like', 'likes'),
   );
@@ -130,7 +130,12 @@ export async function threadView({ name, index }) {
       { class: 'list above', 'aria-label': 'Conversation up to this post' },
       Number((ancestors[0] ?? post).replyTo) > 0 && h('li', {}, missingPost()),
       ancestors.map(above => h('li', {}, postElement(above, { inThread: true }))),
-      h('li', { 'aria-current': 'true' }, h('h1', { tabindex: '-1', class: 'unseen' }, `Post by ${name}`), article),
+      h(
+        'li',
+        { 'aria-current': 'true' },
+        h('h1', { tabindex: '-1', class: 'unseen' }, 'Post by ', h('bdi', {}, name)),
+        article,
+      ),
     ),
     h('h2', {}, 'Replies'),
     outbox,

@@ -97,7 +97,12 @@ function tokenFeed(address, label, nothing, parameters) {
 
 /** The view of all posts with a tag. */
 export function tagView({ tag }) {
-  const feed = tokenFeed('/v1/posts:search', `Posts with #${tag}`, `No posts with #${tag} yet.`, { tag });
+  const feed = tokenFeed(
+    '/v1/posts:search',
+    `Posts with #${tag}`,
+    ['No posts with ', h('bdi', {}, `#${tag}`), ' yet.'],
+    { tag },
+  );
   return {
     title: `#${tag}`,
     feed,
@@ -116,7 +121,7 @@ export function reactorsView({ name, index, show }) {
       'div',
       {},
       h('h1', { tabindex: '-1' }, title),
-      h('p', {}, h('a', { href: `/@${name}/${index}` }, `Back to the post by ${name}`)),
+      h('p', {}, h('a', { href: `/@${name}/${index}` }, 'Back to the post by ', h('bdi', {}, name))),
       feed.element,
     ),
   };
@@ -125,11 +130,20 @@ export function reactorsView({ name, index, show }) {
 /** The lists of a person's page, by the `show` in its address. */
 const LISTS = {
   following: name =>
-    peopleFeed(`People ${name} follows`, path`/v1/users/${name}/followees`, `${name} isn’t following anyone yet.`),
+    peopleFeed(`People ${name} follows`, path`/v1/users/${name}/followees`, [
+      h('bdi', {}, name),
+      ' isn’t following anyone yet.',
+    ]),
   followers: name =>
-    peopleFeed(`Followers of ${name}`, path`/v1/users/${name}/followers`, `${name} has no followers yet.`),
+    peopleFeed(`Followers of ${name}`, path`/v1/users/${name}/followers`, [
+      h('bdi', {}, name),
+      ' has no followers yet.',
+    ]),
   likes: name =>
-    tokenFeed(path`/v1/users/${name}/reactions/like`, `Posts ${name} likes`, `${name} hasn’t liked a post yet.`),
+    tokenFeed(path`/v1/users/${name}/reactions/like`, `Posts ${name} likes`, [
+      h('bdi', {}, name),
+      ' hasn’t liked a post yet.',
+    ]),
   bookmarks: name =>
     tokenFeed(
       path`/v1/users/${name}/reactions/bookmark`,
@@ -139,11 +153,12 @@ const LISTS = {
 };
 
 /** The view of a person: profile, posts, likes, and who follows whom. */
-export async function userView({ name, show, place }) {
-  const user = await call('GET', path`/v1/users/${name}` + query({ viewer: me() }));
+export async function userView({ name: written, show, place }) {
+  const user = await call('GET', path`/v1/users/${written}` + query({ viewer: me() }));
+  const { name } = user;
   meet([user]);
-  const mine = user.name === me();
-  const here = `/@${user.name}`;
+  const mine = name === me();
+  const here = `/@${name}`;
   const link = (label, value) =>
     h('a', { href: value ? `${here}?show=${value}` : here, 'aria-current': show === value ? 'page' : null }, label);
   let list;
@@ -153,7 +168,9 @@ export async function userView({ name, show, place }) {
     list = pollingFeed(
       path`/v1/users/${name}/posts`,
       show === 'replies' ? `Posts and replies by ${name}` : `Posts by ${name}`,
-      mine ? 'Your posts appear here, and in your followers’ home timelines.' : `${name} hasn’t posted yet.`,
+      mine
+        ? 'Your posts appear here, and in your followers’ home timelines.'
+        : [h('bdi', {}, name), ' hasn’t posted yet.'],
       show === 'replies' ? {} : { withBoosts: true, withoutReplies: true },
     );
     list.feed.start(place);
@@ -172,7 +189,8 @@ export async function userView({ name, show, place }) {
           'div',
           { class: 'who' },
           h('h1', { tabindex: '-1' }, h('bdi', {}, user.displayName || user.name)),
-          h('span', { class: 'handle' }, `@${user.name} `),
+          h('bdi', { class: 'handle' }, `@${user.name}`),
+          ' ',
           user.followsViewer && h('span', { class: 'tag' }, 'follows you'),
         ),
         mine
@@ -262,13 +280,13 @@ export function searchView({ q = '', from = '', show }) {
     view.element.append(h('nav', { class: 'views', 'aria-label': 'Results' }, link('Posts'), link('People', 'people')));
   }
   if (show === 'people') {
-    view.feed = peopleFeed('People', '/v1/users', `No people found for “${q}”.`, { query: q });
+    view.feed = peopleFeed('People', '/v1/users', ['No people found for “', h('bdi', {}, q), '”.'], { query: q });
   } else {
-    const isTag = /^#[^\s#]+$/.test(q.trim());
+    const isTag = /^[#\uFF03][^\s#]+$/.test(q.trim());
     view.feed = tokenFeed(
       '/v1/posts:search',
       'Posts',
-      `No posts found for “${q}”.`,
+      ['No posts found for “', h('bdi', {}, q), '”.'],
       isTag && !from ? { tag: q.trim() } : { query: q, author: from },
     );
   }

@@ -3,8 +3,10 @@ import { h } from './dom.js';
 import { path, upload } from './net.js';
 import { me, token } from './session.js';
 
-const LONG_PX = 2_048; // hosts keep no larger ones
-const PREVIEW_PX = 320;
+const KEPT_PIXELS = 2_048 * 2_048; // hosts keep no more; they count the area, so that a long chat stays readable
+const KEPT_LONG = 16_384;
+const PREVIEW_LONG = 320;
+const AVATAR_LONG = 400;
 const FILE_BYTES_MAX = 8 << 20;
 const FORMATS = ['image/jpeg', 'image/png', 'image/gif', 'image/webp'];
 
@@ -16,18 +18,50 @@ const dataAddress = file =>
     reader.readAsDataURL(file);
   });
 
-/** Draws an image with a limit for its longer side. With `square`, it draws only the middle. */
-function draw(image, long, square) {
+/** Returns the factor that makes a picture as large as hosts keep it. */
+const keptScale = (width, height) =>
+  Math.min(Math.sqrt(KEPT_PIXELS / (width * height)), KEPT_LONG / Math.max(width, height));
+
+/** Returns the factor that limits the longer side of a picture. */
+const within = long => (width, height) => long / Math.max(width, height);
+
+/**
+ * Draws an image, and makes it smaller by a factor that depends on its size. With `square`, it draws only the middle.
+ *
+ * @param source another picture of the same size to draw
+ */
+function draw(image, factor, square, source = image) {
   const { naturalWidth: width, naturalHeight: height } = image;
   const [w, h] = square ? Array(2).fill(Math.min(width, height)) : [width, height];
-  const scale = Math.min(1, long / Math.max(w, h));
+  const scale = Math.min(1, factor(w, h));
   const canvas = document.createElement('canvas');
-  canvas.width = Math.max(1, Math.round(w * scale));
-  canvas.height = Math.max(1, Math.round(h * scale));
+  canvas.width = Math.max(1, Math.floor(w * scale));
+  canvas.height = Math.max(1, Math.floor(h * scale));
   const context = canvas.getContext('2d');
   context.imageSmoothingQuality = 'high';
-  context.drawImage(image, (width - w) / 2, (height - h) / 2, w, h, 0, 0, canvas.width, canvas.height);
+  context.drawImage(source, (width - w) / 2, (height - h) / 2, w, h, 0, 0, canvas.width, canvas.height);
   return canvas;
+}
+
+/** Returns whether a file has several pictures. A canvas keeps only one of them. */
+async function moves(file) {
+  const bytes = new TextDecoder('latin1').decode(await file.arrayBuffer());
+  return (
+    (bytes.startsWith('GIF') && bytes.match(/!\xf9\x04[^]{4}\0/g)?.length > 1) ||
+    (bytes.startsWith('PNG', 1) && bytes.slice(0, bytes.indexOf('IDAT')).includes('acTL')) ||
+    (bytes.startsWith('WEBPVP8X', 8) && bytes.includes('ANMF'))
+  );
+}
+
+/**
+ * Returns the middle picture of an animation, because the first one is often black. Fails where browsers only give the
+ * first: without encryption, and in older ones.
+ */
+async function middleOf(file) {
+  const decoder = new ImageDecoder({ type: file.type, data: await file.arrayBuffer() });
+  await Promise.all([decoder.completed, decoder.tracks.ready]);
+  const { image } = await decoder.decode({ frameIndex: decoder.tracks.selectedTrack.frameCount >> 1 });
+  return image;
 }
 
 const pixels = canvas => {
@@ -48,7 +82,8 @@ function givesTrueColours() {
  * Reads a file of any format that this browser can show.
  *
  * @param avatar whether to return only the middle, in a small size
- * @return the `file` to upload, and a canvas for a `preview`. If hosts refuse the file, `convert` draws one for them
+ * @return the `file` to upload, and a canvas for a `preview`. If hosts refuse the file, `convert` draws one for them.
+ *     `isStill` says that the file moves, and the upload does not
  */
 export async function readPicture(file, { avatar } = {}) {
   const image = h('img', { src: await dataAddress(file) });
@@ -57,31 +92,39 @@ export async function readPicture(file, { avatar } = {}) {
   } catch {
     throw new Error(`This browser can’t read ${file.name || 'this file'} as a picture.`);
   }
-  const preview = draw(image, PREVIEW_PX, avatar);
-  const convert = () => {
-    const canvas = draw(image, avatar ? 400 : LONG_PX, avatar);
+  const preview = draw(image, within(PREVIEW_LONG), avatar);
+  const read = { file, preview, isStill: false };
+  const convert = async () => {
+    read.isStill = await moves(file);
+    const source = read.isStill ? await middleOf(file).catch(() => undefined) : undefined;
+    const canvas = draw(image, avatar ? within(AVATAR_LONG) : keptScale, avatar, source);
     const isTransparent = file.type !== 'image/jpeg' && pixels(canvas).some(pixel => pixel >>> 24 < 255);
-    return new Promise(resolve => canvas.toBlob(resolve, isTransparent ? 'image/png' : 'image/jpeg', 0.9));
+    read.file = await new Promise(resolve => canvas.toBlob(resolve, isTransparent ? 'image/png' : 'image/jpeg', 0.9));
+    read.convert = null;
   };
-  const isSmall = Math.max(image.naturalWidth, image.naturalHeight) <= LONG_PX && file.size <= FILE_BYTES_MAX;
-  if ((!avatar && isSmall && FORMATS.includes(file.type)) || !givesTrueColours()) {
-    return { file, preview, convert: givesTrueColours() && convert };
+  const isSmall = keptScale(image.naturalWidth, image.naturalHeight) >= 1 && file.size <= FILE_BYTES_MAX;
+  if (givesTrueColours()) {
+    read.convert = convert;
+    if (avatar || !isSmall || !FORMATS.includes(file.type)) {
+      await convert();
+    }
   }
-  return { file: await convert(), preview };
+  return read;
 }
 
 /** Uploads what `readPicture` returned, and returns the picture. The message of an error is for people. */
-export async function uploadPicture({ file, convert }, { progress = () => {}, signal = new AbortController().signal } = {}) {
+export async function uploadPicture(read, { progress = () => {}, signal = new AbortController().signal } = {}) {
   if (!token()) {
     throw new Error('Only accounts with a password can add pictures.');
   }
-  const send = sent => upload(path`/v1/users/${me()}/pictures`, sent, { progress, signal });
+  const send = () => upload(path`/v1/users/${me()}/pictures`, read.file, { progress, signal });
   try {
-    return await send(file);
+    return await send();
   } catch (error) {
-    if (error.status !== 400 || !convert) {
+    if (error.status !== 400 || !read.convert) {
       throw error;
     }
-    return send(await convert()); // browsers read more kinds of files than hosts
+    await read.convert(); // browsers read more kinds of files than hosts
+    return send();
   }
 }

@@ -17,6 +17,7 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -167,7 +168,8 @@ class PublicCertificateTest {
       HttpsPorts ports;
       int taken;
       String reason;
-      try (ServerSocket other = new ServerSocket(0, 1, ANY_PORT.getAddress())) {
+      // At 127.0.0.1, an outgoing connection could take the port when it is free.
+      try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.81.0.1"))) {
         taken = other.getLocalPort();
         reason =
             "ertificates and HTTPS wait until port %d can be opened: another program listens there; end it (ss -ltnp)"

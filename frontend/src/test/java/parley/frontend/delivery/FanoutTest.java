@@ -150,7 +150,7 @@ class FanoutTest {
         case 4 -> {
           boolean off = mutes.remove(List.of(one, other));
           if (off || one != other && mutes.add(List.of(one, other))) {
-            event = new TimelineEvent.Muted(one, other, off);
+            event = new TimelineEvent.Muted(one, other, off, 0);
           }
         }
         case 5 -> {
@@ -268,7 +268,7 @@ class FanoutTest {
   void whatSessionsOfOneUserShareIsHeldOnce() {
     timeline.start(0, 0);
     int[] ids = IntStream.rangeClosed(1, 100_001).toArray();
-    Followees many = new Followees(0, 0, ids, new long[ids.length], new int[0]);
+    Followees many = new Followees(0, 0, ids, new long[ids.length], Map.of());
     List<Session> sessions = new ArrayList<>();
     for (int i = 0; i < 32; i++) {
       Session session = new Session(0, new Random(i));
@@ -394,7 +394,7 @@ class FanoutTest {
         index,
         since.keySet().stream().mapToInt(id -> id).toArray(),
         since.values().stream().mapToLong(i -> i).toArray(),
-        muted.stream().mapToInt(id -> id).toArray());
+        muted.stream().collect(Collectors.toMap(id -> id, id -> 0L)));
   }
 
   private static void change(Set<Integer> ids, int id, boolean on) {

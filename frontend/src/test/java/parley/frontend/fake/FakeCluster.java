@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntConsumer;
 import org.awaitility.Awaitility;
 import parley.common.PictureFolder;
 import parley.common.config.Settings;
@@ -34,6 +35,7 @@ public final class FakeCluster implements AutoCloseable {
   }
 
   private static final String OPERATOR_KEY = "for-tests";
+  private static final int CALLS_MEANWHILE = 100;
 
   private final Settings settings;
   private final FakeStore store = new FakeStore();
@@ -56,6 +58,11 @@ public final class FakeCluster implements AutoCloseable {
 
   /** The default settings but for one, by the name of its component. */
   public static Settings settings(String setting, Object value) {
+    return settings(Map.of(setting, value));
+  }
+
+  /** The default settings but for some, by the names of their components. */
+  public static Settings settings(Map<String, Object> changed) {
     RecordComponent[] components = Settings.class.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];
     Object[] values = new Object[components.length];
@@ -63,13 +70,12 @@ public final class FakeCluster implements AutoCloseable {
       for (int i = 0; i < components.length; i++) {
         types[i] = components[i].getType();
         values[i] =
-            components[i].getName().equals(setting)
-                ? value
-                : components[i].getAccessor().invoke(Settings.defaults());
+            changed.getOrDefault(
+                components[i].getName(), components[i].getAccessor().invoke(Settings.defaults()));
       }
       return Settings.class.getDeclaredConstructor(types).newInstance(values);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException(setting, e);
+      throw new IllegalArgumentException(changed.toString(), e);
     }
   }
 
@@ -114,6 +120,28 @@ public final class FakeCluster implements AutoCloseable {
     ParleyClient client = new ParleyClient(living(host).port(), interceptors);
     connections.add(client::close);
     return client;
+  }
+
+  /**
+   * Sends on a stream until flow control stops it, or so many times. Returns how often. A stream
+   * counts as stopped when a host's frontend has answered many other calls meanwhile, and nothing
+   * was committed. No time counts, since the machine may be busy.
+   */
+  public int flood(int host, ClientStream<?, ?> stream, int most, IntConsumer send) {
+    ParleyClient other = parleyClient(host);
+    int sent = 0;
+    long index = 0;
+    for (int calls = 0; calls < CALLS_MEANWHILE && sent < most; calls++) {
+      for (; stream.isReady() && sent < most; calls = 0) {
+        send.accept(++sent);
+      }
+      other.awaitTaken();
+      if (store.index() > index) {
+        index = store.index();
+        calls = 0;
+      }
+    }
+    return sent;
   }
 
   /** An HTTP client of a host. */

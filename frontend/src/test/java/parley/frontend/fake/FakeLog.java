@@ -67,7 +67,9 @@ final class FakeLog {
     /** With the index of each follow. */
     final Map<User, Long> followees = new LinkedHashMap<>();
 
-    final Set<User> muted = new HashSet<>();
+    /** With the end of each mute; 0 for never. */
+    final Map<User, Long> muted = new HashMap<>();
+
     Command.Profile profile;
     String password;
     Command.MarkRead read;
@@ -157,9 +159,11 @@ final class FakeLog {
     }
     if (command instanceof Command.Mute mute) {
       if (mute.off()) {
-        return user.muted.remove(other) ? Outcome.DONE : Outcome.NOT_FOLLOWING;
+        return user.muted.remove(other) == null ? Outcome.NOT_FOLLOWING : Outcome.DONE;
       }
-      return user.muted.add(other) ? Outcome.DONE : Outcome.ALREADY_FOLLOWING;
+      Long before = user.muted.put(other, mute.untilMs());
+      boolean isNew = before == null || before != mute.untilMs();
+      return isNew ? Outcome.DONE : Outcome.ALREADY_FOLLOWING;
     }
     if (command instanceof Command.RemovePost remove) {
       return removed.add(remove.index()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
@@ -278,8 +282,9 @@ final class FakeLog {
     return exists(one) && user(one).followees.containsKey(other);
   }
 
-  private boolean mutes(String one, String other) {
-    return exists(one) && user(one).muted.contains(user(other));
+  private boolean mutes(String one, String other, long nowMs) {
+    long until = exists(one) ? user(one).muted.getOrDefault(user(other), -1L) : -1;
+    return until == 0 || nowMs < until;
   }
 
   private Stream<User> usersWho(Predicate<User> test) {
@@ -319,11 +324,11 @@ final class FakeLog {
     ProfilesReply.Builder reply = ProfilesReply.newBuilder();
     Stream.concat(named, numbered)
         .filter(user -> !user.isRemoved)
-        .forEach(user -> reply.addProfiles(profile(user, request.getViewer())));
+        .forEach(user -> reply.addProfiles(profile(user, request.getViewer(), request.getNowMs())));
     return reply.build();
   }
 
-  private Profile profile(User user, String viewer) {
+  private Profile profile(User user, String viewer, long nowMs) {
     Profile.Builder profile =
         Profile.newBuilder()
             .setId(user.id)
@@ -335,7 +340,10 @@ final class FakeLog {
             .setFollowees(user.followees.size())
             .setFollowedByViewer(follows(viewer, user))
             .setFollowsViewer(exists(viewer) && follows(user.name, user(viewer)))
-            .setMutedByViewer(mutes(viewer, user.name));
+            .setMutedByViewer(mutes(viewer, user.name, nowMs));
+    if (profile.getMutedByViewer()) {
+      profile.setMutedUntilMs(user(viewer).muted.get(user));
+    }
     if (!user.profile.picture().isNone()) {
       profile.setPicture(user.profile.picture().message());
     }
@@ -358,11 +366,12 @@ final class FakeLog {
       }
       if (!user.isRemoved
           && (followee == null || user.followees.containsKey(followee))
-          && (request.getMutedBy().isEmpty() || mutes(request.getMutedBy(), user.name))
+          && (request.getMutedBy().isEmpty()
+              || mutes(request.getMutedBy(), user.name, request.getNowMs()))
           && (request.getContaining().isEmpty() || user.isCalled(request.getContaining()))) {
         reply.addNames(user.name);
         if (request.getWithProfiles()) {
-          reply.addProfiles(profile(user, request.getViewer()));
+          reply.addProfiles(profile(user, request.getViewer(), request.getNowMs()));
         }
       }
     }
@@ -375,7 +384,8 @@ final class FakeLog {
     if (user == null) {
       return reply.setUnknownUser(true).build();
     }
-    reply.setUser(user.id).addAllMuted(user.muted.stream().map(muted -> muted.id).toList());
+    reply.setUser(user.id);
+    user.muted.forEach((muted, until) -> reply.addMuted(muted.id).addMutedUntilMs(until));
     for (Map.Entry<User, Long> follow : user.followees.entrySet()) {
       if (follow.getValue() > request.getBehindIndex()) {
         if (reply.getIdsCount() == request.getLimit()) {
@@ -464,13 +474,19 @@ final class FakeLog {
       command = command(boost.index());
     }
     if (!(command instanceof Command.Post post)
-        || mutes(request.getViewer(), user)
-        || mutes(request.getViewer(), post.author())
+        || mutes(request.getViewer(), user, request.getNowMs())
+        || mutes(request.getViewer(), post.author(), request.getNowMs())
+        || request.getListed() && !isListed(post, request)
         || request.getFewerReplies() && !indexed.hasBoost() && !isFor(request.getReader(), post)
         || !hasWords(post.text(), request.getWords())) {
       return null;
     }
     return indexed.setPost(EntryCodec.message(post)).build();
+  }
+
+  private static boolean isListed(Command.Post post, HistoryRequest request) {
+    return !More.decode(post.more()).unlisted()
+        || !request.getWords().isEmpty() && post.author().equals(request.getViewer());
   }
 
   private boolean isFor(String reader, Command.Post post) {
@@ -488,13 +504,16 @@ final class FakeLog {
             .allMatch(text.toLowerCase(Locale.ROOT)::contains);
   }
 
-  /** Whether it is neither removed nor by a removed user. */
+  /** Whether it is neither removed nor by a removed user, nor an ended follow. */
   private boolean isThere(long index) {
     return index >= 1
         && index <= index()
         && !removed.contains(index)
         && !(command(index) instanceof Command.CreateUser)
-        && exists(command(index).users().get(0));
+        && exists(command(index).users().get(0))
+        && !(command(index) instanceof Command.Follow follow
+            && user(follow.follower()).followees.getOrDefault(user(follow.followee()), 0L)
+                != index);
   }
 
   /** Answers by looking at everything. */
@@ -527,7 +546,7 @@ final class FakeLog {
       if (isThere(index)
           && (reactedPost(index) == 0 || isThere(reactedPost(index)))
           && (request.getIndexesList().contains(index)
-              || !mutes(request.getViewer(), command(index).users().get(0)))) {
+              || !mutes(request.getViewer(), command(index).users().get(0), request.getNowMs()))) {
         reply.addCommands(
             IndexedEntry.newBuilder()
                 .setIndex(index)

@@ -107,7 +107,7 @@ public final class FakeStore implements AutoCloseable {
   private String untold = "";
   private boolean full;
   private long timeMs;
-  private int format = EntryCodec.PICTURE_FORMAT;
+  private int format = EntryCodec.FORMAT;
 
   /** Starts all hosts; host 1 is primary. */
   public FakeStore() {
@@ -813,6 +813,7 @@ public final class FakeStore implements AutoCloseable {
     }
 
     private void onSubmit(Submit submit) {
+      calls.add("Submit");
       Submitted.Builder answer =
           Submitted.newBuilder().setFirstSequence(submit.getFirstSequence()).setTimeMs(timeMs);
       long producer = submit.getProducerId();

@@ -172,12 +172,8 @@ class DeliveryTest {
     await().until(() -> store.isHeld("author"));
     store.hold();
     String text = "x".repeat(1_000);
-    int sent = 0;
-    while (flood.isReady() && sent < 50_000) {
-      flood.post("author", text);
-      sent++;
-    }
-    assertThat(sent).as("flow control stops it").isLessThan(50_000);
+    int sent = cluster.flood(2, flood, 50_000, post -> flood.post("author", text));
+    assertThat(sent).as("flow control stops it").isBetween(1, 49_999);
     store.release();
     flood.halfClose();
     assertThat(flood.end().isOk()).isTrue();

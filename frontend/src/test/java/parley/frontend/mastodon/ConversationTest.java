@@ -1,6 +1,7 @@
 package parley.frontend.mastodon;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.Browser.fields;
 
 import com.google.gson.JsonArray;
@@ -55,6 +56,12 @@ class ConversationTest extends MastodonTest {
     assertThat(fieldsOfEach(reply.get("mentions"), "acct", "id")).containsExactly("alice 1");
     String id = fields(reply, "id");
     String thanks = answer(alice, id, "Thanks");
+    assertThat(fieldsOfEach(status("", thanks).get("mentions"), "acct"))
+        .as("who is told of an answer without a name")
+        .containsExactly("bob");
+    assertThat(status("", answer(bob, id, "By the way")).get("mentions"))
+        .as("an answer to oneself")
+        .isEqualTo(new JsonArray());
 
     JsonObject first = status("", question);
     assertThat(fields(first, "replies_count", "in_reply_to_id")).isEqualTo("1 null");
@@ -63,7 +70,7 @@ class ConversationTest extends MastodonTest {
     JsonObject thread = json("", "GET /api/v1/statuses/%s/context".formatted(id)).getAsJsonObject();
     assertThat(fieldsOfEach(thread.get("ancestors"), "id")).containsExactly(question);
     assertThat(fieldsOfEach(thread.get("descendants"), "id", "content"))
-        .containsExactly(thanks + " <p>Thanks</p>");
+        .contains(thanks + " <p>Thanks</p>");
     String some = "GET /api/v1/statuses?id%5B%5D=" + thanks + "&id%5B%5D=999&id%5B%5D=" + id;
     assertThat(ids("", some)).containsExactly(thanks, id);
   }
@@ -175,7 +182,7 @@ class ConversationTest extends MastodonTest {
     assertThat(fields(markers, "notifications.last_read_id")).isEqualTo(ids.get(1));
 
     String dismiss = "POST /api/v1/notifications/%s/dismiss";
-    assertThat(as(alice, dismiss.formatted(ids.get(2))).body()).contains("only the oldest");
+    assertThat(as(alice, dismiss.formatted(ids.get(2))).body()).contains("Only the oldest");
     json(alice, dismiss.formatted(ids.get(0)));
     assertThat(as(alice, dismiss.formatted(ids.get(0))).statusCode()).isEqualTo(404);
     assertThat(ids(alice, "GET /api/v1/notifications")).containsExactly(ids.get(2), ids.get(1));
@@ -230,10 +237,111 @@ class ConversationTest extends MastodonTest {
     assertThat(as("", "GET /api/v1/tags/1").statusCode()).isEqualTo(404);
     for (String query : List.of("%23Tea", "tea")) {
       JsonObject found = json("", "GET /api/v2/search?type=hashtags&q=" + query).getAsJsonObject();
-      assertThat(fieldsOfEach(found.get("hashtags"), "name")).containsExactly("tea");
+      assertThat(fieldsOfEach(found.get("hashtags"), "name")).containsExactly("tea", "teapot");
     }
+    JsonObject half = json("", "GET /api/v2/search?type=hashtags&q=te").getAsJsonObject();
+    assertThat(fieldsOfEach(half.get("hashtags"), "name")).containsExactly("tea", "teapot");
+    JsonObject second =
+        json("", "GET /api/v2/search?type=hashtags&q=te&limit=1&offset=1").getAsJsonObject();
+    assertThat(fieldsOfEach(second.get("hashtags"), "name")).containsExactly("teapot");
     assertThat(json("", "GET /api/v2/search?q=coffee").getAsJsonObject().get("hashtags"))
         .isEqualTo(new JsonArray());
+  }
+
+  @Test
+  void listsOfTagsHaveWhatTheAppAsksFor() throws Exception {
+    String art = post(alice, "#art");
+    String books = post(bob, "#books");
+    String both = post(bob, "#Art about #books");
+    String list = "GET /api/v1/timelines/tag/art?";
+    assertThat(ids("", list + "any%5B%5D=books")).containsExactly(both, books, art);
+    assertThat(pages("", list + "any%5B%5D=books&limit=1")).containsExactly(both, books, art);
+    assertThat(ids("", list + "all%5B%5D=books")).containsExactly(both);
+    assertThat(ids("", list + "none%5B%5D=books")).containsExactly(art);
+    String reply = answer(bob, art, "More #art");
+    String bobs = "GET /api/v1/accounts/2/statuses?tagged=art";
+    assertThat(ids("", bobs)).containsExactly(reply, both);
+    assertThat(ids("", bobs + "&exclude_replies=true")).containsExactly(both);
+  }
+
+  @Test
+  void searchesGoOnAndAreNarrowed() throws Exception {
+    List<String> posts = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      posts.add(0, post(i == 1 ? bob : alice, "tea " + i));
+    }
+    String search = "GET /api/v2/search?type=statuses&q=tea";
+    assertThat(statuses(search + "&limit=2&offset=0")).isEqualTo(posts.subList(0, 2));
+    assertThat(statuses(search + "&limit=2&offset=2")).isEqualTo(posts.subList(2, 3));
+    assertThat(statuses(search + "&offset=3")).isEmpty();
+    assertThat(statuses(search + "&offset=99999999999")).isEmpty();
+    assertThat(statuses(search + "&account_id=2")).containsExactly(posts.get(1));
+    assertThat(statuses(search + "&account_id=999")).isEmpty();
+    assertThat(statuses(search + "&max_id=" + posts.get(1))).containsExactly(posts.get(2));
+
+    newUser("alicia");
+    String people = "GET /api/v1/accounts/search?q=ali";
+    assertThat(ids(bob, people)).containsExactly("1", "3");
+    assertThat(ids(bob, people + "&offset=1")).containsExactly("3");
+    json(bob, "POST /api/v1/accounts/3/follow");
+    assertThat(ids(bob, people + "&following=true")).containsExactly("3");
+  }
+
+  private List<String> statuses(String search) throws Exception {
+    return fieldsOfEach(json(alice, search).getAsJsonObject().get("statuses"), "id");
+  }
+
+  @Test
+  void anUnlistedPostIsForThoseWhoFollowOrLook() throws Exception {
+    json(alice, "POST /api/v1/accounts/2/follow");
+    JsonElement post =
+        json(
+            bob,
+            "POST /api/v1/statuses",
+            "status",
+            "#tea",
+            "visibility",
+            "unlisted",
+            "language",
+            "de_AT");
+    assertThat(fields(post, "visibility", "language")).isEqualTo("unlisted de-AT");
+    String id = fields(post, "id");
+    for (String list : List.of("timelines/home", "accounts/2/statuses")) {
+      assertThat(ids(alice, "GET /api/v1/" + list)).as(list).containsExactly(id);
+    }
+    for (String list : List.of("timelines/public", "timelines/tag/tea")) {
+      assertThat(ids(alice, "GET /api/v1/" + list)).as(list).isEmpty();
+    }
+    assertThat(statuses("GET /api/v2/search?q=tea")).isEmpty();
+  }
+
+  /** Apps that can edit posts ask for it, and show why it does not work. */
+  @Test
+  void thePostsTextIsThereToWriteItAnew() throws Exception {
+    String post =
+        fields(
+            json(bob, "POST /api/v1/statuses", "status", "a <b>\n#c", "spoiler_text", "w"), "id");
+    assertThat(json(bob, "GET /api/v1/statuses/%s/source".formatted(post)))
+        .hasToString(
+            "{\"id\":\"%s\",\"text\":\"a <b>\\n#c\",\"spoiler_text\":\"w\"}".formatted(post));
+  }
+
+  @Test
+  void aMuteEndsWhenTheAppSaysSo() throws Exception {
+    cluster.store().setTime(1_800_000_000_000L);
+    String mutes = "GET /api/v1/mutes";
+    await("a frontend that knows the time")
+        .until(
+            () -> {
+              json(alice, "POST /api/v1/accounts/2/mute", "duration", "3600");
+              return fieldsOfEach(json(alice, mutes), "mute_expires_at")
+                  .get(0)
+                  .startsWith("2027-01-15T09:");
+            });
+    cluster.store().setTime(1_800_004_000_000L);
+    await().until(() -> ids(alice, mutes).isEmpty());
+    json(alice, "POST /api/v1/accounts/2/mute");
+    assertThat(fieldsOfEach(json(alice, mutes), "mute_expires_at")).containsExactly("null");
   }
 
   @Test

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 
 class HtmlTest {
   private static final String LINK =
-      "<a href=\"%s\" rel=\"nofollow noopener noreferrer\" target=\"_blank\">%s</a>";
+      "<a href=\"%s\" rel=\"nofollow noopener noreferrer\" target=\"_blank\""
+          + " translate=\"no\">%s</a>";
 
   @Test
   void textIsTextWhateverItSays() {
@@ -25,9 +26,8 @@ class HtmlTest {
         .isEqualTo(
             "<p>see ("
                 + LINK.formatted(address, address)
-                + "), "
-                + "<a href=\"http://host1:8055/@al.ice-1\" class=\"u-url mention\">@al.ice-1</a>"
-                + ". or mail b@c.example</p>");
+                + "), <a href=\"http://host1:8055/@al.ice-1\" class=\"u-url mention\""
+                + " translate=\"no\">@al.ice-1</a>. or mail b@c.example</p>");
   }
 
   @Test
@@ -35,7 +35,7 @@ class HtmlTest {
     assertThat(of("more #Tea"))
         .isEqualTo(
             "<p>more <a href=\"http://host1:8055/tags/Tea\" class=\"mention hashtag\""
-                + " rel=\"tag\">#Tea</a></p>");
+                + " rel=\"tag\" translate=\"no\">#Tea</a></p>");
   }
 
   @Test

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 
@@ -39,10 +40,10 @@ class MastodonApiTest extends MastodonTest {
   private static final String ACCOUNT =
       """
       {"id": "1", "username": "alice", "acct": "alice", "display_name": "", "note": "<p>I am<br />alice</p>",
-       "url": "HOST/@alice", "uri": "HOST/@alice", "avatar": "HOST/avatar.png", "avatar_static": "HOST/avatar.png",
-       "header": "HOST/avatar.png", "header_static": "HOST/avatar.png", "created_at": "TIME", "last_status_at": null,
+       "url": "HOST/@alice", "uri": "HOST/@alice", "avatar": "HOST/avatars/alice", "avatar_static": "HOST/avatars/alice",
+       "header": "HOST/headers/original/missing.png", "header_static": "HOST/headers/original/missing.png", "created_at": "TIME", "last_status_at": null,
        "followers_count": 0, "following_count": 0, "statuses_count": 1, "locked": false, "bot": false, "group": false,
-       "discoverable": true, "noindex": false, "fields": [], "emojis": [], "roles": []}
+       "discoverable": true, "indexable": true, "noindex": false, "hide_collections": false, "fields": [], "emojis": [], "roles": []}
       """;
 
   private static final String STATUS =
@@ -95,6 +96,8 @@ class MastodonApiTest extends MastodonTest {
 
     String home = "GET /api/v1/timelines/home?limit=2&";
     assertThat(ids(alice, home + "min_id=" + posts[0])).containsExactly(posts[2], posts[1]);
+    assertThat(ids(alice, home + "min_id=0")).containsExactly(posts[1], posts[0]);
+    assertThat(ids(alice, home + "max_id=0")).isEmpty();
     assertThat(ids(alice, home + "since_id=" + posts[0])).containsExactly(posts[4], posts[3]);
     HttpResponse<String> last = as(alice, home + "max_id=" + posts[1]);
     assertThat(ids(last.body())).containsExactly(posts[0]);
@@ -156,8 +159,28 @@ class MastodonApiTest extends MastodonTest {
     assertThat(fieldsOfEach(status.get("mentions"), "id", "username", "acct", "url"))
         .containsExactly("2 bob bob " + page);
     assertThat(fields(status, "content"))
-        .startsWith("<p><a href=\"%s\" class=\"u-url mention\">@Bob</a>".formatted(page));
+        .startsWith(
+            "<p><a href=\"%s\" class=\"u-url mention\" translate=\"no\">@Bob</a>".formatted(page));
     assertThat(status.getAsJsonObject("account").get("statuses_count").getAsInt()).isEqualTo(1);
+  }
+
+  /** Apps copy a name with the address of its server. */
+  @ParameterizedTest
+  @ValueSource(strings = {".@bob is right", "ask @bob@127.0.0.1:%d.", "@bob- or not?"})
+  void aNameIsAMentionHoweverItIsWritten(String text) throws Exception {
+    String written = text.formatted(http.port());
+    JsonObject status = json(alice, "POST /api/v1/statuses", "status", written).getAsJsonObject();
+    assertThat(fieldsOfEach(status.get("mentions"), "acct")).containsExactly("bob");
+    assertThat(fields(status, "content"))
+        .contains("/@bob\" class=\"u-url mention\" translate=\"no\">@bob");
+  }
+
+  @Test
+  void ofTwoSimilarNamesTheWrittenOneIsMentioned() throws Exception {
+    newUser("bob-");
+    String text = "@bob- are you there? See @bob@elsewhere.example";
+    JsonObject status = json(alice, "POST /api/v1/statuses", "status", text).getAsJsonObject();
+    assertThat(fieldsOfEach(status.get("mentions"), "acct")).containsExactly("bob-");
   }
 
   /** Apps ask before they open a link. */
@@ -183,7 +206,7 @@ class MastodonApiTest extends MastodonTest {
     }
     // Another server's @bob is somebody else.
     for (String handle :
-        List.of("@bob@127.0.0.1", "bob@127.0.0.1:" + http.port(), "@bob@LOCALHOST")) {
+        List.of("Bob", "@bob@127.0.0.1", "BOB@127.0.0.1:" + http.port(), "@bob@LOCALHOST")) {
       assertThat(ids(search(handle, "").get("accounts").toString())).containsExactly("2");
       assertThat(as("", "GET /api/v1/accounts/lookup?acct=" + handle).statusCode()).isEqualTo(200);
     }
@@ -219,6 +242,51 @@ class MastodonApiTest extends MastodonTest {
     JsonElement info = json("", "GET " + link.substring(link.indexOf(origin) + origin.length()));
     assertThat(fields(info, "software.name", "metadata.upstream.name"))
         .isEqualTo("parley mastodon");
+  }
+
+  /** Web apps read these files before anybody signs in. */
+  @Test
+  void appsFindTheServerAndItsUsers() throws Exception {
+    String here = "127.0.0.1:" + http.port();
+    assertThat(http.get("/.well-known/host-meta").body())
+        .contains("template=\"http://%s/.well-known/webfinger?resource={uri}\"".formatted(here));
+    for (String bob :
+        List.of("acct:bob@" + here, "acct:bob@127.0.0.1", "http://%s/@bob".formatted(here))) {
+      HttpResponse<String> found = as("", "GET /.well-known/webfinger?" + form("resource", bob));
+      assertThat(fields(found, "subject", "aliases"))
+          .isEqualTo("acct:bob@%s [\"http://%s/@bob\"]".formatted(here, here));
+    }
+    for (String nobody : List.of("acct:bob@elsewhere.example", "acct:x@127.0.0.1", "bob", "")) {
+      assertThat(as("", "GET /.well-known/webfinger?" + form("resource", nobody)).statusCode())
+          .isEqualTo(404);
+    }
+    JsonElement oauth = json("", "GET /.well-known/oauth-authorization-server");
+    assertThat(fields(oauth, "issuer", "token_endpoint", "code_challenge_methods_supported"))
+        .isEqualTo("http://%s/ http://%s/oauth/token [\"S256\"]".formatted(here, here));
+  }
+
+  @Test
+  void appsShowWhenAPersonHasWrittenLast() throws Exception {
+    cluster.store().setTime(1_700_000_000_000L);
+    String before = post(bob, "before");
+    cluster.store().setTime(1_750_000_000_000L);
+    String last = post(bob, "last");
+    String[] accounts = {
+      "accounts/2", "accounts/lookup?acct=bob", "accounts/verify_credentials", "statuses/" + before
+    };
+    for (String one : accounts) {
+      JsonElement found = json(bob, "GET /api/v1/" + one);
+      assertThat(found.toString()).as(one).contains("\"last_status_at\":\"2025-06-15\"");
+    }
+    String search = "GET /api/v1/accounts/search?q=";
+    assertThat(fieldsOfEach(json("", search + "bob"), "last_status_at"))
+        .containsExactly("2025-06-15");
+    json(bob, "DELETE /api/v1/statuses/" + last);
+    assertThat(fieldsOfEach(json("", search + "bob"), "last_status_at"))
+        .containsExactly("2023-11-14");
+    assertThat(fieldsOfEach(json("", search + "alice"), "last_status_at")).containsExactly("null");
+    assertThat(fields(json(bob, "GET /api/v1/accounts/verify_credentials"), "role.id", "role.name"))
+        .isEqualTo("-99 ");
   }
 
   /** Programs wait as long as they are told, and end where they are told nothing. */
@@ -301,7 +369,9 @@ class MastodonApiTest extends MastodonTest {
       json(bob, "DELETE /api/v1/statuses/" + id);
       assertThat(next(events, "delete")).isEqualTo(id);
     }
-    listen(alice, "public").close();
+    for (String stream : List.of("", "public", "hashtag/local")) {
+      listen(alice, stream + "?tag=tea").close();
+    }
   }
 
   private record Messages(BlockingQueue<String> whole, StringBuilder begun)
@@ -329,7 +399,8 @@ class MastodonApiTest extends MastodonTest {
     BlockingQueue<String> messages = new LinkedBlockingQueue<>();
     URI address =
         URI.create(
-            "ws://127.0.0.1:%d/api/v1/streaming?access_token=%s".formatted(http.port(), alice));
+            "ws://127.0.0.1:%d/api/v1/streaming?stream=user&access_token=%s"
+                .formatted(http.port(), alice));
     WebSocket socket =
         http.client().newWebSocketBuilder().buildAsync(address, new Messages(messages)).join();
     String id = post(bob, "live");
@@ -357,28 +428,49 @@ class MastodonApiTest extends MastodonTest {
             .join();
     assertThat(socket.getSubprotocol()).isEqualTo(alice);
     String subscribe = "{\"type\":\"subscribe\",\"stream\":\"%s\"}";
-    socket.sendText(subscribe.formatted("user"), true).join();
-    socket.sendText(subscribe.formatted("hashtag").substring(0, 9), false).join();
-    socket.sendText(subscribe.formatted("hashtag").substring(9), true).join();
-    assertThat(next(messages)).contains("\"error\":\"there is no live stream 'hashtag'");
+    socket.sendText(subscribe.formatted("list").substring(0, 9), false).join();
+    socket.sendText(subscribe.formatted("list").substring(9), true).join();
+    assertThat(next(messages)).contains("\"error\":\"there is no live stream 'list'");
+    socket.sendText(subscribe.formatted("hashtag"), true).join();
+    assertThat(next(messages)).contains("\"error\":\"name the hashtag");
     for (String nonsense : List.of("x", "[]", "{\"type\":{}}", "{\"type\":null}")) {
       socket.sendText(nonsense, true).join();
       assertThat(next(messages)).as(nonsense).contains("\"error\":\"a message is");
     }
     socket.sendText(subscribe.formatted("public"), true).join();
-    assertThat(firstPost(messages)).startsWith("{\"stream\":[\"public\"],\"event\":\"update\"");
+    String id = firstPost(messages, "to everybody", "\"public\"");
+    json(alice, "DELETE /api/v1/statuses/" + id);
+    assertThat(next(messages)).isEqualTo(deletion("\"public\"", id));
+    socket.sendText("{\"type\":\"unsubscribe\",\"stream\":\"public\"}", true).join();
+    String tagged = "{\"type\":\"subscribe\",\"stream\":\"hashtag\",\"tag\":\"Tea\"}";
+    socket.sendText(tagged, true).join();
+    post(alice, "nobody has asked for this");
+    id = firstPost(messages, "#tea", "\"hashtag\",\"Tea\"");
+    json(alice, "DELETE /api/v1/statuses/" + id);
+    assertThat(next(messages)).isEqualTo(deletion("\"hashtag\",\"Tea\"", id));
     socket.abort();
   }
 
-  /** Posts until one is told: live posts begin some time after they have been asked for. */
-  private String firstPost(BlockingQueue<String> messages) {
-    return await()
-        .until(
-            () -> {
-              post(bob, "to everybody");
-              return messages.poll(7, TimeUnit.SECONDS);
-            },
-            Objects::nonNull);
+  private static String deletion(String stream, String id) {
+    return "{\"stream\":[%s],\"event\":\"delete\",\"payload\":\"%s\"}".formatted(stream, id);
+  }
+
+  /**
+   * Posts until a post is told, and returns its id. Live posts begin some time after they have been
+   * asked for.
+   */
+  private String firstPost(BlockingQueue<String> messages, String text, String stream) {
+    String message =
+        await()
+            .until(
+                () -> {
+                  post(alice, text);
+                  return messages.poll(1, TimeUnit.SECONDS);
+                },
+                Objects::nonNull);
+    assertThat(message).startsWith("{\"stream\":[%s],\"event\":\"update\"".formatted(stream));
+    JsonObject update = JsonParser.parseString(message).getAsJsonObject();
+    return fields(JsonParser.parseString(update.get("payload").getAsString()), "id");
   }
 
   private static String next(BlockingQueue<String> messages) throws InterruptedException {
@@ -392,28 +484,43 @@ class MastodonApiTest extends MastodonTest {
           """
           POST /api/v1/statuses?status=x&visibility=private    | 422 | cannot be private
           POST /api/v1/statuses?status=x&visibility=direct     | 422 | cannot be direct
-          POST /api/v1/statuses?status=x&poll[options][]=a     | 422 | they cannot have poll
-          POST /api/v1/statuses?status=x&scheduled_at=2030     | 422 | they cannot have scheduled_at
-          POST /api/v1/statuses                                | 422 | the post is empty
-          POST /api/v1/statuses?status=                        | 422 | the post is empty
-          POST /api/v1/statuses?status=%20%0A%C2%A0            | 422 | the post is empty
-          POST /api/v1/statuses?status=a%00b                   | 422 | status contains the character U+0000
-          POST /api/v1/statuses?status=a&spoiler_text=%00      | 422 | spoiler_text contains the character U+0000
-          PATCH /api/v1/accounts/update_credentials?note=%00   | 422 | note contains the character U+0000
+          POST /api/v1/statuses?status=x&poll[options][]=a     | 422 | Parley has no polls.
+          POST /api/v1/statuses?status=x&scheduled_at=2030     | 422 | Posts can't be scheduled here.
+          POST /api/v1/statuses                                | 422 | The post is empty
+          POST /api/v1/statuses?status=                        | 422 | The post is empty
+          POST /api/v1/statuses?status=%20%0A%C2%A0            | 422 | The post is empty
+          POST /api/v1/statuses?status=a%00b                   | 422 | The field status has the character U+0000
+          POST /api/v1/statuses?status=a&spoiler_text=%00      | 422 | The field spoiler_text has the character U+0000
+          PATCH /api/v1/accounts/update_credentials?note=%00   | 422 | The field note has the character U+0000
           POST /api/v1/statuses?status=a&in_reply_to_id=999    | 404 | 999
           POST /api/v1/statuses/999/favourite                  | 404 | 999
           POST /api/v1/statuses/1/reblog?visibility=private    | 422 | cannot be private
-          POST /api/v1/statuses/1/pin                          | 422 | Parley has no 'pin'
+          POST /api/v1/statuses/1/pin                          | 422 | Posts can't be pinned here.
+          POST /api/v1/statuses/1/cheer                        | 404 | Record not found
+          POST /api/v1/tags/tea/follow                         | 422 | Hashtags can't be followed here, only people.
+          POST /api/v1/lists?title=friends                     | 422 | Parley has no lists of people.
           POST /api/v1/accounts/2/block                        | 422 | nobody can be blocked
-          POST /api/v1/accounts/2/mute?duration=60             | 422 | a mute has no duration
-          POST /api/v1/accounts/2/mute?notifications=false     | 422 | who is muted
+          POST /api/v1/accounts/2/mute?duration=soon           | 422 | Duration must be a number, not soon
+          POST /api/v1/accounts/2/mute?notifications=false     | 422 | A muted person sends no
+          PUT /api/v1/statuses/1?status=new                    | 422 | To change a post, delete it and write it anew.
           GET /api/v1/notifications?account_id=2               | 422 | for one account_id
-          POST /api/v1/accounts/1/follow                       | 422 | alice
-          GET /api/v1/timelines/home?limit=all                 | 422 | the limit all is no number
+          POST /api/v1/accounts/1/follow                       | 422 | This is your own account.
+          POST /api/v1/accounts/2/follow?notify=true           | 422 | Parley can't notify you of each post
+          POST /api/v1/accounts/2/follow?reblogs=0             | 422 | You can't hide the boosts of a person
+          POST /api/v1/accounts/2/follow?languages[]=de        | 422 | You can't choose the languages
+          PATCH /api/v1/accounts/update_credentials?locked=on  | 422 | Anyone can follow you here.
+          PATCH /api/v1/accounts/update_credentials?discoverable=False | 422 | Everyone can find every account here.
+          PATCH /api/v1/accounts/update_credentials?source[privacy]=private | 422 | Your posts are public
+          PATCH /api/v1/accounts/update_credentials?fields_attributes[7][value]=x | 422 | Profiles have no extra fields here.
+          PATCH /api/v1/accounts/update_credentials?avatar=data:image/png | 422 | Send the avatar as a file
+          GET /api/v1/timelines/home?limit=all                 | 422 | Limit must be a number, not all
           GET /api/v1/statuses/999                             | 404 | 999
           GET /api/v1/statuses/last                            | 404 | nothing has the id last
           GET /api/v1/accounts/999                             | 404 | no user has the id 999
           GET /api/v1/accounts/lookup?acct=nobody              | 404 | nobody
+          GET /api/v1/nothing                                  | 404 | Record not found
+          DELETE /api/v1/lists                                 | 404 | Record not found
+          POST /api/v1/reports/                                | 422 | Posts can't be reported here.
           """)
   void whatCannotBeIsRefusedWithAReason(String what, int status, String reason) throws Exception {
     HttpResponse<String> answer = as(alice, what.replace("[", "%5B").replace("]", "%5D"));
@@ -421,6 +528,100 @@ class MastodonApiTest extends MastodonTest {
     assertThat(JsonParser.parseString(answer.body()).getAsJsonObject().get("error").getAsString())
         .contains(reason);
     assertThat(json("", "GET /api/v1/timelines/public")).isEqualTo(new JsonArray());
+  }
+
+  /** Apps keep ids of posts and people that are gone, and of other servers. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "0",
+        "-1",
+        "1.5",
+        "last",
+        "999",
+        "2147483648",
+        "999999999999",
+        "999999999999999999",
+        "99999999999999999999"
+      })
+  void whatDoesNotExistIsNotFound(String id) throws Exception {
+    for (String what :
+        List.of(
+            "GET /api/v1/accounts/",
+            "GET /api/v1/accounts/ID/statuses",
+            "GET /api/v1/accounts/ID/following",
+            "GET /api/v1/accounts/ID/followers",
+            "GET /api/v1/accounts/ID/lists",
+            "POST /api/v1/accounts/ID/follow",
+            "POST /api/v1/accounts/ID/mute",
+            "POST /api/v1/accounts/ID/unblock",
+            "GET /api/v1/statuses/",
+            "GET /api/v1/statuses/ID/context",
+            "GET /api/v1/statuses/ID/favourited_by",
+            "GET /api/v1/statuses/ID/reblogged_by",
+            "POST /api/v1/statuses/ID/favourite",
+            "POST /api/v1/statuses/ID/unreblog",
+            "POST /api/v1/statuses/ID/unpin",
+            "DELETE /api/v1/statuses/",
+            "GET /api/v1/media/",
+            "PUT /api/v1/media/",
+            "GET /api/v1/notifications/",
+            "POST /api/v1/notifications/ID/dismiss",
+            "GET /api/v1/lists/",
+            "GET /api/v1/polls/",
+            "DELETE /api/v2/filters/")) {
+      String named = what.contains("ID") ? what.replace("ID", id) : what + id;
+      HttpResponse<String> answer = as(alice, named);
+      assertThat(answer.statusCode()).as(named + answer.body()).isEqualTo(404);
+    }
+    for (String list : List.of("accounts/relationships", "statuses")) {
+      assertThat(ids(alice, "GET /api/v1/%s?id%%5B%%5D=%s".formatted(list, id))).isEmpty();
+    }
+  }
+
+  /** Apps send all settings, though their user has changed only one. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"display_name\": null, \"locked\": false, \"bot\": \"0\", \"discoverable\": true,"
+            + " \"indexable\": null}",
+        "{\"source\": {\"privacy\": \"public\", \"sensitive\": \"\", \"language\": null},"
+            + " \"header\": \"\", \"avatar\": null}",
+        "{\"fields_attributes\": [{\"name\": \"\", \"value\": null}, {}], \"attribution_domains\":"
+            + " []}",
+        "{\"fields_attributes\": {\"0\": {\"name\": \" \"}}, \"hide_collections\": \"off\"}"
+      })
+  void whatHoldsAnywayMayBeAskedFor(String settings) throws Exception {
+    json(alice, "PATCH /api/v1/accounts/update_credentials", "display_name", "Al");
+    JsonObject changed =
+        http.json(
+            "PATCH /api/v1/accounts/update_credentials",
+            settings,
+            "authorization",
+            "Bearer " + alice,
+            "content-type",
+            "application/json");
+    assertThat(fields(changed, "display_name", "source.note")).isEqualTo("Al I am\nalice");
+    assertThat(fields(json(alice, "POST /api/v1/accounts/2/follow?notify=&reblogs=1"), "following"))
+        .isEqualTo("true");
+    assertThat(fields(json(alice, "POST /api/v1/accounts/2/unblock"), "following", "blocking"))
+        .isEqualTo("true false");
+  }
+
+  /**
+   * Each field in an object repeats the name of the object. So a long one would fill the memory.
+   */
+  @Test
+  void aFieldInJsonHasAShortName() throws Exception {
+    String body = "{\"source\": {\"%s\": \"x\"}}".formatted("x".repeat(100));
+    JsonObject refusal = http.json("POST /api/v1/apps", body, "content-type", "application/json");
+    assertThat(fields(refusal, "error")).contains("too long a name");
+  }
+
+  @Test
+  void anEmptyTextErasesTheOldOne() throws Exception {
+    JsonElement changed = json(alice, "PATCH /api/v1/accounts/update_credentials", "note", "");
+    assertThat(fields(changed, "source.note")).isEmpty();
   }
 
   @Test

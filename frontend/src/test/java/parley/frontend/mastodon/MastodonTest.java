@@ -108,7 +108,9 @@ abstract class MastodonTest {
     HttpResponse<InputStream> answer =
         http.client()
             .send(
-                http.request("/api/v1/streaming/%s?access_token=%s".formatted(stream, token))
+                http.request(
+                        "/api/v1/streaming/%s%saccess_token=%s"
+                            .formatted(stream, stream.contains("?") ? "&" : "?", token))
                     .build(),
                 BodyHandlers.ofInputStream());
     assertThat(answer.headers().firstValue("content-type")).contains("text/event-stream");

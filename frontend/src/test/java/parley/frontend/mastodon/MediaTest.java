@@ -25,7 +25,7 @@ class MediaTest extends MastodonTest {
        "preview_remote_url": null, "text_url": null, "meta": {
          "original": {"width": 1000, "height": 500, "size": "1000x500", "aspect": 2.0},
          "small": {"width": 640, "height": 320, "size": "640x320", "aspect": 2.0}},
-       "description": "A night", "blurhash": null}
+       "description": "A night", "blurhash": "L00000fQfQfQfQfQfQfQfQfQfQfQ"}
       """;
 
   /** A form as apps send it, with fields in front of a file or behind it. */
@@ -40,6 +40,14 @@ class MediaTest extends MastodonTest {
       return part(
           "name=\"%s\"; filename=\"photo.jpg\"%sContent-Type: image/jpeg".formatted(name, LINE),
           content);
+    }
+
+    /** A field for a file that nobody has touched, as browsers send it. */
+    Form untouched(String name) {
+      return part(
+          "name=\"%s\"; filename=\"\"%sContent-Type: application/octet-stream"
+              .formatted(name, LINE),
+          new byte[0]);
     }
 
     private Form part(String head, byte[] content) {
@@ -148,7 +156,18 @@ class MediaTest extends MastodonTest {
     assertThat(fields(account, "avatar")).isEqualTo(avatar);
     json(alice, "DELETE /api/v1/profile/avatar");
     account = json("", "GET /api/v1/accounts/1").getAsJsonObject();
-    assertThat(fields(account, "avatar")).endsWith("/avatar.png");
+    assertThat(fields(account, "avatar")).endsWith("/avatars/alice");
+  }
+
+  @Test
+  void fieldsForFilesMayStayUntouched() throws Exception {
+    Form form = new Form().untouched("header").untouched("avatar").field("display_name", "Al");
+    HttpResponse<String> answer =
+        send("PATCH /api/v1/accounts/update_credentials", form.field("locked", ""));
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    assertThat(fields(answer, "display_name", "source.note")).isEqualTo("Al I am\nalice");
+    assertThat(send("POST /api/v2/media", new Form().untouched("file")).body())
+        .contains("in the field file");
   }
 
   @Test
@@ -161,7 +180,7 @@ class MediaTest extends MastodonTest {
         .contains("in the field file");
     Form header = new Form().file("header", Photos.jpeg(9, 9));
     assertThat(send("PATCH /api/v1/accounts/update_credentials", header).body())
-        .contains("profiles have no header");
+        .contains("Profiles have no header");
     assertThat(as(alice, "POST /api/v1/statuses", "status", "x", "media_ids[]", "1").statusCode())
         .isEqualTo(404);
   }
@@ -173,7 +192,7 @@ class MediaTest extends MastodonTest {
             .getAsJsonObject()
             .getAsJsonObject("configuration")
             .getAsJsonObject("media_attachments");
-    assertThat(limits.get("image_matrix_limit").getAsInt()).isEqualTo(4_194_304);
+    assertThat(limits.get("image_matrix_limit").getAsInt()).isEqualTo(25_000_000);
     assertThat(limits.get("supported_mime_types").toString())
         .isEqualTo("[\"image/jpeg\",\"image/png\",\"image/gif\"]");
   }

@@ -76,7 +76,7 @@ class OAuthTest {
     while (hidden.find()) {
       fields.put(hidden.group(1), hidden.group(2).replace("&quot;", "\"").replace("&amp;", "&"));
     }
-    fields.put("username", "alice");
+    fields.put("username", "Alice"); // as the keyboards of phones begin
     fields.put("password", password);
     return send(http, "/oauth/authorize", fields);
   }
@@ -217,7 +217,7 @@ class OAuthTest {
   @Test
   void peopleMayCarryTheCode() throws Exception {
     HttpResponse<String> page = fillIn(page(question(App.BY_HAND)), PASSWORD);
-    Matcher code = Pattern.compile("<code>([\\w-]+)</code>").matcher(page.body());
+    Matcher code = Pattern.compile("<code translate=\"no\">([\\w-]+)</code>").matcher(page.body());
     assertThat(code.find()).isTrue();
     Map<String, String> exchange = exchange(code.group(1));
     exchange.put("redirect_uri", App.BY_HAND);
@@ -233,7 +233,7 @@ class OAuthTest {
         .doesNotContain("form-action");
     HttpResponse<String> again = fillIn(page, "a wrong password");
     assertThat(again.statusCode()).isEqualTo(403);
-    assertThat(again.body()).contains("wrong name or password", "\"alice\"");
+    assertThat(again.body()).contains("Wrong name or password.", "\"Alice\"");
     assertThat(fillIn(again, PASSWORD).statusCode()).isEqualTo(303);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.awt.Color;
+import java.awt.GradientPaint;
 import java.awt.Graphics2D;
 import java.awt.color.ColorSpace;
 import java.awt.color.ICC_Profile;
@@ -14,18 +15,24 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
+import java.util.zip.DeflaterOutputStream;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
+import javax.imageio.ImageReader;
 import javax.imageio.ImageTypeSpecifier;
 import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
+import javax.imageio.stream.MemoryCacheImageInputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -191,11 +198,41 @@ class PictureTranscoderTest {
   void aPhotoBecomesALargeAndASmallJpeg() {
     Seen seen = Seen.of(jpeg(3_000, 2_000));
     assertThat(seen.type()).isEqualTo("image/jpeg");
-    assertThat(seen.picture.width()).isEqualTo(seen.large.getWidth()).isEqualTo(2_048);
-    assertThat(seen.picture.height()).isEqualTo(seen.large.getHeight()).isEqualTo(1_365);
+    assertThat(seen.picture.width()).isEqualTo(seen.large.getWidth()).isEqualTo(2_508);
+    assertThat(seen.picture.height()).isEqualTo(seen.large.getHeight()).isEqualTo(1_672);
     assertThat(seen.small.getWidth()).isEqualTo(640);
     assertThat(seen.small.getHeight()).isEqualTo(427);
     assertNear(seen.at(0.5, 0.5), Color.ORANGE);
+  }
+
+  /** The width of a phone stays, or at least more than half of it. */
+  @ParameterizedTest
+  @CsvSource({
+    "1080, 12000, 614, 6827, 320",
+    "12000, 1080, 6827, 614, 3558",
+    "900, 4000, 900, 4000, 320"
+  })
+  void aLongChatStaysReadable(
+      int width, int height, int keptWidth, int keptHeight, int smallWidth) {
+    Seen seen = Seen.of(png(width, height));
+    assertThat(seen.large.getWidth()).isEqualTo(keptWidth);
+    assertThat(seen.large.getHeight()).isEqualTo(keptHeight);
+    assertThat(seen.small.getWidth()).isEqualTo(smallWidth);
+  }
+
+  /** The decoder gives it in several parts. */
+  @Test
+  void aPictureThatExceedsTheMemoryIsDrawnAsAWhole() {
+    BufferedImage image = new BufferedImage(3_000, 4_000, BufferedImage.TYPE_INT_ARGB);
+    Graphics2D graphics = image.createGraphics();
+    graphics.setPaint(new GradientPaint(0, 0, Color.BLACK, 0, 4_000, Color.WHITE));
+    graphics.fillRect(0, 0, 3_000, 4_000);
+    graphics.dispose();
+    Seen seen = Seen.of(encode(image, "png"));
+    for (double y = 0; y <= 1; y += 1 / 64.0) {
+      int shade = (int) (255 * y);
+      assertNear(seen.at(0.5, y), new Color(shade, shade, shade));
+    }
   }
 
   @Test
@@ -251,6 +288,18 @@ class PictureTranscoderTest {
     }
   }
 
+  /** The expected texts come from the library of blurha.sh. */
+  @ParameterizedTest
+  @CsvSource({"20, 15, L+G[}k|_$5xGubodjtkAgvfjfQfj", "12, 15, T+Kv]3}E$5uboxjtgvf%fQtioLjt"})
+  void appsGetABlurredPreview(int width, int height, String hash) {
+    BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
+    for (int i = 0; i < width * height; i++) {
+      image.setRGB(
+          i % width, i / width, 240 - 12 * (i % width) << 16 | 240 - 16 * (i / width) << 8 | 100);
+    }
+    assertThat(TRANSCODER.transcode(encode(image, "png")).join().blurhash()).isEqualTo(hash);
+  }
+
   @Test
   void twoUploadsOfOnePictureAreDifferentFiles() {
     byte[] jpeg = jpeg(20, 20);
@@ -258,6 +307,13 @@ class PictureTranscoderTest {
     byte[] other = TRANSCODER.transcode(jpeg).join().file();
     assertThat(one).isNotEqualTo(other).hasSameSizeAs(other);
     assertThat(PictureFile.large(one)).isEqualTo(PictureFile.large(other));
+  }
+
+  /** Phones take such photos. */
+  @Test
+  void aProgressivePhotoOfTwelveMillionPixelsIsAccepted() {
+    BufferedImage photo = image(4_032, 3_024, BufferedImage.TYPE_INT_RGB, Color.ORANGE);
+    assertNear(Seen.of(encode(photo, "jpeg", true)).at(1, 1), Color.ORANGE);
   }
 
   @Test
@@ -288,37 +344,122 @@ class PictureTranscoderTest {
     noise.getRaster().setDataElements(0, 0, 1_600, 1_500, pixels);
     Seen seen = Seen.of(encode(noise, "png"));
     assertThat(seen.picture.file().length).isLessThanOrEqualTo(PictureFile.BYTES_MAX);
-    assertThat(seen.large.getWidth()).isEqualTo(1_024);
+    assertThat(seen.large.getWidth()).isEqualTo(800);
   }
 
   @Test
-  void shadesOfGrayKeepTheirBrightness() throws IOException {
+  void shadesOfGrayKeepTheirBrightness() {
     // Signature, size and kind: one pixel with two bytes.
     byte[] grayAndAlpha =
         HexFormat.of()
             .parseHex("89504e470d0a1a0a0000000d494844520000000100000001080400000000000000");
-    ByteArrayOutputStream pixels = new ByteArrayOutputStream();
-    try (var zip = new java.util.zip.DeflaterOutputStream(pixels)) {
-      zip.write(new byte[] {0, 100, (byte) 0xff});
-    }
+    byte[] pixels = deflate(new byte[] {0, 100, (byte) 0xff});
     byte[] file =
         withChunk(
             join(grayAndAlpha, new byte[4], bytes("IEND"), new byte[4]),
             "IDAT",
-            pixels.size(),
-            pixels.toByteArray());
+            pixels.length,
+            pixels);
     assertNear(Seen.of(file).at(0, 0), new Color(100, 100, 100));
     BufferedImage deep = image(2, 2, BufferedImage.TYPE_USHORT_GRAY, Color.BLACK);
     deep.getRaster().setSample(0, 0, 0, 0x6400);
     assertNear(Seen.of(encode(deep, "png")).at(0, 0), new Color(100, 100, 100));
   }
 
+  /** Returns a profile with the colors of newer screens. */
+  private static byte[] displayP3() {
+    ICC_Profile profile =
+        ICC_Profile.getInstance(ICC_Profile.getInstance(ColorSpace.CS_sRGB).getData());
+    profile.setData(ICC_Profile.icSigRedColorantTag, xyz(0.5151, 0.2412, -0.0011));
+    profile.setData(ICC_Profile.icSigGreenColorantTag, xyz(0.2920, 0.6922, 0.0419));
+    profile.setData(ICC_Profile.icSigBlueColorantTag, xyz(0.1572, 0.0666, 0.7844));
+    return profile.getData();
+  }
+
+  private static byte[] xyz(double... values) {
+    ByteBuffer tag = ByteBuffer.allocate(20).put(bytes("XYZ ")).putInt(0);
+    DoubleStream.of(values).forEach(value -> tag.putInt((int) Math.round(value * 0x10000)));
+    return tag.array();
+  }
+
+  /** Makes a profile longer than a segment of a JPEG. */
+  private static byte[] lengthened(byte[] profile) {
+    byte[] longer = Arrays.copyOf(profile, 100_000);
+    ByteBuffer.wrap(longer).putInt(0, longer.length);
+    return longer;
+  }
+
+  private static byte[] withProfile(byte[] file, byte[] profile) {
+    if (file[0] == 'R') {
+      byte[] chunk =
+          ByteBuffer.allocate(8 + profile.length)
+              .order(ByteOrder.LITTLE_ENDIAN)
+              .put(bytes("ICCP"))
+              .putInt(profile.length)
+              .put(profile)
+              .array();
+      return join(Arrays.copyOf(file, 12), chunk, Arrays.copyOfRange(file, 12, file.length));
+    }
+    if (file[0] == (byte) 0x89) {
+      byte[] packed = deflate(profile);
+      return withChunk(file, "iCCP", 3 + packed.length, join(bytes("P\0\0"), packed));
+    }
+    byte[] all = file;
+    int parts = (profile.length + 59_999) / 60_000;
+    for (int i = parts; i > 0; i--) {
+      byte[] part =
+          Arrays.copyOfRange(profile, 60_000 * (i - 1), Math.min(profile.length, 60_000 * i));
+      all =
+          withSegment(
+              all, 0xe2, join(bytes("ICC_PROFILE\0"), new byte[] {(byte) i, (byte) parts}, part));
+    }
+    return withSegment(all, 0xe2, bytes("MPF\0 is not a profile"));
+  }
+
+  private static byte[] deflate(byte[] bytes) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try (DeflaterOutputStream zip = new DeflaterOutputStream(out)) {
+      zip.write(bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return out.toByteArray();
+  }
+
   @Test
-  void colorsOfPhonesAreConverted() {
-    byte[] profile = ICC_Profile.getInstance(ColorSpace.CS_LINEAR_RGB).getData();
-    byte[] gray = encode(image(16, 16, BufferedImage.TYPE_INT_RGB, new Color(55, 55, 55)), "jpeg");
-    byte[] file = withSegment(gray, 0xe2, join(bytes("ICC_PROFILE\0\1\1"), profile));
-    assertNear(Seen.of(file).at(0, 0), new Color(128, 128, 128));
+  void colorsOfNewScreensAreConverted() {
+    BufferedImage image = image(16, 16, BufferedImage.TYPE_INT_RGB, new Color(200, 80, 60));
+    Color converted = new Color(218, 71, 51);
+    for (byte[] profile : List.of(displayP3(), lengthened(displayP3()))) {
+      assertNear(Seen.of(withProfile(encode(image, "png"), profile)).at(0, 0), converted);
+      assertNear(Seen.of(withProfile(encode(image, "jpeg"), profile)).at(0, 0), converted);
+      // This one is red, and no number of sRGB is as red as the same one of the profile.
+      assertThat(Seen.of(withProfile(WEBP, profile)).at(0, 0).getRed()).isGreaterThan(230);
+    }
+  }
+
+  @Test
+  void transparentAndGrayPicturesAreConvertedToo() {
+    byte[] linear = ICC_Profile.getInstance(ColorSpace.CS_LINEAR_RGB).getData();
+    Color half = new Color(55, 55, 55, 100);
+    byte[] transparent = encode(image(9, 9, BufferedImage.TYPE_INT_ARGB, half), "png");
+    Color converted = Seen.of(withProfile(transparent, linear)).at(0, 0);
+    assertNear(converted, new Color(128, 128, 128));
+    assertThat(converted.getAlpha()).isEqualTo(100);
+    byte[] gray = encode(image(9, 9, BufferedImage.TYPE_BYTE_GRAY, Color.BLACK), "png");
+    byte[] linearGray = ICC_Profile.getInstance(ColorSpace.CS_GRAY).getData();
+    assertNear(Seen.of(withProfile(gray, linearGray)).at(0, 0), Color.BLACK);
+  }
+
+  @Test
+  void aProfileThatCannotBeUsedIsIgnored() {
+    byte[] png = encode(image(9, 9, BufferedImage.TYPE_INT_RGB, Color.PINK), "png");
+    byte[] gray = ICC_Profile.getInstance(ColorSpace.CS_GRAY).getData();
+    byte[] half = Arrays.copyOf(displayP3(), 300);
+    for (byte[] profile : List.of(gray, half, new byte[0], bytes("no profile"))) {
+      assertNear(Seen.of(withProfile(png, profile)).at(0, 0), Color.PINK);
+    }
+    assertNear(Seen.of(withChunk(png, "iCCP", 2, bytes("P3"))).at(0, 0), Color.PINK);
   }
 
   @Test
@@ -329,16 +470,68 @@ class PictureTranscoderTest {
     assertNear(seen.at(1, 1), new Color(20, 40, 200));
   }
 
+  private static byte[] gif(Color... colors) {
+    ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try (MemoryCacheImageOutputStream output = new MemoryCacheImageOutputStream(out)) {
+      writer.setOutput(output);
+      writer.prepareWriteSequence(null);
+      for (Color color : colors) {
+        BufferedImage picture = image(40, 20, BufferedImage.TYPE_INT_RGB, Color.BLACK);
+        Graphics2D graphics = picture.createGraphics();
+        graphics.setColor(color);
+        graphics.fillRect(0, 0, 20, 20);
+        graphics.dispose();
+        writer.writeToSequence(new IIOImage(picture, null, null), null);
+      }
+      writer.endWriteSequence();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return out.toByteArray();
+  }
+
   @Test
-  void ofAnAnimationTheFirstPictureIsShown() {
-    byte[] first = encode(image(8, 8, BufferedImage.TYPE_BYTE_BINARY, Color.WHITE), "gif");
-    byte[] second = encode(image(8, 8, BufferedImage.TYPE_BYTE_BINARY, Color.BLACK), "gif");
-    int header = 13 + 3 * 2;
-    byte[] file =
-        join(
-            Arrays.copyOf(first, first.length - 1),
-            Arrays.copyOfRange(second, header, second.length));
-    assertNear(Seen.of(file).at(0, 0), Color.WHITE);
+  void aGifStillMovesAndListsShowAPictureOfItWithSomethingToSee() throws IOException {
+    Color[] fadingIn = {Color.BLACK, new Color(40, 40, 40), Color.WHITE, Color.BLACK};
+    TranscodedPicture picture = TRANSCODER.transcode(gif(fadingIn)).join();
+    assertThat(picture.animated()).isTrue();
+    byte[] kept = picture.file();
+    assertThat(PictureFile.type(PictureFile.large(kept))).isEqualTo("image/gif");
+    assertThat(new Color(decode(PictureFile.small(kept)).getRGB(5, 5)).getRed()).isGreaterThan(240);
+    ImageReader reader = ImageIO.getImageReadersByFormatName("gif").next();
+    reader.setInput(
+        new MemoryCacheImageInputStream(new ByteArrayInputStream(PictureFile.large(kept))));
+    for (int i = 0; i < fadingIn.length; i++) {
+      assertNear(new Color(reader.read(i).getRGB(5, 5)), fadingIn[i]);
+    }
+    assertThat(reader.getNumImages(true)).isEqualTo(fadingIn.length);
+  }
+
+  @Test
+  void ofAnAnimationWithoutDarkPicturesListsShowTheFirst() {
+    byte[] kept = TRANSCODER.transcode(gif(Color.RED, Color.YELLOW, Color.GREEN)).join().file();
+    assertNear(new Color(decode(PictureFile.small(kept)).getRGB(5, 5)), Color.RED);
+  }
+
+  /** Browsers show them, too. */
+  @Test
+  void aFileThatWasCutALittleIsDrawn() {
+    BufferedImage image = new BufferedImage(200, 200, BufferedImage.TYPE_INT_RGB);
+    image.setRGB(0, 0, 200, 200, new Random(1).ints(40_000).toArray(), 0, 200);
+    byte[][] files = {
+      encode(image, "jpeg"),
+      encode(image, "jpeg", true),
+      encode(image, "png"),
+      encode(image, "gif"),
+      WEBP
+    };
+    for (byte[] file : files) {
+      Color whole = Seen.of(file).at(0, 0);
+      for (int lost : new int[] {1, 2, 3, 12, 15}) {
+        assertNear(Seen.of(Arrays.copyOf(file, file.length - lost)).at(0, 0), whole);
+      }
+    }
   }
 
   @Test
@@ -363,8 +556,6 @@ class PictureTranscoderTest {
     ByteBuffer.wrap(endlessPng).putInt(16, 24_000_000).putInt(20, 1);
     byte[] progressive =
         encode(image(1_000, 1_000, BufferedImage.TYPE_INT_RGB, Color.RED), "jpeg", true);
-    byte[] hugeProgressive = progressive.clone();
-    ByteBuffer.wrap(hugeProgressive).putInt(find(progressive, 0xc2) + 5, 4_000 << 16 | 6_000);
     byte[] scan = Arrays.copyOfRange(progressive, find(progressive, SCAN), progressive.length - 2);
     byte[][] scans = new byte[5_000][];
     Arrays.fill(scans, scan);
@@ -379,12 +570,9 @@ class PictureTranscoderTest {
         Arguments.of(heic, "Parley cannot read HEIC; send JPEG, PNG or WebP"),
         Arguments.of(bytes("\0\0\0 ftypavif"), "Parley cannot read AVIF; send JPEG, PNG or WebP"),
         Arguments.of(bytes("\0\0\0 ftypisom"), "Parley cannot read videos; send"),
-        Arguments.of(hugeJpeg, "30,000 x 30,000 pixels; Parley reads up to 24 million"),
+        Arguments.of(hugeJpeg, "30,000 x 30,000 pixels; Parley reads up to 25 million"),
         Arguments.of(endlessPng, "24,000,000 x 1 pixels; Parley reads"),
-        Arguments.of(hugePng, "30,000 x 30,000 pixels; Parley reads up to 24 million in a PNG,"),
-        Arguments.of(
-            hugeProgressive,
-            "6,000 x 4,000 pixels; Parley reads up to 12 million in a progressive JPEG,"),
+        Arguments.of(hugePng, "30,000 x 30,000 pixels; Parley reads up to 25 million,"),
         Arguments.of(
             join(
                 Arrays.copyOf(progressive, progressive.length - 2),

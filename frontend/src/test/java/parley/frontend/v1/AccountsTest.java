@@ -6,6 +6,7 @@ import static parley.frontend.fake.FakeStore.PASSWORD;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.frontend.fake.ParleyClient.failure;
 
+import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.grpc.Status.Code;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,8 @@ import parley.frontend.fake.TestClient;
 import parley.log.Command;
 import parley.proto.v1.ListTokensResponse;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+import parley.proto.v1.SignInResponse;
 import parley.proto.v1.User;
 
 /** A name with a password is its owner's, at all frontends and through both interfaces. */
@@ -49,28 +52,34 @@ class AccountsTest {
   }
 
   /** All that only a user itself may do, as long as it exists. */
-  private static Stream<Runnable> ownCalls(ParleyClient client, long post) {
+  private static Stream<Runnable> ownCalls(ParleyClient client, String name, long post) {
     return Stream.of(
-        () -> client.post("ann", "hi", "id" + System.nanoTime()),
-        () -> client.follow("ann", "bob"),
-        () -> client.unfollow("ann", "bob"),
-        () -> client.call(ParleyGrpc.getUpdateUserMethod(), "name: 'ann'"),
-        () -> client.call(ParleyGrpc.getMarkReadMethod(), "user: 'ann' index: 1"),
-        () -> client.call(ParleyGrpc.getListHomeTimelineMethod(), "user: 'ann'"),
-        () -> client.call(ParleyGrpc.getListNotificationsMethod(), "user: 'ann'"),
-        () -> client.call(ParleyGrpc.getListReactedPostsMethod(), "user: 'ann' reaction: BOOKMARK"),
-        () -> client.call(ParleyGrpc.getListTokensMethod(), "name: 'ann'"),
-        () -> client.call(ParleyGrpc.getMuteUserMethod(), "user: 'ann' muted: 'bob'"),
-        () -> client.call(ParleyGrpc.getUnmuteUserMethod(), "user: 'ann' muted: 'bob'"),
-        () -> client.call(ParleyGrpc.getListMutedMethod(), "user: 'ann'"),
-        () -> client.call(ParleyGrpc.getAddReactionMethod(), bookmark(post)),
-        () -> client.call(ParleyGrpc.getRemoveReactionMethod(), bookmark(post)),
-        () -> client.deletePost("ann", post),
-        () -> client.call(ParleyGrpc.getDeleteUserMethod(), "name: 'ann'"));
+        () -> client.post(name, "hi", "id" + System.nanoTime()),
+        () -> client.follow(name, "bob"),
+        () -> client.unfollow(name, "bob"),
+        () -> client.call(ParleyGrpc.getUpdateUserMethod(), "name: '%s'".formatted(name)),
+        () -> client.call(ParleyGrpc.getMarkReadMethod(), "user: '%s' index: 1".formatted(name)),
+        () -> client.call(ParleyGrpc.getListHomeTimelineMethod(), "user: '%s'".formatted(name)),
+        () -> client.call(ParleyGrpc.getListNotificationsMethod(), "user: '%s'".formatted(name)),
+        () ->
+            client.call(
+                ParleyGrpc.getListReactedPostsMethod(),
+                "user: '%s' reaction: BOOKMARK".formatted(name)),
+        () -> client.call(ParleyGrpc.getListTokensMethod(), "name: '%s'".formatted(name)),
+        () ->
+            client.call(ParleyGrpc.getMuteUserMethod(), "user: '%s' muted: 'bob'".formatted(name)),
+        () ->
+            client.call(
+                ParleyGrpc.getUnmuteUserMethod(), "user: '%s' muted: 'bob'".formatted(name)),
+        () -> client.call(ParleyGrpc.getListMutedMethod(), "user: '%s'".formatted(name)),
+        () -> client.call(ParleyGrpc.getAddReactionMethod(), bookmark(name, post)),
+        () -> client.call(ParleyGrpc.getRemoveReactionMethod(), bookmark(name, post)),
+        () -> client.deletePost(name, post),
+        () -> client.call(ParleyGrpc.getDeleteUserMethod(), "name: '%s'".formatted(name)));
   }
 
-  private static String bookmark(long post) {
-    return "user: 'ann' reaction: BOOKMARK index: " + post;
+  private static String bookmark(String name, long post) {
+    return "user: '%s' reaction: BOOKMARK index: %d".formatted(name, post);
   }
 
   @Test
@@ -79,10 +88,32 @@ class AccountsTest {
     long post = ann.post("ann", "first", "1").getIndex();
     ParleyClient wrong = cluster.parleyClient(1, "Bearer ann.abc");
     ParleyClient eve = cluster.parleyClient(1, "Bearer " + store.signUp("eve"));
-    ownCalls(anybody, post).forEach(call -> assertRefused(Code.UNAUTHENTICATED, "", call));
-    ownCalls(wrong, post).forEach(call -> assertRefused(Code.UNAUTHENTICATED, "", call));
-    ownCalls(eve, post).forEach(call -> assertRefused(Code.PERMISSION_DENIED, "", call));
-    ownCalls(ann, post).forEach(Runnable::run);
+    ownCalls(anybody, "ann", post).forEach(call -> assertRefused(Code.UNAUTHENTICATED, "", call));
+    ownCalls(wrong, "ann", post).forEach(call -> assertRefused(Code.UNAUTHENTICATED, "", call));
+    ownCalls(eve, "ann", post).forEach(call -> assertRefused(Code.PERMISSION_DENIED, "", call));
+    ownCalls(ann, "ann", post).forEach(Runnable::run);
+  }
+
+  /** Nobody else can have the name. */
+  @Test
+  void aNameInOtherLettersMeansTheSameUserInEveryCall() {
+    SignInResponse signedIn =
+        anybody.call(
+            ParleyGrpc.getSignInMethod(), "name: 'Ann' password: '%s'".formatted(PASSWORD));
+    assertThat(signedIn.getName()).isEqualTo("ann");
+    ParleyClient ann = cluster.parleyClient(2, "Bearer " + signedIn.getToken());
+    Post post = ann.post("ANN", "first", "1");
+    assertThat(post.getAuthor()).isEqualTo("ann");
+    assertThat(
+            anybody
+                .call(ParleyGrpc.getBatchGetUsersMethod(), "names: ['aNN', 'Bob', 'Nobody']")
+                .getUsersList())
+        .extracting(User::getName)
+        .containsExactly("ann", "bob");
+    ParleyClient.WatchStream watch = ann.watch("Ann", "");
+    await().until(() -> !watch.cursor().isEmpty());
+    ownCalls(ann, "Ann", post.getIndex()).forEach(Runnable::run);
+    assertThat(failure(() -> signIn("Ann", PASSWORD)).getCode()).isEqualTo(Code.UNAUTHENTICATED);
   }
 
   @Test
@@ -90,8 +121,8 @@ class AccountsTest {
     ParleyClient operator = cluster.operator(1);
     long post = operator.post("ann", "first", "1").getIndex();
     ParleyClient wrong = cluster.parleyClient(1, "Operator wrong");
-    ownCalls(wrong, post).forEach(call -> assertRefused(Code.UNAUTHENTICATED, "", call));
-    ownCalls(operator, post).forEach(Runnable::run);
+    ownCalls(wrong, "ann", post).forEach(call -> assertRefused(Code.UNAUTHENTICATED, "", call));
+    ownCalls(operator, "ann", post).forEach(Runnable::run);
   }
 
   @Test
@@ -104,6 +135,35 @@ class AccountsTest {
     assertThat(made.getDisplayName()).isEqualTo("Zoë 🦊");
     assertThat(anybody.call(ParleyGrpc.getGetUserMethod(), "name: 'zoe'")).isEqualTo(made);
     signIn("zoe", "12345678");
+  }
+
+  /** Macs and some phones send an accent as a character of its own. */
+  @Test
+  void aPasswordIsTheSameOnEveryDevice() {
+    String composed = "Gr\u00FC\u00DFe aus K\u00F6ln \u2764\uFE0F";
+    String decomposed = "Gru\u0308\u00DFe aus\u00A0Ko\u0308ln \u2764\uFE0F";
+    for (String password : List.of(composed, decomposed)) {
+      String name = "user" + password.length();
+      anybody.call(
+          ParleyGrpc.getCreateUserMethod(), "name: '%s' password: '%s'".formatted(name, password));
+      signIn(name, composed);
+      signIn(name, decomposed);
+      assertRefused(Code.UNAUTHENTICATED, "", () -> signIn(name, "Grusse aus Koln \u2764\uFE0F"));
+    }
+  }
+
+  /** Older releases hashed what the device had sent. */
+  @Test
+  void aPasswordOfAnOlderReleaseStaysGood() {
+    String composed = "Gr\u00FC\u00DFe\u00A0aus K\u00F6ln";
+    String decomposed = "Gru\u0308\u00DFe aus Ko\u0308ln";
+    for (String password : List.of(composed, decomposed)) {
+      String name = "user" + password.length();
+      String hash = BCrypt.withDefaults().hashToString(4, password.toCharArray());
+      store.commit(new Command.CreateUser(name, Command.Profile.EMPTY, hash, 0));
+      signIn(name, password);
+    }
+    signIn("user" + decomposed.length(), "Gr\u00FC\u00DFe aus K\u00F6ln");
   }
 
   @Test

@@ -106,6 +106,7 @@ class CallErrorTest {
       CreatePost         | author_time          | author: 'ann' request_id: 'id' author_time { nanos: -1 }
       CreatePost         | reply_to             | author: 'ann' request_id: 'id' reply_to: -1
       CreatePost         | warning              | author: 'ann' request_id: 'id' text: 'x{4000}' warning: 'w{97}' | the warning 'w{40}…' and the text are too long: together they have 4097 bytes, and the limit is 4096
+      CreatePost         | language             | author: 'ann' request_id: 'id' language: 'German' | the language 'German' is no code of ISO 639, such as 'de'
       CreatePost         | request_id           | author: 'ann'                         | the request_id is empty; without one the call cannot be repeated safely
       CreatePost         | request_id           | author: 'ann' request_id: 'i{65}'     | the request_id 'i{40}…' is too long: it has 65 bytes, and the limit is 64
       CreatePost         | pictures             | author: 'ann' request_id: 'id' (pictures { id: 1 } ){5}
@@ -135,6 +136,7 @@ class CallErrorTest {
       StreamPosts        | post.text            | opening { author: 'ann' writer: 7 } & post { sequence: 1 text: 'x{4097}' } | the post.text 'x{40}…' is too long: it has 4097 bytes, and the limit is 4096
       StreamPosts        | post.author_time     | opening { author: 'ann' writer: 7 } & post { sequence: 1 author_time { seconds: -9000000000000000000 } }
       StreamPosts        | post.reply_to        | opening { author: 'ann' writer: 7 } & post { sequence: 1 reply_to: -1 }
+      StreamPosts        | post.language        | opening { author: 'ann' writer: 7 } & post { sequence: 1 language: 'd' }
       StreamPosts        | post.warning         | opening { author: 'ann' writer: 7 } & post { sequence: 1 warning: 'x{4097}' }
       AddReaction        | user                 | reaction: LIKE index: 1
       AddReaction        | reaction             | user: 'ann' index: 1                  | the reaction must be LIKE, BOOST or BOOKMARK
@@ -144,6 +146,7 @@ class CallErrorTest {
       RemoveReaction     | index                | user: 'ann' reaction: LIKE
       MuteUser           | user                 | muted: 'ann'
       MuteUser           | muted                | user: 'ann' muted: 'ann'
+      MuteUser           | seconds              | user: 'ann' muted: 'eve' seconds: -1  | the seconds are -1; use 0 for a mute without an end, or up to 3153600000
       UnmuteUser         | user                 | muted: 'ann'
       UnmuteUser         | muted                | user: 'ann'
       ListMuted          | user                 | page_size: 1
@@ -181,6 +184,9 @@ class CallErrorTest {
       SearchPosts        | page_token           | query: 'x' page_token: 'x'
       SearchPosts        | viewer               | query: 'x' viewer: 'x{65}'
       SearchPosts        | tag                  | tag: 'no tag'
+      SearchPosts        | or_tags              | tag: 'tea' or_tags: 'no tag'
+      SearchPosts        | and_tags             | tag: 'tea' and_tags: 'no tag'
+      SearchPosts        | not_tags             | tag: 'tea' not_tags: ['a', 'b', 'c', 'd', 'e'] | 5 tags are too many: the limit is 4 in not_tags
       SearchPosts        | range                | tag: 'tea' range { after: 1 } page_token: 'x'
       SearchPosts        | range.before         | tag: 'tea' range { before: -1 }
       SearchPosts        | range.after          | tag: 'tea' range { after: -1 }

@@ -20,8 +20,10 @@ import parley.proto.v1.WatchHomeTimelineResponse;
 /** A post is encoded once for all receivers, and each reads it as a parley.v1.Post. */
 class HomeTimelineMessagesTest {
   private static final parley.log.Picture CAT =
-      new parley.log.Picture(5, ByteString.copyFrom(new byte[32]), 640, 480, "a cat", 9);
-  private static final More REPLY = new More(7, "carol", List.of("bob"), "hot", List.of(CAT));
+      new parley.log.Picture(
+          5, ByteString.copyFrom(new byte[32]), 640, 480, "a cat", 9, "LEHV", true);
+  private static final More REPLY =
+      new More(7, "carol", List.of("bob"), "hot", List.of(CAT), true, true, "en");
 
   private static WatchHomeTimelineResponse sent(Command.Post post, long index)
       throws InvalidProtocolBufferException {
@@ -75,7 +77,12 @@ class HomeTimelineMessagesTest {
                         .setName("0".repeat(64))
                         .setWidth(640)
                         .setHeight(480)
-                        .setDescription("a cat"))
+                        .setDescription("a cat")
+                        .setBlurhash("LEHV")
+                        .setAnimated(true))
+                .setSensitive(true)
+                .setUnlisted(true)
+                .setLanguage("en")
                 .build());
   }
 

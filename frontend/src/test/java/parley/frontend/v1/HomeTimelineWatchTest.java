@@ -223,6 +223,22 @@ class HomeTimelineWatchTest {
   }
 
   @Test
+  void aMuteHidesWhatComesBeforeItsEnd() {
+    store.commit(new Command.Mute("reader", "ann", false, 500));
+    WatchStream watch = open(client, "reader", "");
+    post("muted", 499);
+    post("heard", 500);
+    store.commit(new Command.Mute("reader", "ann", false, 600));
+    post("muted again", 599);
+    post("heard again", 600);
+    awaitTexts(watch, List.of("heard", "heard again"));
+  }
+
+  private void post(String text, long timeMs) {
+    store.commit(new Command.Post("ann", text, 0, 0, false).at(timeMs));
+  }
+
+  @Test
   void withFewerRepliesOnlyThoseComeThatAnswerTheReaderOrSomebodyFollowed() {
     store.createUsers("carol");
     store.follow("reader", "carol");

@@ -69,6 +69,10 @@ class InboxesTest {
     awaitInbox(watch, 1, post + 2, 0);
     store.commit(new Command.RemoveUser("carol"));
     awaitInbox(watch, 0, 0, 0);
+    long follow = store.commit(new Command.Follow("bob", "alice", 5));
+    awaitInbox(watch, 1, follow, 0);
+    store.commit(new Command.Unfollow("bob", "alice"));
+    awaitInbox(watch, 0, 0, 0);
   }
 
   @Test

@@ -73,6 +73,18 @@ class NotificationMethodsTest {
   }
 
   @Test
+  void onlyAFollowThatLastsIsTold() {
+    for (int i = 1; i <= 4; i++) {
+      store.commit(new Command.Follow("bob", "ann", i));
+      store.commit(new Command.Unfollow("bob", "ann"));
+    }
+    assertThat(told(list(""))).isEmpty();
+    assertThat(list("").getUnread()).isZero();
+    store.commit(new Command.Follow("bob", "ann", 5));
+    assertThat(told(list(""))).containsExactly("FOLLOWED bob ");
+  }
+
+  @Test
   void theUnreadCountStopsAtAHundredAndGoesOnBehindMutedUsers() {
     long post = store.reply("ann", "Who comes?", 0);
     IntStream.range(0, 90).forEach(i -> store.reply("bob", "I", post));

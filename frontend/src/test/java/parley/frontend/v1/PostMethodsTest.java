@@ -27,7 +27,9 @@ import parley.proto.v1.Post;
 
 /** CreatePost: one post, once, however often it is asked for. */
 class PostMethodsTest {
-  @AutoClose private final FakeCluster cluster = new FakeCluster();
+  /** One user posts more here than a share, also while no post can be committed. */
+  @AutoClose private final FakeCluster cluster = FakeCluster.with("sharePosts", 10_000);
+
   private final FakeStore store = cluster.store();
   private final ParleyClient client = cluster.parleyClient(1);
 

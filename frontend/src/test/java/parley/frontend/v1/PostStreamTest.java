@@ -8,7 +8,6 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
@@ -201,20 +200,11 @@ class PostStreamTest {
     assertThat(deaf.acknowledged()).isEqualTo(numbers(1, sent));
   }
 
-  /** Sends until flow control has stopped it for a while, and answers the last number sent. */
-  private static long assertIsMadeToWait(PostingStream stream) {
+  /** Returns the last number sent. */
+  private long assertIsMadeToWait(PostingStream stream) {
     String text = "x".repeat(1_000);
     int most = 60_000;
-    int sent = 0;
-    long sentNanos = System.nanoTime();
-    while (sent < most && System.nanoTime() - sentNanos < 1_000_000_000L) {
-      if (stream.isReady()) {
-        stream.post(++sent, text);
-        sentNanos = System.nanoTime();
-      } else {
-        LockSupport.parkNanos(1_000_000);
-      }
-    }
+    int sent = cluster.flood(1, stream, most, sequence -> stream.post(sequence, text));
     assertThat(sent).as("flow control stops it").isBetween(1, most - 1);
     return sent;
   }

@@ -24,9 +24,12 @@ import parley.proto.v1.ListPublicTimelineResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.SearchPostsResponse;
+import parley.proto.v1.User;
 
 /** Timelines of one user, of followed users and of everybody come page by page. */
 class TimelineMethodsTest {
+  private static final long NOW_MS = 1_800_000_000_000L;
+
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
   private final ParleyClient client = cluster.parleyClient(1);
@@ -282,6 +285,43 @@ class TimelineMethodsTest {
   }
 
   @Test
+  void aMuteEndsAtItsTimeByTheClustersClock() {
+    store.setTime(NOW_MS);
+    client.follow("reader", "ann");
+    store.post("ann", "Hi");
+    String mute = "user: 'reader' muted: 'ann' seconds: 3600";
+    await("a frontend that knows the time")
+        .until(
+            () -> {
+              client.call(ParleyGrpc.getMuteUserMethod(), mute);
+              return muted().get(0).getMuteEndTime().getSeconds() >= NOW_MS / 1_000 + 3_600;
+            });
+    assertThat(home("", "").getPostsList()).isEmpty();
+    store.setTime(NOW_MS + 4_000_000);
+    await().until(() -> home("", "").getPostsCount() == 1);
+    assertThat(muted()).isEmpty();
+  }
+
+  private List<User> muted() {
+    return client.call(ParleyGrpc.getListMutedMethod(), "user: 'reader'").getUsersList();
+  }
+
+  @Test
+  void onlyTheAuthorFindsAnUnlistedPost() {
+    client.follow("reader", "ann");
+    String unlisted = "author: 'ann' text: 'Hi #tea' request_id: '1' unlisted: true";
+    client.call(ParleyGrpc.getCreatePostMethod(), unlisted);
+    assertThat(home("", "").getPostsList()).hasSize(1);
+    assertThat(posts("", "").getPosts(0).getUnlisted()).isTrue();
+    assertThat(everybody("viewer: 'ann'", "").getPostsList()).isEmpty();
+    assertThat(search("tag: 'tea' viewer: 'ann'", "").getPostsList()).isEmpty();
+    for (String query : List.of("query: 'tea' ", "query: 'tea' author: 'ann' ")) {
+      assertThat(search(query + "viewer: 'bob'", "").getPostsList()).isEmpty();
+      assertThat(search(query + "viewer: 'ann'", "").getPostsList()).hasSize(1);
+    }
+  }
+
+  @Test
   void aTagHasAllItsPosts() {
     store.post("ann", "Green #Tea");
     store.post("bob", "#tea and #coffee");
@@ -294,6 +334,30 @@ class TimelineMethodsTest {
     assertThat(second.getNextPageToken()).isEmpty();
     assertThat(texts(search("tag: '#TEA' query: 'green'", "").getPostsList()))
         .containsExactly("Green #Tea");
+    assertThat(texts(search("tag: 'tea' author: 'bob'", "").getPostsList()))
+        .containsExactly("#tea and #coffee");
+  }
+
+  @Test
+  void tagsAreReadTogetherAsOneList() {
+    for (String text : List.of("#a", "#b", "#a #c", "#b #c", "#a #b", "#c")) {
+      store.post("ann", text);
+    }
+    List<String> either = List.of("#a #b", "#b #c", "#a #c", "#b", "#a");
+    assertThat(texts(search("tag: 'a' or_tags: 'b'", "").getPostsList())).isEqualTo(either);
+    List<String> singly = new ArrayList<>();
+    String token = "";
+    do {
+      SearchPostsResponse page = search("tag: 'a' or_tags: 'b' page_size: 1", token);
+      singly.addAll(texts(page.getPostsList()));
+      token = page.getNextPageToken();
+    } while (!token.isEmpty());
+    assertThat(singly).isEqualTo(either);
+    String oldest = "tag: 'a' or_tags: 'b' page_size: 2 range { oldest: true }";
+    assertThat(texts(search(oldest, "").getPostsList())).containsExactly("#b", "#a");
+    assertThat(texts(search("tag: 'a' and_tags: 'C'", "").getPostsList())).containsExactly("#a #c");
+    assertThat(texts(search("tag: 'a' not_tags: ['#b', 'c']", "").getPostsList()))
+        .containsExactly("#a");
   }
 
   @Test
@@ -305,6 +369,8 @@ class TimelineMethodsTest {
         .containsExactly("five past tea", "Tea at five");
     assertThat(texts(search("query: 'tea' author: 'ann'", "").getPostsList()))
         .containsExactly("Tea at five");
+    String before = "query: 'tea' range { before: %d }".formatted(store.index() - 1);
+    assertThat(texts(search(before, "").getPostsList())).containsExactly("Tea at five");
     SearchPostsResponse first = search("query: 'five' page_size: 2", "");
     assertThat(texts(first.getPostsList())).containsExactly("at five", "five past tea");
     assertThat(texts(search("query: 'five'", first.getNextPageToken()).getPostsList()))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 
 import io.grpc.Status.Code;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
@@ -40,6 +41,8 @@ class UpgradeTest {
     Post post = client.post("ann", "Hi @bob", "1");
     assertThat(post.getText()).isEqualTo("Hi @bob");
     assertThat(post.getMentionsList()).isEmpty();
+    String german = "author: 'ann' request_id: '3' text: 'Hallo' language: 'de'";
+    assertThat(client.call(ParleyGrpc.getCreatePostMethod(), german).getText()).isEqualTo("Hallo");
     String reply = "author: 'bob' text: 'Hi' request_id: '2' reply_to: " + alone;
     String like = "user: 'bob' reaction: LIKE index: " + alone;
     String mute = "user: 'bob' muted: 'ann'";
@@ -71,5 +74,25 @@ class UpgradeTest {
     String removal = "author: 'ann' index: %d keep_pictures: true".formatted(post);
     ann.call(ParleyGrpc.getDeletePostMethod(), removal);
     assertThat(store.command(store.index())).isEqualTo(new Command.RemovePost("ann", post));
+  }
+
+  /** Hosts of the release before would show too much. They only ignore the language. */
+  @Test
+  void nothingIsPostedForFewerPeopleThanWouldSeeIt() throws Exception {
+    store.setFormat(EntryCodec.AUDIENCE_FORMAT - 1);
+    store.createUsers("bob");
+    ParleyClient ann = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));
+    String picture = "pictures { id: %d }".formatted(store.addPicture("ann", "a cat"));
+    for (String refused : List.of("unlisted: true", "sensitive: true " + picture)) {
+      String request = "author: 'ann' request_id: '1' " + refused;
+      assertTooEarly(() -> ann.call(ParleyGrpc.getCreatePostMethod(), request));
+    }
+    String mute = "user: 'ann' muted: 'bob'";
+    assertTooEarly(() -> ann.call(ParleyGrpc.getMuteUserMethod(), mute + " seconds: 9"));
+    assertThat(ann.call(ParleyGrpc.getMuteUserMethod(), mute).getChanged()).isTrue();
+
+    String warned = "author: 'ann' request_id: '2' language: 'de' sensitive: true warning: 'w' ";
+    Post post = ann.call(ParleyGrpc.getCreatePostMethod(), warned + picture);
+    assertThat(post.getSensitive()).isTrue();
   }
 }

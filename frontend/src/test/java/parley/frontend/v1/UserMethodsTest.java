@@ -230,6 +230,19 @@ class UserMethodsTest {
   }
 
   @Test
+  void onlyACommitTellsAMonitorThatNobodyHasThisName() {
+    create("ann");
+    for (String change : List.of("", "display_name: 'Nobody'", "picture: 0")) {
+      int before = store.calls("Submit");
+      assertRefused(
+          Code.NOT_FOUND,
+          "(check)",
+          () -> client.call(ParleyGrpc.getUpdateUserMethod(), "name: '(check)' " + change));
+      assertThat(store.calls("Submit")).as(change).isEqualTo(before + 1);
+    }
+  }
+
+  @Test
   void whenTheHostsMemoryIsFullNobodyComesInAndPostsGoOn() {
     store.createUsers("ann", "bob");
     store.fill();

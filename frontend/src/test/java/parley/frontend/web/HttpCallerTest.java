@@ -74,7 +74,7 @@ class HttpCallerTest {
     HttpCaller client =
         HttpCaller.enter(channel, held -> {}, connections, Set.of(InetAddress.getByName(PROXY)))
             .of(headers);
-    assertThat(client.origin(headers)).isEqualTo(origin);
+    assertThat(client.origin()).isEqualTo(origin);
     assertThat(client.isSecret()).isEqualTo(isSecret);
   }
 }

@@ -41,7 +41,7 @@ class InProcessServerTest {
         };
     HttpCaller httpCaller =
         new HttpCaller(
-            Attributes.EMPTY, null, Runnable::run, "http", isSecret, HttpCaller.Proxy.NONE);
+            Attributes.EMPTY, null, Runnable::run, "http", "", isSecret, HttpCaller.Proxy.NONE);
     try (InProcessServer server =
         new InProcessServer(List.of(service.bindService()), takesPlaintext)) {
       return ParleyGrpc.newBlockingStub(

@@ -5,11 +5,13 @@ import static parley.frontend.fake.Browser.fields;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AutoClose;
@@ -80,6 +82,27 @@ class PictureRoutesTest {
             fields(
                 browser.json("GET " + own, "", "authorization", "Bearer " + token), "description"))
         .isEqualTo("Dark");
+  }
+
+  /** All but apps draw it themselves. */
+  @Test
+  void aUserWithoutAPictureHasALetterOnAColour() throws Exception {
+    List<Integer> corners = new ArrayList<>();
+    for (String name : List.of("alice", "Alice", "bob", "-", "_9", ".z")) {
+      byte[] avatar =
+          browser
+              .client()
+              .send(browser.request("/avatars/" + name).build(), BodyHandlers.ofByteArray())
+              .body();
+      BufferedImage shown = ImageIO.read(new ByteArrayInputStream(avatar));
+      corners.add(shown.getRGB(0, 0) & 0xffffff);
+      int[] pixels = shown.getRGB(0, 0, shown.getWidth(), shown.getHeight(), null, 0, 200);
+      assertThat(pixels).as(name).contains(0xffffffff).hasSize(200 * 200);
+    }
+    assertThat(corners).startsWith(0x5d7016, 0x5d7016, 0x5657b0);
+    for (String name : List.of("", "%C3%A4", "a%0d%0ab", "a%20b")) {
+      assertThat(browser.get("/avatars/" + name).statusCode()).as(name).isEqualTo(404);
+    }
   }
 
   @Test

@@ -39,7 +39,8 @@ class SilenceTest {
   private void serve() {
     client.freezeTime();
     Connections connections = new Connections(Runnable::run, new LocalPresence());
-    new Web(connections, List.of(), List.of(), null, new WebSettings(false, Set.of(), 64, 4_096))
+    WebSettings settings = new WebSettings(false, Set.of(), 64, 4_096);
+    new Web(connections, List.of(), List.of(), null, settings, () -> 0)
         .serve(client, held::addAndGet);
   }
 

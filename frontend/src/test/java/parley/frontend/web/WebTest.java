@@ -56,6 +56,39 @@ class WebTest {
         .contains("x-ratelimit-limit", "x-ratelimit-remaining", "x-ratelimit-reset");
   }
 
+  /** Otherwise a browser hides from a script why its request has failed. */
+  @ParameterizedTest
+  @ValueSource(strings = {"/v1/users", "/api/v1/nothing", "/nothing", "/icon.svg", "/v1/users/x/"})
+  void scriptsOfOtherPagesMaySendAnyRequest(String path) throws Exception {
+    HttpResponse<String> permission =
+        browser.send(
+            "OPTIONS " + path,
+            "",
+            "access-control-request-method",
+            "PATCH",
+            "access-control-request-headers",
+            "authorization,x-other");
+    assertThat(permission.statusCode()).isEqualTo(204);
+    assertThat(permission.headers().firstValue("access-control-allow-methods"))
+        .contains("GET, POST, PUT, PATCH, DELETE");
+    assertThat(permission.headers().firstValue("access-control-allow-headers"))
+        .contains("authorization,x-other");
+    assertThat(
+            browser.send("PATCH " + path, "").headers().firstValue("access-control-allow-origin"))
+        .contains("*");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/livez", "/nothing", "/icon.svg"})
+  void eachAnswerHasTheClustersTime(String path) throws Exception {
+    cluster.store().setTime(784_111_777_000L);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(browser.get(path).headers().firstValue("date").orElse(""))
+                    .startsWith("Sun, 06 Nov 1994 08:49:"));
+  }
+
   @Test
   void theDescriptionOfTheInterfaceAsksNobodyElse() throws Exception {
     HttpResponse<String> page = browser.get("/api");
@@ -120,7 +153,7 @@ class WebTest {
       boolean takesPlaintext, boolean isSecret, boolean takesPasswords) {
     HttpCaller reader =
         new HttpCaller(
-            Attributes.EMPTY, null, Runnable::run, "http", isSecret, HttpCaller.Proxy.NONE);
+            Attributes.EMPTY, null, Runnable::run, "http", "", isSecret, HttpCaller.Proxy.NONE);
     HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/signup");
     StaticFiles files = new StaticFiles(new WebSettings(takesPlaintext, Set.of(), 64, 4_096));
     Response page =

@@ -86,14 +86,15 @@ final class KeyValueFile {
   }
 
   /**
-   * Creates the error for the value at a key.
+   * Creates the error for the value at a key. The value of a secret is left out.
    *
    * @param rest completes the sentence that begins with the key and the value
    */
   ConfigException wrong(String key, String rest) {
     String value = values.get(key);
     String comment = value.contains("#") ? " A comment needs a line of its own." : "";
-    return new ConfigException(path + ": " + key + "=" + value + " " + rest + comment);
+    String shown = key.endsWith(".secret") ? "(left out)" : value;
+    return new ConfigException(path + ": " + key + "=" + shown + " " + rest + comment);
   }
 
   private static final class UniqueKeys extends Properties {

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  *     web.port speaks HTTPS if there is a certificate
  * @param httpsName https.name: the domain name of all hosts, or empty
  * @param httpsAuthority https.authority: the directory of the ACME server that certifies this name
+ * @param httpsAccountId https.account.id: names the operator's account at this authority, or empty
+ * @param httpsAccountSecret https.account.secret: the key of this account, in base64url, or empty
  * @param tlsPort tls.port: public gRPC port with TLS
  * @param tlsCertificate tls.certificate: the file with the certificate for clients, relative to the
  *     configuration folder, or empty
@@ -77,6 +79,8 @@ public record Settings(
     int httpsPort,
     String httpsName,
     String httpsAuthority,
+    String httpsAccountId,
+    Secret httpsAccountSecret,
     int tlsPort,
     String tlsCertificate,
     String tlsKey,
@@ -117,6 +121,9 @@ public record Settings(
       Pattern.compile(
           "(?=.{1,253}$)([a-z\\d]([a-z\\d-]{0,61}[a-z\\d])?\\.)+[a-z][a-z\\d-]*[a-z\\d]");
 
+  /** Matches 32 bytes or more in base64url, which the algorithm HS256 needs. */
+  private static final Pattern ACCOUNT_SECRET = Pattern.compile("[\\w-]{43,}=*");
+
   /** Matches names that do not exist in public: for tests, examples and private networks. */
   private static final Pattern RESERVED =
       Pattern.compile(
@@ -145,6 +152,8 @@ public record Settings(
             httpsPort == 0 && !httpsName.isEmpty() ? HTTPS_PORT : httpsPort,
             httpsName,
             keys.text("https.authority", LETS_ENCRYPT),
+            keys.text("https.account.id"),
+            new Secret(keys.text("https.account.secret")),
             keys.number("tls.port", 3_057, 1, 65_535),
             keys.text("tls.certificate"),
             keys.text("tls.key"),
@@ -267,6 +276,17 @@ public record Settings(
     if (!httpsAuthority.matches("https://[\\w.-]+(:\\d+)?/[\\w./?=&~-]*")) {
       throw file.wrong(
           "https.authority", "is no address of an ACME server; write it like " + LETS_ENCRYPT);
+    }
+    if (httpsAccountId.isEmpty() != httpsAccountSecret.isEmpty()) {
+      throw new ConfigException(
+          "%s: https.account.id and https.account.secret belong together; give both as the authority shows them, or none."
+              .formatted(file.path()));
+    }
+    if (!httpsAccountSecret.isEmpty()
+        && !ACCOUNT_SECRET.matcher(httpsAccountSecret.text()).matches()) {
+      throw file.wrong(
+          "https.account.secret",
+          "is no key of an account; copy the whole HMAC key that the authority shows.");
     }
     if (asksAuthority()
         && httpsAuthority.equals(LETS_ENCRYPT)

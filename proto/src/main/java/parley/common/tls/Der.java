@@ -6,10 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
+import java.util.Arrays;
+import java.util.Objects;
 
 /**
- * Writes DER, the format of certificates, requests for them and keys. Java can only read it.
- * Signatures are by keys of the curve P-256.
+ * Writes and reads DER, the format of certificates, requests for them and keys. Java only reads
+ * whole certificates and keys. Signatures are by keys of the curve P-256.
  */
 public final class Der {
   static final int INTEGER = 0x02;
@@ -50,6 +52,22 @@ public final class Der {
     }
     whole.writeBytes(content.toByteArray());
     return whole.toByteArray();
+  }
+
+  /**
+   * Returns the content of the first value: what {@link #value} has joined.
+   *
+   * @throws IndexOutOfBoundsException if the value is not complete
+   */
+  public static byte[] content(byte[] value) {
+    int from = 2;
+    int length = value[1] & 0xff;
+    if (length >= 0x80) {
+      from += length - 0x80;
+      length = new BigInteger(1, Arrays.copyOfRange(value, 2, from)).intValueExact();
+    }
+    return Arrays.copyOfRange(
+        value, from, Objects.checkFromIndexSize(from, length, value.length) + length);
   }
 
   /** Returns the extension with the domain name of a certificate. */

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.RepeatedTask;
 import parley.common.config.ClusterConfig;
 import parley.common.config.Host;
 
@@ -67,7 +68,11 @@ public final class HostAddresses implements AutoCloseable {
       if (NUMERIC.matcher(host.address()).matches()) {
         lookUp(host.address());
       } else {
-        thread.scheduleWithFixedDelay(() -> lookUp(host.address()), 0, LOOK_UP_S, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(
+            new RepeatedTask("looking up " + host.address(), () -> lookUp(host.address())),
+            0,
+            LOOK_UP_S,
+            TimeUnit.SECONDS);
       }
     }
   }

@@ -149,6 +149,20 @@ class ClusterConfigTest {
     assertRefusedInOneLine("web.port=80 and tls.port=3057 must be others.");
   }
 
+  @Test
+  void aSecretIsNeverShown() throws Exception {
+    parleyConf("https.account.id=a\nhttps.account.secret=tooShort\n");
+    assertRefusedInOneLine(
+        "https.account.secret=(left out) is no key of an account; copy the whole");
+    parleyConf("htps.account.secret=mistyped\n");
+    assertRefusedInOneLine("parley.conf: htps.account.secret=(left out) is not a setting");
+    String secret = "zWNDZM6eQGHWpSRTPal5eIUYFTu7EajVIoguysqZ9wG44nMEtx3MUAsUDkMTQ12W";
+    parleyConf("https.account.id=a\nhttps.account.secret=" + secret + "\n");
+    Settings settings = ClusterConfig.load(folder).settings();
+    assertThat(settings.httpsAccountSecret().text()).isEqualTo(secret);
+    assertThat(settings.toString()).doesNotContain(secret);
+  }
+
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
@@ -171,6 +185,7 @@ class ClusterConfigTest {
           https.name=talk.test      | parley.conf: https.name=talk.test leads nowhere in public, so nobody certifies it
           https.name=example.org    | parley.conf: https.name=example.org leads nowhere in public
           https.authority=ca.net    | parley.conf: https.authority=ca.net is no address of an ACME server
+          https.account.id=a        | parley.conf: https.account.id and https.account.secret belong together
           batch.bytes.max=4096      | parley.conf: batch.bytes.max=4096 is too small for one post
           heartbeat.ms=600          | parley.conf: primary.silent.ms=1000 must be at least two heartbeats; give 1200 or more
           zookeeper.session.ms=60001 | parley.conf: zookeeper.session.ms=60001 is out of range

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -87,6 +88,11 @@ final class TimelineService {
     @Override
     public void write(List<Write> writes, List<AppliedSlot> applied) {
       storage.write(writes, applied);
+    }
+
+    @Override
+    public void onFailure(Consumer<Throwable> listener) {
+      storage.onFailure(listener);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
+import parley.common.HostNameResolver;
 import parley.common.StatusWords;
 import parley.common.config.ConfigException;
 import parley.common.config.HostFolder;
@@ -57,14 +58,11 @@ public final class LogDownload implements AutoCloseable {
     }
     channel =
         NettyChannelBuilder.forTarget(
-                address,
+                HostNameResolver.target(address),
                 ClusterKey.of(conf)
                     .map(key -> key.sign("operator").forChannels())
                     .orElse(InsecureChannelCredentials.create()))
             .overrideAuthority(HostCertificate.name())
-            // Use no proxy of Java's settings. It is for the web, cuts streams, and does not know
-            // the hosts.
-            .proxyDetector(target -> null)
             .maxInboundMessageSize(MESSAGE_BYTES_MAX)
             .build();
   }

@@ -98,7 +98,7 @@ public final class PictureKeeper implements AutoCloseable {
       failures.reset();
     } catch (TimelineReads.Incomplete e) {
       log.debug("Pictures have to wait: {}", e.getMessage());
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       pauseMillis = failures.nextMs();
       log.warn(
           "The files of pictures cannot be looked after; next attempt in {} ms", pauseMillis, e);

@@ -1,6 +1,7 @@
 package parley.timelineservice.replica;
 
 import java.util.List;
+import java.util.function.Consumer;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
@@ -17,6 +18,13 @@ public interface Disk {
    *     halt
    */
   void write(List<Write> writes, List<AppliedSlot> applied);
+
+  /**
+   * Sets the listener for a failure of the disk's own threads. After one, nothing more becomes
+   * durable, and the listener must halt the process, even if nothing is left to write. It hears at
+   * once of a failure that has come before it.
+   */
+  void onFailure(Consumer<Throwable> listener);
 
   /**
    * Returns committed slots from this one on, without a gap, for another replica (R16). Any thread

@@ -51,6 +51,7 @@ final class DiskThread implements AutoCloseable {
   }
 
   void start() {
+    disk.onFailure(this::fail);
     thread.start();
   }
 
@@ -91,8 +92,12 @@ final class DiskThread implements AutoCloseable {
         // Until closed.
       }
     } catch (RuntimeException | Error e) {
-      halt.halt("Cannot write to the data folder: nothing more is acknowledged", e);
+      fail(e);
     }
+  }
+
+  private void fail(Throwable failure) {
+    halt.halt("Cannot write to the data folder: nothing more is acknowledged", failure);
   }
 
   /** Writes what is queued. Returns false once it is closed and has written everything. */
@@ -125,7 +130,9 @@ final class DiskThread implements AutoCloseable {
       lock.unlock();
     }
     long begun = System.nanoTime();
+    metrics.beginsWrite(begun);
     disk.write(taken, effects);
+    metrics.endsWrite();
     if (writeNumber > 0) {
       metrics.synced(System.nanoTime() - begun);
       onDurable.accept(writeNumber);

@@ -205,7 +205,7 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
     try {
       List<AcceptedBatch> slots = disk.committed(request.fromSlot(), CHUNK_BYTES);
       peerTransport.send(request.to(), envelope(new Message.Chunk(slots, appliedSlot)));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       halt.halt("Cannot read the log", e);
     }
     mailbox.put(() -> copyingTo.remove(request.to()));

@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import parley.timelineservice.paxos.AcceptedBatch;
 
@@ -40,6 +41,11 @@ public final class ReplicaMetrics {
 
   /** The newest sync counts one eighth in the mean that people see. */
   private static final int NEWEST_SHARE = 8;
+
+  /** A write that takes longer is a problem, however slow the disk is. */
+  private static final long HUNG_SECONDS = 10;
+
+  private static final long NO_WRITE = 0;
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final Histogram commits =
@@ -95,6 +101,10 @@ public final class ReplicaMetrics {
   private long heardNanos;
 
   private volatile long syncNanos;
+
+  /** When the write under way began. */
+  private volatile long writingSinceNanos = NO_WRITE;
+
   private volatile Lead lead;
 
   /** Why a replica became primary. */
@@ -178,6 +188,27 @@ public final class ReplicaMetrics {
       batchCommands.observe(chosen.batch().count());
       batchBytes.observe(chosen.batch().bytes().length);
     }
+  }
+
+  void beginsWrite(long nanos) {
+    writingSinceNanos = nanos;
+  }
+
+  void endsWrite() {
+    writingSinceNanos = NO_WRITE;
+  }
+
+  /**
+   * Tells people of a disk that hangs. The replica still answers then, and may even be primary.
+   *
+   * @param nowNanos by the monotonic clock
+   */
+  public Optional<String> diskProblem(long nowNanos) {
+    long since = writingSinceNanos;
+    long seconds = since == NO_WRITE ? 0 : TimeUnit.NANOSECONDS.toSeconds(nowNanos - since);
+    return seconds < HUNG_SECONDS
+        ? Optional.empty()
+        : Optional.of("its disk has not finished a write for %d s".formatted(seconds));
   }
 
   void synced(long nanos) {

@@ -13,6 +13,7 @@ import parley.proto.store.HistoryRequest;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.IndexedPost;
+import parley.timelineservice.state.Visibility;
 
 /**
  * Answers one request for posts: by one author, by the users whom a reader follows, or by
@@ -27,8 +28,7 @@ final class HistoryQuery {
   private final TimelineReads reads;
   private final SocialGraph graph;
 
-  /** The users whom the viewer has muted, by ascending id. */
-  private final int[] muted;
+  private final Visibility visibility;
 
   /** The author or the reader; {@link SocialGraph#UNKNOWN} if everybody's posts are wanted. */
   private final int user;
@@ -37,8 +37,7 @@ final class HistoryQuery {
     this.request = request;
     this.reads = reads;
     graph = reads.graph();
-    int viewer = graph.id(request.getViewer());
-    muted = viewer == SocialGraph.UNKNOWN ? new int[0] : graph.muted(viewer);
+    visibility = Visibility.of(graph, request.getViewer(), request.getNowMs());
     user = graph.id(request.hasReader() ? request.getReader() : request.getAuthor());
   }
 
@@ -82,16 +81,12 @@ final class HistoryQuery {
       long follow = i < 0 ? 0 : followees.since()[i];
       boolean isInTime =
           request.getFollowedByIndex() == 0 || follow <= request.getFollowedByIndex();
-      if (isInTime && !isMuted(id)) {
+      if (isInTime && visibility.shows(id)) {
         ids[count] = id;
         since[count++] = Math.max(request.getSinceFollow() ? follow : 0, request.getBehindIndex());
       }
     }
     return new SocialGraph.Followees(Arrays.copyOf(ids, count), Arrays.copyOf(since, count));
-  }
-
-  private boolean isMuted(int id) {
-    return Arrays.binarySearch(muted, id) >= 0;
   }
 
   private Optional<Predicate<IndexedPost>> filter() {
@@ -100,14 +95,23 @@ final class HistoryQuery {
       WordMatcher words = new WordMatcher(request.getWords());
       filters.add(post -> words.test(post.post().text()));
     }
+    if (request.getListed()) {
+      filters.add(post -> isListed(post.post()));
+    }
     if (request.getFewerReplies()) {
       filters.add(post -> post.boost().isPresent() || isForReader(post.post()));
     }
-    // Muted users are not among the authors, but an author may have boosted their posts.
-    if (muted.length > 0 && (request.getEverybody() || request.getWithBoosts())) {
-      filters.add(post -> !isMuted(graph.idEver(post.post().author())));
+    // Hidden users are not among the authors, but an author may have boosted their posts.
+    if (!visibility.isWhole() && (request.getEverybody() || request.getWithBoosts())) {
+      filters.add(post -> visibility.shows(post.post()));
     }
     return filters.stream().reduce(Predicate::and);
+  }
+
+  private boolean isListed(Command.Post post) {
+    boolean isOwnSearch =
+        !request.getWords().isBlank() && post.author().equals(request.getViewer());
+    return isOwnSearch || !More.decode(post.more()).unlisted();
   }
 
   /**

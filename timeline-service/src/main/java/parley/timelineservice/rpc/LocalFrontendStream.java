@@ -53,9 +53,7 @@ final class LocalFrontendStream implements FrontendStream, StreamObserver<Fronte
   private long producerId;
   private boolean introduced;
   // Runs everything that goes out, and the end of the stream, one after the other.
-  private final SynchronizationContext serial =
-      new SynchronizationContext(
-          (thread, failure) -> log.error("A frontend's stream failed", failure));
+  private final SynchronizationContext serial = new SynchronizationContext(this::onBroken);
 
   LocalFrontendStream(
       Replica replica,
@@ -110,6 +108,12 @@ final class LocalFrontendStream implements FrontendStream, StreamObserver<Fronte
   @Override
   public void close(String why) {
     serial.execute(() -> end(RpcErrors.unavailable(why)));
+  }
+
+  /** Ends the stream after an error of this program. The frontend then opens another one. */
+  private void onBroken(Thread thread, Throwable failure) {
+    log.error("A frontend's stream failed", failure);
+    close("The stream met an error of this replica");
   }
 
   private void end(StatusRuntimeException status) {

@@ -19,8 +19,8 @@ import parley.proto.store.IndexedEntry;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
-import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
 
 /**
  * Answers one question to the posting index. The answer has lists, their lengths, and commands:
@@ -45,7 +45,7 @@ final class LookupQuery {
 
   private final LookupRequest request;
   private final TimelineReads reads;
-  private final int viewer;
+  private final Visibility visibility;
 
   /** The commands of the answer, by index. If not all fit, those with the lowest indexes stay. */
   private final NavigableMap<Long, IndexedEntry> commands = new TreeMap<>();
@@ -58,7 +58,7 @@ final class LookupQuery {
   LookupQuery(LookupRequest request, TimelineReads reads) {
     this.request = request;
     this.reads = reads;
-    viewer = reads.graph().id(request.getViewer());
+    visibility = Visibility.of(reads.graph(), request.getViewer(), request.getNowMs());
   }
 
   /** Refuses a question whose answer could be too large. */
@@ -168,12 +168,12 @@ final class LookupQuery {
   /**
    * Adds the commands at some indexes.
    *
-   * @param evenMuted whether to add them even if the viewer has muted their users
+   * @param evenHidden whether to add them even if the viewer has muted their users
    * @param next returns the index to which a command leads, or 0
    * @return the indexes to which these commands lead
    */
   private SortedSet<Long> add(
-      SortedSet<Long> indexes, boolean evenMuted, ToLongFunction<Command> next) {
+      SortedSet<Long> indexes, boolean evenHidden, ToLongFunction<Command> next) {
     SortedSet<Long> leadTo = new TreeSet<>();
     Iterator<Long> left = indexes.iterator();
     while (left.hasNext()) {
@@ -184,19 +184,13 @@ final class LookupQuery {
       for (TimelineReads.IndexedEntry found : reads.commands(some.headSet(cutAt))) {
         Command command = found.entry().command();
         leadTo.add(next.applyAsLong(command));
-        if (found.index() < cutAt && (evenMuted || !isMuted(command))) {
+        if (found.index() < cutAt && (evenHidden || visibility.shows(command))) {
           add(found);
         }
       }
     }
     leadTo.remove(0L);
     return leadTo;
-  }
-
-  private boolean isMuted(Command command) {
-    SocialGraph graph = reads.graph();
-    return viewer != SocialGraph.UNKNOWN
-        && graph.isMuted(viewer, graph.idEver(command.users().get(0)));
   }
 
   private void add(TimelineReads.IndexedEntry found) {

@@ -6,6 +6,8 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import parley.common.HostNameResolver;
+import parley.common.RepeatedTask;
 
 /**
  * A connection to another replica. It gives up a dead peer within about a second, and tries again
@@ -25,13 +27,10 @@ final class PeerChannel implements AutoCloseable {
 
   PeerChannel(RpcThreads threads, String address, int maxMessageBytes, Access access) {
     channel =
-        NettyChannelBuilder.forTarget("dns:///" + address, access.channels())
+        NettyChannelBuilder.forTarget(HostNameResolver.target(address), access.channels())
             .overrideAuthority(access.name())
             .eventLoopGroup(threads.io())
             .channelType(threads.clientChannel())
-            // Use no proxy of Java's settings. It is for the web, cuts streams, and does not know
-            // the hosts.
-            .proxyDetector(server -> null)
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -43,7 +42,10 @@ final class PeerChannel implements AutoCloseable {
         threads
             .timer()
             .scheduleWithFixedDelay(
-                this::retrySoon, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                new RepeatedTask("connecting to " + address, this::retrySoon),
+                RETRY_MILLIS,
+                RETRY_MILLIS,
+                TimeUnit.MILLISECONDS);
   }
 
   ManagedChannel channel() {

@@ -54,9 +54,7 @@ final class PeerLink implements AutoCloseable {
   private final long maxWaitingBytes;
   private final PeerChannel channel;
   private final ScheduledExecutorService timer;
-  private final SynchronizationContext serial =
-      new SynchronizationContext(
-          (thread, failure) -> log.error("The link to another replica failed", failure));
+  private final SynchronizationContext serial = new SynchronizationContext(this::onBroken);
 
   // All fields below are used only inside `serial`.
   private Stream stream;
@@ -91,6 +89,19 @@ final class PeerLink implements AutoCloseable {
         () -> {
           if (stream != null) {
             stream.send(envelope);
+          }
+        });
+  }
+
+  /** Starts over after an error of this program, since otherwise nothing would open the link. */
+  private void onBroken(Thread thread, Throwable failure) {
+    log.error("The link to host {} failed; opening it again", host, failure);
+    serial.execute(
+        () -> {
+          introducing = false;
+          introduceLater();
+          if (stream != null) {
+            stream.call.cancel("an error of this replica", failure);
           }
         });
   }
@@ -192,8 +203,7 @@ final class PeerLink implements AutoCloseable {
     @Override
     public void onNext(Introduced answer) {
       try {
-        readers.execute(
-            () -> end(acceptable(answer) ? PeerLink.this::onAccepted : PeerLink.this::onRefused));
+        readers.execute(() -> end(next(answer)));
       } catch (RejectedExecutionException e) {
         end(() -> onNoAnswer(Status.RESOURCE_EXHAUSTED));
       }
@@ -202,6 +212,15 @@ final class PeerLink implements AutoCloseable {
     @Override
     public void onError(Throwable failure) {
       end(() -> onNoAnswer(Status.fromThrowable(failure)));
+    }
+
+    private Runnable next(Introduced answer) {
+      try {
+        return acceptable(answer) ? PeerLink.this::onAccepted : PeerLink.this::onRefused;
+      } catch (RuntimeException e) {
+        log.error("The answer of host {} cannot be used; asking again", host, e);
+        return () -> onNoAnswer(Status.INTERNAL);
+      }
     }
 
     private void end(Runnable then) {

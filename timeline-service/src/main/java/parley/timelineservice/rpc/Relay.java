@@ -29,9 +29,7 @@ final class Relay {
   private final StatusPublisher publisher;
   private final ServerCallStreamObserver<PrimaryMessage> frontend;
   private final Consumer<StatusUpdate> onStatus = this::checkPrimary;
-  private final SynchronizationContext serial =
-      new SynchronizationContext(
-          (thread, failure) -> log.error("A stream that was passed on failed", failure));
+  private final SynchronizationContext serial = new SynchronizationContext(this::onBroken);
 
   // All fields below are used only inside `serial`.
   private ClientCallStreamObserver<FrontendMessage> primary;
@@ -75,6 +73,12 @@ final class Relay {
           RpcErrors.unavailable(
               "The primary is host " + known + " now, no longer host " + primaryHost));
     }
+  }
+
+  /** Ends the stream after an error of this program. The frontend then opens another one. */
+  private void onBroken(Thread thread, Throwable failure) {
+    log.error("A stream that was passed on failed", failure);
+    end(RpcErrors.unavailable("The stream met an error of this replica"));
   }
 
   private void onFrontendGone() {

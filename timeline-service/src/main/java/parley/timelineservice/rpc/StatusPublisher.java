@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.common.RepeatedTask;
 import parley.timelineservice.replica.Replica;
 import parley.timelineservice.replica.ReplicaStatus;
 
@@ -60,7 +61,10 @@ final class StatusPublisher implements AutoCloseable {
     seen = replica.status();
     heartbeat =
         timer.scheduleWithFixedDelay(
-            this::publish, heartbeatMillis, heartbeatMillis, TimeUnit.MILLISECONDS);
+            new RepeatedTask("telling frontends the status", this::publish),
+            heartbeatMillis,
+            heartbeatMillis,
+            TimeUnit.MILLISECONDS);
     registration = replica.onStatus(this::onChange);
   }
 

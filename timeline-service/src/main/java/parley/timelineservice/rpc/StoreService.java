@@ -73,6 +73,7 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
   private final EncodedRunCache runs;
   private final TimelineQueries queries;
   private final PictureTransfers transfers;
+  private final LargeMessageCheck largeMessages;
   private final Map<Integer, PeerChannel> primaries = new ConcurrentHashMap<>();
 
   StoreService(
@@ -103,6 +104,7 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
     this.runs = new EncodedRunCache(reads);
     this.queries = new TimelineQueries(settings.host(), reads);
     this.transfers = new PictureTransfers(settings.host(), pictures, readers);
+    this.largeMessages = new LargeMessageCheck(threads, settings, access);
   }
 
   @Override
@@ -273,6 +275,8 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
         .setDiskFreeBytes(settings.timeline().toFile().getUsableSpace())
         .setSyncUs((int) TimeUnit.NANOSECONDS.toMicros(metrics.syncNanos()))
         .addAllObjections(now.obstacle().isEmpty() ? List.of() : List.of(now.obstacle()))
+        .addAllObjections(metrics.diskProblem(System.nanoTime()).stream().toList())
+        .addAllObjections(largeMessages.problem().stream().toList())
         .addAllObjections(pictures.problem().stream().toList())
         .setPictures(pictures.usage().files())
         .setPictureBytes(pictures.usage().bytes())
@@ -346,6 +350,7 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
   @Override
   public void close() {
     publisher.close();
+    largeMessages.close();
     primaries.values().forEach(PeerChannel::close);
   }
 

@@ -3,6 +3,7 @@ package parley.timelineservice.rpc;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -20,8 +21,10 @@ import parley.proto.store.ProfilesReply;
 import parley.proto.store.ProfilesRequest;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
+import parley.timelineservice.state.Mutes;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
 
 /**
  * Answers the questions of frontends about users, follows and posts. It may block on the disk, and
@@ -89,12 +92,14 @@ final class TimelineQueries {
     }
     Predicate<String> called =
         request.getContaining().isBlank() ? name -> true : new WordMatcher(request.getContaining());
+    Visibility ofMuting = Visibility.of(graph, request.getMutedBy(), request.getNowMs());
+    IntPredicate among = mutedBy == SocialGraph.UNKNOWN ? id -> true : id -> !ofMuting.shows(id);
     SocialGraph.Page page =
-        graph.page(followee, mutedBy, called, request.getFrom(), request.getLimit());
+        graph.page(followee, among, called, request.getFrom(), request.getLimit());
     UsersReply.Builder reply = UsersReply.newBuilder().setNext(page.next()).setMore(page.more());
     page.ids().forEach(id -> reply.addNames(graph.name(id)));
     if (request.getWithProfiles()) {
-      reply.addAllProfiles(profiles(page.ids(), graph.id(request.getViewer())));
+      reply.addAllProfiles(profiles(page.ids(), request.getViewer(), request.getNowMs()));
     }
     return reply.build();
   }
@@ -116,12 +121,14 @@ final class TimelineQueries {
             .boxed()
             .toList();
     return ProfilesReply.newBuilder()
-        .addAllProfiles(profiles(found, graph.id(request.getViewer())))
+        .addAllProfiles(profiles(found, request.getViewer(), request.getNowMs()))
         .build();
   }
 
-  private List<Profile> profiles(List<Integer> ids, int viewer) {
+  private List<Profile> profiles(List<Integer> ids, String viewerName, long nowMs) {
     SocialGraph graph = reads.graph();
+    int viewer = graph.id(viewerName);
+    Visibility visibility = Visibility.of(graph, viewerName, nowMs);
     return ids.stream()
         .map(
             id ->
@@ -129,7 +136,8 @@ final class TimelineQueries {
                     .setPosts(graph.posts(id))
                     .setFollowedByViewer(follows(viewer, id))
                     .setFollowsViewer(follows(id, viewer))
-                    .setMutedByViewer(viewer != SocialGraph.UNKNOWN && graph.isMuted(viewer, id))
+                    .setMutedByViewer(!visibility.shows(id))
+                    .setMutedUntilMs(visibility.hiddenUntilMs(id))
                     .build())
         .toList();
   }
@@ -168,7 +176,9 @@ final class TimelineQueries {
       }
     }
     if (request.getBehindIndex() == 0) {
-      Arrays.stream(graph.muted(user)).forEach(reply::addMuted);
+      Mutes mutes = graph.mutes(user);
+      Arrays.stream(mutes.ids()).forEach(reply::addMuted);
+      Arrays.stream(mutes.untilMs()).forEach(reply::addMutedUntilMs);
     }
     return reply
         .setUser(user)

@@ -9,63 +9,195 @@ import parley.log.Outcome;
 public sealed interface Change {
 
   /**
+   * Handles changes, with one method for each kind. So a new kind compiles only once every handler
+   * knows it.
+   */
+  interface Handler<E extends Exception> {
+    void on(UserCreated user) throws E;
+
+    void on(AccountStands account) throws E;
+
+    void on(Followed follow) throws E;
+
+    void on(Unfollowed end) throws E;
+
+    void on(Muted mute) throws E;
+
+    void on(Unmuted end) throws E;
+
+    void on(TextRemoved text) throws E;
+
+    void on(PicturesHidden pictures) throws E;
+
+    void on(UserRemoved user) throws E;
+
+    void on(ProducerAdvanced producer) throws E;
+
+    void on(ProducerFenced producer) throws E;
+
+    void on(OutcomeKept outcome) throws E;
+
+    void on(WriterAdvanced writer) throws E;
+
+    void on(WriterForgotten writer) throws E;
+
+    void on(ReactionBegun reaction) throws E;
+
+    void on(ReactionForgotten reaction) throws E;
+
+    void on(OutcomeForgotten outcome) throws E;
+  }
+
+  /** Calls the method of the handler for this kind of change. */
+  <E extends Exception> void passTo(Handler<E> handler) throws E;
+
+  /**
    * A user was created. Ids count from 0, in order of creation.
    *
    * @param createdSeconds cluster time since 1970, unsigned
    */
-  record UserCreated(int id, String name, long index, int createdSeconds) implements Change {}
+  record UserCreated(int id, String name, long index, int createdSeconds) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The user has this account from now on; {@link Account#NONE} if it has none any more. */
-  record AccountStands(int user, Account account) implements Change {}
+  record AccountStands(int user, Account account) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** A follow has begun at this index. */
-  record Followed(int follower, int followee, long sinceIndex) implements Change {}
+  record Followed(int follower, int followee, long sinceIndex) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The follow that began at this index has ended. */
-  record Unfollowed(int follower, int followee, long sinceIndex) implements Change {}
+  record Unfollowed(int follower, int followee, long sinceIndex) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
-  /** The user has muted another one. */
-  record Muted(int user, int other) implements Change {}
+  /**
+   * The user has muted another one.
+   *
+   * @param untilMs see {@link Mutes}
+   */
+  record Muted(int user, int other, long untilMs) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The user has unmuted another one. */
-  record Unmuted(int user, int other) implements Change {}
+  record Unmuted(int user, int other) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /**
    * The text of the command at this index is removed for ever. It belonged to a post, a reaction or
    * an account.
    */
-  record TextRemoved(long index) implements Change {}
+  record TextRemoved(long index) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /**
    * The command at this index no longer shows its pictures. Their files may be deleted, unless
    * another command shows them.
    */
-  record PicturesHidden(long index) implements Change {}
+  record PicturesHidden(long index) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The user is removed for ever, with all posts. Nobody gets the name again. */
-  record UserRemoved(int id) implements Change {}
+  record UserRemoved(int id) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The host's current producer has used up all sequences to this one. */
-  record ProducerAdvanced(long producerId, int host, long lastSequence) implements Change {}
+  record ProducerAdvanced(long producerId, int host, long lastSequence) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The producer is fenced. Its outcomes are forgotten. */
-  record ProducerFenced(long producerId) implements Change {}
+  record ProducerFenced(long producerId) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** An outcome other than DONE is kept, to answer the entry if it comes again. */
-  record OutcomeKept(long producerId, long sequence, Outcome outcome) implements Change {}
+  record OutcomeKept(long producerId, long sequence, Outcome outcome) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The author's writer has posted up to this sequence. That post has this index. */
-  record WriterAdvanced(int author, long writer, long sequence, long index) implements Change {}
+  record WriterAdvanced(int author, long writer, long sequence, long index) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The author's writer is forgotten. */
-  record WriterForgotten(int author, long writer) implements Change {}
+  record WriterForgotten(int author, long writer) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The user has begun the reaction with this key, by the command at this index. */
-  record ReactionBegun(int user, long key, long index) implements Change {}
+  record ReactionBegun(int user, long key, long index) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The key of the reaction that began at this index is forgotten. */
-  record ReactionForgotten(long index) implements Change {}
+  record ReactionForgotten(long index) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 
   /** The outcome of this sequence is forgotten. */
-  record OutcomeForgotten(long producerId, long sequence) implements Change {}
+  record OutcomeForgotten(long producerId, long sequence) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
 }

@@ -3,6 +3,7 @@ package parley.timelineservice.state;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
@@ -83,8 +84,7 @@ public final class SocialGraph {
     long[] since = NEVER;
     int follows;
 
-    /** The users whom this user has muted, by ascending id. */
-    int[] muted = NOBODY;
+    Mutes mutes = Mutes.NONE;
 
     Member(String name, int createdSeconds) {
       this.name = name;
@@ -245,14 +245,9 @@ public final class SocialGraph {
         Arrays.copyOfRange(user.followees, from, to), Arrays.copyOfRange(user.since, from, to));
   }
 
-  /** Returns whether a user has muted another one. */
-  public synchronized boolean isMuted(int user, int other) {
-    return Arrays.binarySearch(users.get(user).muted, other) >= 0;
-  }
-
-  /** Returns the users whom a user has muted, by ascending id. */
-  public synchronized int[] muted(int user) {
-    return users.get(user).muted.clone();
+  /** Returns the users whom a user has muted; none for {@link #UNKNOWN}. */
+  public synchronized Mutes mutes(int user) {
+    return user == UNKNOWN ? Mutes.NONE : users.get(user).mutes;
   }
 
   /**
@@ -260,21 +255,22 @@ public final class SocialGraph {
    * even none, although there are more.
    *
    * @param followee only followers of this user; {@link #UNKNOWN} for all
-   * @param mutedBy only users whom this user has muted; {@link #UNKNOWN} for all
+   * @param among only users whose id passes
    * @param called only users whose name or display name passes
    */
-  public Page page(int followee, int mutedBy, Predicate<String> called, int from, int limit) {
+  public Page page(
+      int followee, IntPredicate among, Predicate<String> called, int from, int limit) {
     List<Integer> found = new ArrayList<>();
     int next = from;
     while (found.size() < limit && next < users() && next - from < LOOKED_AT_MAX) {
-      next = addSome(followee, mutedBy, called, next, limit, found);
+      next = addSome(followee, among, called, next, limit, found);
     }
     return new Page(found, next, next < users());
   }
 
   private synchronized int addSome(
       int followee,
-      int mutedBy,
+      IntPredicate among,
       Predicate<String> called,
       int from,
       int limit,
@@ -285,8 +281,7 @@ public final class SocialGraph {
         break;
       }
       boolean follows = followee == UNKNOWN || users.get(next).position(followee) != UNKNOWN;
-      boolean muted = mutedBy == UNKNOWN || isMuted(mutedBy, next);
-      if (follows && muted && !removals.hasUser(next) && isCalled(next, called)) {
+      if (follows && among.test(next) && !removals.hasUser(next) && isCalled(next, called)) {
         found.add(next);
       }
     }
@@ -308,7 +303,7 @@ public final class SocialGraph {
       if (since != 0) {
         partings.add(new Change.Unfollowed(other, id, since));
       }
-      if (isMuted(other, id)) {
+      if (mutes(other).end(id) != Mutes.NOT_MUTED) {
         partings.add(new Change.Unmuted(other, id));
       }
     }
@@ -316,7 +311,7 @@ public final class SocialGraph {
     for (int i = 0; i < user.follows; i++) {
       partings.add(new Change.Unfollowed(id, user.followees[i], user.since[i]));
     }
-    for (int other : user.muted) {
+    for (int other : user.mutes.ids()) {
       partings.add(new Change.Unmuted(id, other));
     }
     return partings;
@@ -430,37 +425,27 @@ public final class SocialGraph {
   }
 
   synchronized void make(Change.Muted mute) {
-    int[] before = users.get(mute.user()).muted;
-    int at = -1 - Arrays.binarySearch(before, mute.other());
-    int[] muted = Arrays.copyOf(before, before.length + 1);
-    System.arraycopy(before, at, muted, at + 1, before.length - at);
-    muted[at] = mute.other();
-    setMuted(mute.user(), muted);
+    setMutes(mute.user(), mutes(mute.user()).with(mute.other(), mute.untilMs()));
     checksum.add(mute);
   }
 
   synchronized void make(Change.Unmuted unmute) {
-    int[] muted = users.get(unmute.user()).muted;
-    setMuted(
-        unmute.user(), Arrays.stream(muted).filter(other -> other != unmute.other()).toArray());
-    checksum.remove(new Change.Muted(unmute.user(), unmute.other()));
+    Mutes before = mutes(unmute.user());
+    setMutes(unmute.user(), before.without(unmute.other()));
+    checksum.remove(new Change.Muted(unmute.user(), unmute.other(), before.end(unmute.other())));
   }
 
   /** Sets the mutes, as if the user had muted them one after the other. */
-  synchronized void restoreMuted(int user, int[] muted) {
-    setMuted(user, muted);
-    for (int other : muted) {
-      checksum.add(new Change.Muted(user, other));
+  synchronized void restore(int user, Mutes mutes) {
+    setMutes(user, mutes);
+    for (int other : mutes.ids()) {
+      checksum.add(new Change.Muted(user, other, mutes.end(other)));
     }
   }
 
-  private void setMuted(int id, int[] muted) {
+  private void setMutes(int id, Mutes mutes) {
     Member user = users.get(id);
-    bytes += mutedBytes(muted) - mutedBytes(user.muted);
-    user.muted = muted;
-  }
-
-  private static int mutedBytes(int[] muted) {
-    return muted.length == 0 ? 0 : ARRAYS_BYTES / 2 + Integer.BYTES * muted.length;
+    bytes += mutes.bytes() - user.mutes.bytes();
+    user.mutes = mutes;
   }
 }

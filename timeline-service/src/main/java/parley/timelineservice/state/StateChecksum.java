@@ -55,7 +55,7 @@ final class StateChecksum {
       return hash(14, reaction.user(), reaction.key(), reaction.index());
     }
     if (element instanceof Change.Muted mute) {
-      return hash(15, mute.user(), mute.other(), 0);
+      return hash(15, mute.user(), mute.other(), mute.untilMs());
     }
     if (element instanceof Change.TextRemoved text) {
       return hash(11, text.index(), 0, 0);
@@ -137,7 +137,8 @@ final class StateChecksum {
       return hash(post, react.kind().number(), react.ends(), react.writer());
     }
     if (command instanceof Command.Mute mute) {
-      return hash(hash, mute.off() ? 20 : 19, hash(mute.name()), hash(mute.muted()));
+      long without = hash(hash, mute.off() ? 20 : 19, hash(mute.name()), hash(mute.muted()));
+      return mute.untilMs() == 0 ? without : hash(without, mute.untilMs(), 0, 0);
     }
     if (command instanceof Command.AddPicture add) {
       return hash(hash, 21, hash(add.name()), add.again());

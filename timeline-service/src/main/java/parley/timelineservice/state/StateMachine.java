@@ -1,8 +1,6 @@
 package parley.timelineservice.state;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.Hash64;
@@ -27,6 +25,9 @@ public final class StateMachine {
   private final Producers producers = new Producers(checksum);
   private final Writers writers = Writers.ofPosts(checksum);
   private final Writers reactions = Writers.ofReactions(checksum);
+  private final CommandOutcomes outcomes =
+      new CommandOutcomes(graph, removals, writers, reactions, this::appliedIndex);
+  private final ChangeMaker maker = new ChangeMaker();
   private long appliedSlot;
   private long appliedIndex;
   private long posts;
@@ -60,7 +61,7 @@ public final class StateMachine {
    * writers and reactions by index.
    */
   public void restore(Change stored) {
-    make(stored);
+    stored.passTo(maker);
   }
 
   /** Restores some follows of a user, after those that are restored already. */
@@ -68,13 +69,9 @@ public final class StateMachine {
     graph.restore(follower, followees);
   }
 
-  /**
-   * Restores all mutes of a user.
-   *
-   * @param muted the ids of the others, ascending
-   */
-  public void restoreMuted(int user, int[] muted) {
-    graph.restoreMuted(user, muted);
+  /** Restores all mutes of a user. */
+  public void restoreMutes(int user, Mutes mutes) {
+    graph.restore(user, mutes);
   }
 
   /**
@@ -148,7 +145,7 @@ public final class StateMachine {
 
   private void take(Entry entry, SlotInProgress slot) {
     Command command = entry.command();
-    Outcome outcome = mayAct(entry) ? judge(command) : Outcome.NOT_PROVEN;
+    Outcome outcome = mayAct(entry) ? command.passTo(outcomes) : Outcome.NOT_PROVEN;
     producers.take(entry.producerId(), outcome, slot);
     if (outcome != Outcome.DONE) {
       slot.ineffective(new Result.Executed(outcome, 0));
@@ -159,14 +156,14 @@ public final class StateMachine {
     } else if (command instanceof Command.RemovedPost post) {
       takePost(post.author(), post.key(), slot.nextIndex());
     } else {
-      for (Change change : changes(command, slot.nextIndex())) {
-        make(change);
+      for (Change change : command.passTo(new CommandChanges(graph, slot.nextIndex()))) {
+        change.passTo(maker);
         slot.changed(change);
       }
       if (command instanceof Command.RemovePost remove) {
         graph.addPosts(graph.id(remove.author()), -1);
       } else if (command instanceof Command.React react && !react.isEnd()) {
-        reactions.take(graph.id(react.name()), key(react), slot.nextIndex());
+        reactions.take(graph.id(react.name()), react.key(), slot.nextIndex());
       }
     }
     digest = Hash64.mix(digest ^ StateChecksum.hash(entry));
@@ -192,262 +189,6 @@ public final class StateMachine {
   /** Returns {@link SocialGraph#UNKNOWN} if there is no such user. */
   private int actingUser(Command command) {
     return graph.id(command.users().get(0));
-  }
-
-  /** Returns the outcome that a command has in the present state. */
-  private Outcome judge(Command command) {
-    if (command instanceof Command.Post post) {
-      return judge(post.author(), post.key());
-    }
-    if (command instanceof Command.RemovedPost post) {
-      return judge(post.author(), post.key());
-    }
-    if (command instanceof Command.CreateUser create) {
-      return judgeNew(create.name());
-    }
-    if (command instanceof Command.Follow follow) {
-      return judge(follow.follower(), follow.followee(), false, Outcome.ALREADY_FOLLOWING);
-    }
-    if (command instanceof Command.Unfollow unfollow) {
-      return judge(unfollow.follower(), unfollow.followee(), true, Outcome.NOT_FOLLOWING);
-    }
-    if (command instanceof Command.RemovePost remove) {
-      if (graph.id(remove.author()) == SocialGraph.UNKNOWN) {
-        return Outcome.INVALID_USER;
-      }
-      return isThere(remove.index()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
-    }
-    if (command instanceof Command.React react) {
-      return judge(react);
-    }
-    if (command instanceof Command.Mute mute) {
-      return judge(mute);
-    }
-    if (command instanceof Command.RemoveUser remove) {
-      if (graph.idEver(remove.name()) == SocialGraph.UNKNOWN) {
-        return Outcome.INVALID_USER;
-      }
-      return graph.id(remove.name()) == SocialGraph.UNKNOWN ? Outcome.USER_REMOVED : Outcome.DONE;
-    }
-    if (command instanceof Command.Register || command instanceof Command.RaiseFormat) {
-      throw new IllegalStateException("not a command with a sequence: " + command);
-    }
-    int user = actingUser(command);
-    if (user == SocialGraph.UNKNOWN) {
-      return Outcome.INVALID_USER;
-    }
-    if (command instanceof Command.AddPicture add) {
-      return add.again() == 0 || isThere(add.again()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
-    }
-    if (command instanceof Command.RemovePicture remove) {
-      return isThere(remove.index()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
-    }
-    boolean endsNothing =
-        command instanceof Command.RemoveToken remove
-            && !remove.isForAll()
-            && graph.account(user).without(remove).equals(graph.account(user));
-    return endsNothing ? Outcome.NO_SUCH_TOKEN : Outcome.DONE;
-  }
-
-  private Outcome judge(String name, Command.PostKey key) {
-    int author = graph.id(name);
-    if (author == SocialGraph.UNKNOWN) {
-      return Outcome.INVALID_USER;
-    }
-    return key.writer() == 0 ? Outcome.DONE : writers.judge(author, key);
-  }
-
-  private Outcome judge(Command.React react) {
-    int user = graph.id(react.name());
-    boolean isPostGone = !react.isEnd() && graph.id(react.author()) == SocialGraph.UNKNOWN;
-    if (user == SocialGraph.UNKNOWN || isPostGone) {
-      return Outcome.INVALID_USER;
-    }
-    if (!isThere(react.isEnd() ? react.ends() : react.index())) {
-      return Outcome.NO_SUCH_POST;
-    }
-    return react.isEnd() ? Outcome.DONE : reactions.judge(user, key(react));
-  }
-
-  private static Command.PostKey key(Command.React react) {
-    return new Command.PostKey(react.writer(), 1);
-  }
-
-  private Outcome judge(Command.Mute mute) {
-    int user = graph.id(mute.name());
-    int other = graph.id(mute.muted());
-    if (user == SocialGraph.UNKNOWN || other == SocialGraph.UNKNOWN || user == other) {
-      return Outcome.INVALID_USER;
-    }
-    if (graph.isMuted(user, other) == mute.off()) {
-      return Outcome.DONE;
-    }
-    return mute.off() ? Outcome.NOT_FOLLOWING : Outcome.ALREADY_FOLLOWING;
-  }
-
-  /**
-   * Returns whether the post, reaction or picture at this index can be removed. The frontend has
-   * read the command, and knows what it is and whose. The state checks the rest: it was applied in
-   * an earlier slot, it was not removed since, and no account needs its text. Storage fails, on all
-   * replicas, if an index is removed twice.
-   */
-  private boolean isThere(long index) {
-    return index >= 1
-        && index <= appliedIndex
-        && !removals.hasText(index)
-        && !graph.isSourceOfAccount(index);
-  }
-
-  private Outcome judgeNew(String name) {
-    if (graph.id(name) != SocialGraph.UNKNOWN) {
-      return Outcome.USER_EXISTS;
-    }
-    if (graph.idEver(name) != SocialGraph.UNKNOWN) {
-      return Outcome.USER_REMOVED;
-    }
-    return graph.hasSimilar(name) ? Outcome.NAME_TOO_SIMILAR : Outcome.DONE;
-  }
-
-  private Outcome judge(String follower, String followee, boolean mustFollow, Outcome otherwise) {
-    int from = graph.id(follower);
-    int to = graph.id(followee);
-    if (from == SocialGraph.UNKNOWN || to == SocialGraph.UNKNOWN || from == to) {
-      return Outcome.INVALID_USER;
-    }
-    boolean follows = graph.followsSince(from, to) != 0;
-    return follows == mustFollow ? Outcome.DONE : otherwise;
-  }
-
-  /** Returns the changes of a command that was judged DONE and is not a post. */
-  private List<Change> changes(Command command, long index) {
-    if (command instanceof Command.CreateUser create) {
-      int id = graph.users();
-      int createdSeconds = (int) (create.timeMs() / 1_000);
-      List<Change> changes = new ArrayList<>();
-      changes.add(new Change.UserCreated(id, create.name(), index, createdSeconds));
-      changes.addAll(
-          accountChanges(
-              id,
-              Account.NONE
-                  .withProfile(create.profile(), index)
-                  .withPassword(create.password(), index)));
-      return changes;
-    }
-    if (command instanceof Command.Follow follow) {
-      return List.of(
-          new Change.Followed(graph.id(follow.follower()), graph.id(follow.followee()), index));
-    }
-    if (command instanceof Command.Unfollow unfollow) {
-      int follower = graph.id(unfollow.follower());
-      int followee = graph.id(unfollow.followee());
-      return List.of(
-          new Change.Unfollowed(follower, followee, graph.followsSince(follower, followee)));
-    }
-    if (command instanceof Command.RemovePost remove) {
-      return remove.keepsPictures()
-          ? List.of(new Change.TextRemoved(remove.index()))
-          : withPictures(remove.index());
-    }
-    if (command instanceof Command.AddPicture) {
-      return List.of();
-    }
-    if (command instanceof Command.RemovePicture remove) {
-      return withPictures(remove.index());
-    }
-    if (command instanceof Command.React react) {
-      return react.isEnd() ? List.of(new Change.TextRemoved(react.ends())) : List.of();
-    }
-    if (command instanceof Command.Mute mute) {
-      int user = graph.id(mute.name());
-      int other = graph.id(mute.muted());
-      return List.of(mute.off() ? new Change.Unmuted(user, other) : new Change.Muted(user, other));
-    }
-    if (command instanceof Command.RemoveUser remove) {
-      int id = graph.id(remove.name());
-      List<Change> changes = new ArrayList<>(graph.partings(id));
-      changes.addAll(accountChanges(id, Account.NONE));
-      changes.add(new Change.UserRemoved(id));
-      return changes;
-    }
-    int user = actingUser(command);
-    return accountChanges(user, after(graph.account(user), command, index));
-  }
-
-  private static List<Change> withPictures(long removed) {
-    return List.of(new Change.TextRemoved(removed), new Change.PicturesHidden(removed));
-  }
-
-  private static Account after(Account account, Command command, long index) {
-    if (command instanceof Command.SetProfile set) {
-      return account.withProfile(set.profile(), index);
-    }
-    if (command instanceof Command.SetPassword set) {
-      return account.withPassword(set.password(), index);
-    }
-    if (command instanceof Command.AddToken add) {
-      return account.withToken(add.token(), index);
-    }
-    if (command instanceof Command.RemoveToken remove) {
-      return account.without(remove);
-    }
-    if (command instanceof Command.MarkRead read) {
-      return account.after(read, index);
-    }
-    throw new IllegalStateException("changes nothing: " + command);
-  }
-
-  /**
-   * Returns the changes that give a user this account. The log loses the texts that the account no
-   * longer has.
-   */
-  private List<Change> accountChanges(int user, Account after) {
-    Account before = graph.account(user);
-    if (after.equals(before)) {
-      return List.of();
-    }
-    List<Change> changes = new ArrayList<>();
-    changes.add(new Change.AccountStands(user, after));
-    SortedSet<Long> needless = before.sources();
-    needless.removeAll(after.sources());
-    needless.forEach(index -> changes.add(new Change.TextRemoved(index)));
-    if (needless.contains(before.profileIndex())) {
-      changes.add(new Change.PicturesHidden(before.profileIndex()));
-    }
-    return changes;
-  }
-
-  private void make(Change change) {
-    if (change instanceof Change.UserCreated user) {
-      graph.make(user);
-    } else if (change instanceof Change.AccountStands stands) {
-      graph.make(stands);
-    } else if (change instanceof Change.Followed follow) {
-      graph.make(follow);
-    } else if (change instanceof Change.Unfollowed unfollow) {
-      graph.make(unfollow);
-    } else if (change instanceof Change.ProducerAdvanced advanced) {
-      producers.make(advanced);
-    } else if (change instanceof Change.ProducerFenced fenced) {
-      producers.make(fenced);
-    } else if (change instanceof Change.OutcomeKept kept) {
-      producers.make(kept);
-    } else if (change instanceof Change.OutcomeForgotten forgotten) {
-      producers.make(forgotten);
-    } else if (change instanceof Change.WriterAdvanced advanced) {
-      writers.make(advanced);
-    } else if (change instanceof Change.ReactionBegun reaction) {
-      reactions.make(
-          new Change.WriterAdvanced(reaction.user(), reaction.key(), 1, reaction.index()));
-    } else if (change instanceof Change.Muted mute) {
-      graph.make(mute);
-    } else if (change instanceof Change.Unmuted unmute) {
-      graph.make(unmute);
-    } else if (change instanceof Change.TextRemoved text) {
-      removals.make(text);
-    } else if (change instanceof Change.UserRemoved user) {
-      removals.make(user);
-      graph.make(user);
-    }
   }
 
   /** Returns the last applied slot; 0 if none. */
@@ -523,5 +264,95 @@ public final class StateMachine {
     hash = Hash64.mix(hash ^ digest);
     hash = Hash64.mix(hash ^ format);
     return Hash64.mix(hash ^ checksum.value());
+  }
+
+  /** Makes each kind of change in the part of the state that it belongs to. */
+  private final class ChangeMaker implements Change.Handler<RuntimeException> {
+    @Override
+    public void on(Change.UserCreated user) {
+      graph.make(user);
+    }
+
+    @Override
+    public void on(Change.AccountStands account) {
+      graph.make(account);
+    }
+
+    @Override
+    public void on(Change.Followed follow) {
+      graph.make(follow);
+    }
+
+    @Override
+    public void on(Change.Unfollowed end) {
+      graph.make(end);
+    }
+
+    @Override
+    public void on(Change.Muted mute) {
+      graph.make(mute);
+    }
+
+    @Override
+    public void on(Change.Unmuted end) {
+      graph.make(end);
+    }
+
+    @Override
+    public void on(Change.TextRemoved text) {
+      removals.make(text);
+    }
+
+    @Override
+    public void on(Change.PicturesHidden pictures) {
+      // Only storage keeps pictures.
+    }
+
+    @Override
+    public void on(Change.UserRemoved user) {
+      removals.make(user);
+      graph.make(user);
+    }
+
+    @Override
+    public void on(Change.ProducerAdvanced producer) {
+      producers.make(producer);
+    }
+
+    @Override
+    public void on(Change.ProducerFenced producer) {
+      producers.make(producer);
+    }
+
+    @Override
+    public void on(Change.OutcomeKept outcome) {
+      producers.make(outcome);
+    }
+
+    @Override
+    public void on(Change.OutcomeForgotten outcome) {
+      producers.make(outcome);
+    }
+
+    @Override
+    public void on(Change.WriterAdvanced writer) {
+      writers.make(writer);
+    }
+
+    @Override
+    public void on(Change.WriterForgotten writer) {
+      // Writers forget by themselves, and tell storage.
+    }
+
+    @Override
+    public void on(Change.ReactionBegun reaction) {
+      reactions.make(
+          new Change.WriterAdvanced(reaction.user(), reaction.key(), 1, reaction.index()));
+    }
+
+    @Override
+    public void on(Change.ReactionForgotten reaction) {
+      // As with writers.
+    }
   }
 }

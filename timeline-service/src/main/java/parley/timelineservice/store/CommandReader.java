@@ -7,8 +7,9 @@ import parley.timelineservice.state.Removals;
 import parley.timelineservice.state.SocialGraph;
 
 /**
- * Reads single commands, and leaves out removed ones. It has to check each command: the disk learns
- * of a removal a moment later, and slots in memory never do. For one thread.
+ * Reads single commands, and leaves out removed ones and ended follows. It has to check each
+ * command: the disk learns of a removal a moment later, and slots in memory never do. For one
+ * thread.
  */
 final class CommandReader {
 
@@ -46,15 +47,22 @@ final class CommandReader {
   }
 
   /**
-   * Returns whether neither the command nor its user was removed. If it is a reaction, the post and
-   * its author must not be removed either.
+   * Returns whether neither the command nor its user was removed. A reaction also needs its post
+   * and the author. A follow must still last.
    */
   boolean isThere(long index, Command command) {
-    return !(command instanceof Command.RemovedPost)
-        && !removals.hasText(index)
-        && isUser(command.users().get(0))
-        && (!(command instanceof Command.React react)
-            || !removals.hasText(react.index()) && isUser(react.author()));
+    if (command instanceof Command.RemovedPost
+        || removals.hasText(index)
+        || !isUser(command.users().get(0))) {
+      return false;
+    }
+    if (command instanceof Command.React react) {
+      return !removals.hasText(react.index()) && isUser(react.author());
+    }
+    return !(command instanceof Command.Follow follow)
+        || isUser(follow.followee())
+            && graph.followsSince(graph.id(follow.follower()), graph.id(follow.followee()))
+                == index;
   }
 
   private boolean isUser(String name) {

@@ -8,25 +8,31 @@ import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import parley.timelineservice.state.Change;
+import parley.timelineservice.state.Mutes;
 import parley.timelineservice.state.StateMachine;
 
 /**
  * Table {@code mutes}: the users whom each user has muted. One integer holds both ids, so the table
- * needs no further index. Changes are collected until {@link #flush}. If a mute came and went, only
- * the end is written.
+ * needs no further index. Table {@code mute_ends} has the ends of those mutes that end. Changes are
+ * collected until {@link #flush}. If a mute came and went, only the end is written.
  */
 final class MutesTable {
 
   private final PreparedStatement put;
+  private final PreparedStatement putEnd;
   private final PreparedStatement delete;
+  private final PreparedStatement deleteEnd;
 
-  /** For each changed key, whether it is a mute now. */
-  private final Map<Long, Boolean> changed = new LinkedHashMap<>();
+  /** The last change of each changed key. */
+  private final Map<Long, Change> changed = new LinkedHashMap<>();
 
   MutesTable(Connection connection) throws SQLException {
     put = connection.prepareStatement("MERGE INTO mutes KEY(id) VALUES(?)");
+    putEnd = connection.prepareStatement("MERGE INTO mute_ends KEY(id) VALUES(?, ?)");
     delete = connection.prepareStatement("DELETE FROM mutes WHERE id = ?");
+    deleteEnd = connection.prepareStatement("DELETE FROM mute_ends WHERE id = ?");
   }
 
   private static long key(int user, int other) {
@@ -34,37 +40,59 @@ final class MutesTable {
   }
 
   void add(Change.Muted mute) {
-    changed.put(key(mute.user(), mute.other()), true);
+    changed.put(key(mute.user(), mute.other()), mute);
   }
 
   void remove(Change.Unmuted unmute) {
-    changed.put(key(unmute.user(), unmute.other()), false);
+    changed.put(key(unmute.user(), unmute.other()), unmute);
   }
 
   void flush() throws SQLException {
-    for (Map.Entry<Long, Boolean> change : changed.entrySet()) {
-      PreparedStatement statement = change.getValue() ? put : delete;
-      statement.setLong(1, change.getKey());
-      statement.addBatch();
+    for (Map.Entry<Long, Change> change : changed.entrySet()) {
+      long key = change.getKey();
+      long untilMs = change.getValue() instanceof Change.Muted mute ? mute.untilMs() : 0;
+      add(change.getValue() instanceof Change.Muted ? put : delete, key);
+      if (untilMs == 0) {
+        add(deleteEnd, key);
+      } else {
+        putEnd.setLong(2, untilMs);
+        add(putEnd, key);
+      }
     }
     changed.clear();
     put.executeBatch();
+    putEnd.executeBatch();
     delete.executeBatch();
+    deleteEnd.executeBatch();
+  }
+
+  private static void add(PreparedStatement statement, long key) throws SQLException {
+    statement.setLong(1, key);
+    statement.addBatch();
   }
 
   /** Restores all mutes, user by user. */
   static void read(Connection connection, StateMachine timeline) throws SQLException {
+    String all =
+        """
+        SELECT mutes.id, COALESCE(until_ms, 0) FROM mutes
+        LEFT JOIN mute_ends ON mute_ends.id = mutes.id ORDER BY mutes.id
+        """;
     try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery("SELECT id FROM mutes ORDER BY id")) {
+        ResultSet rows = statement.executeQuery(all)) {
       IntStream.Builder muted = IntStream.builder();
+      LongStream.Builder untilMs = LongStream.builder();
       for (boolean more = rows.next(); more; ) {
         long key = rows.getLong(1);
         int user = (int) (key >> Integer.SIZE);
         muted.add((int) key);
+        untilMs.add(rows.getLong(2));
         more = rows.next();
         if (!more || (int) (rows.getLong(1) >> Integer.SIZE) != user) {
-          timeline.restoreMuted(user, muted.build().toArray());
+          timeline.restoreMutes(
+              user, new Mutes(muted.build().toArray(), untilMs.build().toArray()));
           muted = IntStream.builder();
+          untilMs = LongStream.builder();
         }
       }
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.collections.Int2IntCounterMap;
 import org.h2.store.fs.FilePath;
 import org.slf4j.Logger;
@@ -96,6 +97,7 @@ final class PostingIndex implements AutoCloseable {
   private final Removals removals;
   private final Commands commands;
   private final Runnable onComplete;
+  private final Consumer<Throwable> onFailure;
 
   private final PostingParts parts;
   private final RemovedAuthors removedAuthors = new RemovedAuthors();
@@ -107,7 +109,6 @@ final class PostingIndex implements AutoCloseable {
   private final Semaphore work = new Semaphore(0);
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile long storedIndex;
-  private volatile Throwable failure;
 
   /** When the last round of {@link #forget} ended, and how far the present one has come. */
   private long forgotNanos;
@@ -119,6 +120,7 @@ final class PostingIndex implements AutoCloseable {
    *
    * @param timeline the state as stored
    * @param onComplete called when no part is missing any more
+   * @param onFailure hears why no file can be written any more; the replica must halt
    */
   PostingIndex(
       FilePath folder,
@@ -126,7 +128,8 @@ final class PostingIndex implements AutoCloseable {
       Sizes sizes,
       StateMachine timeline,
       Commands commands,
-      Runnable onComplete)
+      Runnable onComplete,
+      Consumer<Throwable> onFailure)
       throws IOException {
     this.folder = folder;
     this.incarnation = incarnation;
@@ -135,6 +138,7 @@ final class PostingIndex implements AutoCloseable {
     this.removals = timeline.removals();
     this.commands = commands;
     this.onComplete = onComplete;
+    this.onFailure = onFailure;
     storedIndex = timeline.appliedIndex();
     forgotNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(sizes.forgetMillis());
     List<PostingPart> found = new ArrayList<>();
@@ -192,13 +196,8 @@ final class PostingIndex implements AutoCloseable {
 
   /**
    * Notes that the effects of all commands up to this index are stored. Files may contain them now.
-   *
-   * @throws IOException if a file could not be written; the replica must halt
    */
-  void stored(long appliedIndex) throws IOException {
-    if (failure != null) {
-      throw new IOException(failure.getMessage(), failure);
-    }
+  void stored(long appliedIndex) {
     storedIndex = appliedIndex;
     work.release();
   }
@@ -216,7 +215,7 @@ final class PostingIndex implements AutoCloseable {
     } catch (InterruptedException e) {
       throw new IllegalStateException("the thread of the posting index is never interrupted", e);
     } catch (IOException | RuntimeException | Error e) {
-      failure = e;
+      onFailure.accept(e);
     }
   }
 

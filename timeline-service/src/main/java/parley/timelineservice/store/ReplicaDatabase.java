@@ -59,7 +59,8 @@ final class ReplicaDatabase implements AutoCloseable {
       Connection connection,
       UnflushedSlots unflushedSlots,
       PostingIndex.Sizes postingSizes,
-      Runnable onPostingsComplete)
+      Runnable onPostingsComplete,
+      Consumer<Throwable> onFailure)
       throws SQLException, IOException {
     this.file = file;
     this.unflushedSlots = unflushedSlots;
@@ -94,7 +95,8 @@ final class ReplicaDatabase implements AutoCloseable {
             postingSizes,
             timeline,
             index -> readConnections.read(c -> SlotsTable.read(c, entries, index, REBUILD_BYTES)),
-            onPostingsComplete);
+            onPostingsComplete,
+            onFailure);
     reads =
         new StoredTimeline(
             readConnections,
@@ -116,6 +118,7 @@ final class ReplicaDatabase implements AutoCloseable {
    * @param unflushedSlots the slots that the tables do not hold yet
    * @param incarnations draws a new data folder's incarnation at random; not 0
    * @param onPostingsComplete called when {@link #isErasing} may have changed by itself
+   * @param onFailure hears why the posting index can no longer be written; the process must halt
    * @throws StorageFailure with one line for people: damaged, locked, disk full, ...
    */
   static ReplicaDatabase open(
@@ -123,12 +126,13 @@ final class ReplicaDatabase implements AutoCloseable {
       UnflushedSlots unflushedSlots,
       LongSupplier incarnations,
       PostingIndex.Sizes postingSizes,
-      Runnable onPostingsComplete) {
+      Runnable onPostingsComplete,
+      Consumer<Throwable> onFailure) {
     Connection connection =
         file.openOrCreate(empty -> Schema.create(empty, incarnations, file.heldData(), 0));
     try {
       return new ReplicaDatabase(
-          file, connection, unflushedSlots, postingSizes, onPostingsComplete);
+          file, connection, unflushedSlots, postingSizes, onPostingsComplete, onFailure);
     } catch (SQLException | IOException | RuntimeException e) {
       try {
         DatabaseFile.shutDown(connection);

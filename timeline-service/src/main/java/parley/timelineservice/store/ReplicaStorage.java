@@ -83,6 +83,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
 
   private boolean closing;
   private StorageFailure failure;
+  private Consumer<Throwable> onFailure = early -> {};
 
   private ReplicaStorage(DatabaseFile file, LongSupplier incarnations, Sizes sizes) {
     this.file = file;
@@ -92,7 +93,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
     erasedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(sizes.eraseMillis());
     database =
         ReplicaDatabase.open(
-            file, unflushedSlots, incarnations, sizes.postings(), this::wakeFlushing);
+            file, unflushedSlots, incarnations, sizes.postings(), this::wakeFlushing, this::fail);
     try {
       wal = new WriteAheadLog(file.walFiles(), sizes.walBytes());
       guard = file.rollbackGuard();
@@ -329,11 +330,41 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
         eraseInTime();
       }
     } catch (RuntimeException | Error e) {
-      lock.lock();
-      // The next write throws this failure, and so halts the process.
+      fail(e);
+    }
+  }
+
+  /** Ends all writing, and tells the listener. A write that waits for the flush fails, too. */
+  private void fail(Throwable e) {
+    Consumer<Throwable> listener;
+    lock.lock();
+    try {
       failure = e instanceof StorageFailure known ? known : file.writeFailure(e);
+      listener = onFailure;
       changed.signalAll();
+    } finally {
       lock.unlock();
+    }
+    listener.accept(failure);
+  }
+
+  /**
+   * Sets the listener for a failure in the background. The process must then halt, as after a
+   * failed {@link #write}. A failure from before this call is told at once.
+   *
+   * @param listener called by any thread of this storage
+   */
+  public void onFailure(Consumer<Throwable> listener) {
+    StorageFailure earlier;
+    lock.lock();
+    try {
+      onFailure = listener;
+      earlier = failure;
+    } finally {
+      lock.unlock();
+    }
+    if (earlier != null) {
+      listener.accept(earlier);
     }
   }
 

@@ -95,6 +95,10 @@ final class Schema {
     """
     CREATE TABLE IF NOT EXISTS mutes(id BIGINT PRIMARY KEY)
     """,
+    // Belongs to table mutes, and has only those that end.
+    """
+    CREATE TABLE IF NOT EXISTS mute_ends(id BIGINT PRIMARY KEY, until_ms BIGINT NOT NULL)
+    """,
     // Belongs to table accounts.
     """
     CREATE TABLE IF NOT EXISTS notifications(id INT PRIMARY KEY, read_idx BIGINT NOT NULL,

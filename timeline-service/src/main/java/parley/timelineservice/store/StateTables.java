@@ -42,6 +42,7 @@ final class StateTables {
   private final PreparedStatement putReaction;
   private final PreparedStatement deleteReaction;
   private final PreparedStatement putSlot;
+  private final Rows rows = new Rows();
 
   StateTables(Connection connection) throws SQLException {
     putUser = connection.prepareStatement("INSERT INTO users VALUES(?, ?, ?, ?)");
@@ -66,35 +67,36 @@ final class StateTables {
   }
 
   void write(List<AppliedSlot> applied) throws SQLException {
-    Map<Integer, Change.AccountStands> lastAccounts = new LinkedHashMap<>();
-    Map<Long, Change.ProducerAdvanced> producers = new LinkedHashMap<>();
-    Map<Writer, Change> writers = new LinkedHashMap<>();
+    Map<Object, Change> lastOfRow = new LinkedHashMap<>();
     for (AppliedSlot slot : applied) {
       addSlot(slot);
       for (Change change : slot.changes()) {
-        if (change instanceof Change.AccountStands c) {
-          lastAccounts.put(c.user(), c);
-        } else if (change instanceof Change.ProducerAdvanced c) {
-          producers.put(c.producerId(), c);
-        } else if (change instanceof Change.WriterAdvanced c) {
-          writers.put(new Writer(c.author(), c.writer()), c);
-        } else if (change instanceof Change.WriterForgotten c) {
-          writers.put(new Writer(c.author(), c.writer()), c);
+        Object row = changingRow(change);
+        if (row == null) {
+          change.passTo(rows);
         } else {
-          add(change);
+          lastOfRow.put(row, change);
         }
       }
     }
-    for (Change.AccountStands stands : lastAccounts.values()) {
-      accounts.add(stands);
-    }
-    for (Change change : producers.values()) {
-      add(change);
-    }
-    for (Change change : writers.values()) {
-      add(change);
+    for (Change last : lastOfRow.values()) {
+      last.passTo(rows);
     }
     flush();
+  }
+
+  /** Identifies a row that changes often, so that only its last change is written; else null. */
+  private static Object changingRow(Change change) {
+    if (change instanceof Change.AccountStands account) {
+      return account.user();
+    } else if (change instanceof Change.ProducerAdvanced producer) {
+      return producer.producerId();
+    } else if (change instanceof Change.WriterAdvanced writer) {
+      return new Writer(writer.author(), writer.writer());
+    } else if (change instanceof Change.WriterForgotten writer) {
+      return new Writer(writer.author(), writer.writer());
+    }
+    return null;
   }
 
   private void addSlot(AppliedSlot slot) throws SQLException {
@@ -108,61 +110,6 @@ final class StateTables {
         4, slot.ineffective().isEmpty() ? null : slot.ineffective().toArray(Integer[]::new));
     putSlot.setLong(5, slot.digest());
     putSlot.addBatch();
-  }
-
-  private void add(Change change) throws SQLException {
-    if (change instanceof Change.UserCreated c) {
-      putUser.setInt(1, c.id());
-      putUser.setString(2, c.name());
-      putUser.setLong(3, c.index());
-      putUser.setInt(4, c.createdSeconds());
-      putUser.addBatch();
-    } else if (change instanceof Change.Followed c) {
-      followees.add(c);
-    } else if (change instanceof Change.Unfollowed c) {
-      followees.remove(c);
-    } else if (change instanceof Change.Muted c) {
-      mutes.add(c);
-    } else if (change instanceof Change.Unmuted c) {
-      mutes.remove(c);
-    } else if (change instanceof Change.ProducerAdvanced c) {
-      putProducer.setLong(1, c.producerId());
-      putProducer.setInt(2, c.host());
-      putProducer.setLong(3, c.lastSequence());
-      putProducer.addBatch();
-    } else if (change instanceof Change.ProducerFenced c) {
-      fenceProducer.setLong(1, c.producerId());
-      fenceProducer.addBatch();
-      deleteOutcomes.setLong(1, c.producerId());
-      deleteOutcomes.addBatch();
-    } else if (change instanceof Change.OutcomeKept c) {
-      putOutcome.setLong(1, c.producerId());
-      putOutcome.setLong(2, c.sequence());
-      putOutcome.setString(3, c.outcome().name());
-      putOutcome.addBatch();
-    } else if (change instanceof Change.OutcomeForgotten c) {
-      deleteOutcome.setLong(1, c.producerId());
-      deleteOutcome.setLong(2, c.sequence());
-      deleteOutcome.addBatch();
-    } else if (change instanceof Change.WriterAdvanced c) {
-      putWriter.setInt(1, c.author());
-      putWriter.setLong(2, c.writer());
-      putWriter.setLong(3, c.sequence());
-      putWriter.setLong(4, c.index());
-      putWriter.addBatch();
-    } else if (change instanceof Change.WriterForgotten c) {
-      deleteWriter.setInt(1, c.author());
-      deleteWriter.setLong(2, c.writer());
-      deleteWriter.addBatch();
-    } else if (change instanceof Change.ReactionBegun c) {
-      putReaction.setLong(1, c.index());
-      putReaction.setInt(2, c.user());
-      putReaction.setLong(3, c.key());
-      putReaction.addBatch();
-    } else if (change instanceof Change.ReactionForgotten c) {
-      deleteReaction.setLong(1, c.index());
-      deleteReaction.addBatch();
-    }
   }
 
   /**
@@ -270,6 +217,119 @@ final class StateTables {
         }
       }
       return users;
+    }
+  }
+
+  /** Collects the rows of each kind of change. */
+  private final class Rows implements Change.Handler<SQLException> {
+    @Override
+    public void on(Change.UserCreated user) throws SQLException {
+      putUser.setInt(1, user.id());
+      putUser.setString(2, user.name());
+      putUser.setLong(3, user.index());
+      putUser.setInt(4, user.createdSeconds());
+      putUser.addBatch();
+    }
+
+    @Override
+    public void on(Change.AccountStands account) throws SQLException {
+      accounts.add(account);
+    }
+
+    @Override
+    public void on(Change.Followed follow) throws SQLException {
+      followees.add(follow);
+    }
+
+    @Override
+    public void on(Change.Unfollowed end) throws SQLException {
+      followees.remove(end);
+    }
+
+    @Override
+    public void on(Change.Muted mute) throws SQLException {
+      mutes.add(mute);
+    }
+
+    @Override
+    public void on(Change.Unmuted end) throws SQLException {
+      mutes.remove(end);
+    }
+
+    @Override
+    public void on(Change.TextRemoved text) {
+      // The eraser stores it.
+    }
+
+    @Override
+    public void on(Change.PicturesHidden pictures) {
+      // The eraser stores it.
+    }
+
+    @Override
+    public void on(Change.UserRemoved user) {
+      // The eraser stores it.
+    }
+
+    @Override
+    public void on(Change.ProducerAdvanced producer) throws SQLException {
+      putProducer.setLong(1, producer.producerId());
+      putProducer.setInt(2, producer.host());
+      putProducer.setLong(3, producer.lastSequence());
+      putProducer.addBatch();
+    }
+
+    @Override
+    public void on(Change.ProducerFenced producer) throws SQLException {
+      fenceProducer.setLong(1, producer.producerId());
+      fenceProducer.addBatch();
+      deleteOutcomes.setLong(1, producer.producerId());
+      deleteOutcomes.addBatch();
+    }
+
+    @Override
+    public void on(Change.OutcomeKept outcome) throws SQLException {
+      putOutcome.setLong(1, outcome.producerId());
+      putOutcome.setLong(2, outcome.sequence());
+      putOutcome.setString(3, outcome.outcome().name());
+      putOutcome.addBatch();
+    }
+
+    @Override
+    public void on(Change.OutcomeForgotten outcome) throws SQLException {
+      deleteOutcome.setLong(1, outcome.producerId());
+      deleteOutcome.setLong(2, outcome.sequence());
+      deleteOutcome.addBatch();
+    }
+
+    @Override
+    public void on(Change.WriterAdvanced writer) throws SQLException {
+      putWriter.setInt(1, writer.author());
+      putWriter.setLong(2, writer.writer());
+      putWriter.setLong(3, writer.sequence());
+      putWriter.setLong(4, writer.index());
+      putWriter.addBatch();
+    }
+
+    @Override
+    public void on(Change.WriterForgotten writer) throws SQLException {
+      deleteWriter.setInt(1, writer.author());
+      deleteWriter.setLong(2, writer.writer());
+      deleteWriter.addBatch();
+    }
+
+    @Override
+    public void on(Change.ReactionBegun reaction) throws SQLException {
+      putReaction.setLong(1, reaction.index());
+      putReaction.setInt(2, reaction.user());
+      putReaction.setLong(3, reaction.key());
+      putReaction.addBatch();
+    }
+
+    @Override
+    public void on(Change.ReactionForgotten reaction) throws SQLException {
+      deleteReaction.setLong(1, reaction.index());
+      deleteReaction.addBatch();
     }
   }
 }

@@ -2,6 +2,7 @@ package parley.timelineservice.app;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Write;
 import parley.timelineservice.replica.Disk;
@@ -25,6 +26,11 @@ final class HeldDisk implements Disk {
     awaitRelease();
     disk.write(writes, applied);
     accepted.addAndGet(writes.stream().filter(Write.Accepted.class::isInstance).count());
+  }
+
+  @Override
+  public void onFailure(Consumer<Throwable> listener) {
+    disk.onFailure(listener);
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 public final class SmallFileSystem implements AutoCloseable {
 
   private static final String BALLAST = "ballast";
+  private static final int PIECE_BYTES = 64 << 10;
   private static final long MOUNT_SECONDS = 10;
 
   private final Path folder;
@@ -39,12 +40,24 @@ public final class SmallFileSystem implements AutoCloseable {
         "a file system of its own cannot be mounted here, it takes root's rights: " + refusal);
   }
 
-  /** Leaves only this much space. */
+  /**
+   * Leaves at most this much space. Others may write there at the same time, so a piece that no
+   * longer fits means that the work is done.
+   */
   public void fillUpTo(long bytesLeft) throws IOException {
-    long ballast = Files.getFileStore(folder).getUsableSpace() - bytesLeft;
     try (RandomAccessFile file = new RandomAccessFile(folder.resolve(BALLAST).toFile(), "rw")) {
-      file.write(new byte[Math.toIntExact(ballast)]);
+      long surplus = surplus(bytesLeft);
+      while (surplus > 0) {
+        file.write(new byte[(int) Math.min(surplus, PIECE_BYTES)]);
+        surplus = surplus(bytesLeft);
+      }
+    } catch (IOException e) {
+      assertThat(e).hasMessageContaining("No space left on device");
     }
+  }
+
+  private long surplus(long bytesLeft) throws IOException {
+    return Files.getFileStore(folder).getUsableSpace() - bytesLeft;
   }
 
   /** Makes room again. */

@@ -1,5 +1,7 @@
 package parley.timelineservice.app;
 
+import static org.awaitility.Awaitility.await;
+
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -44,10 +46,27 @@ final class StoreClient {
     return answer == null ? null : answer.getRegistered().getProducerId();
   }
 
+  /** Submits until it is answered, with the same sequences each time, as a frontend does. */
+  PrimaryMessage commit(long firstSequence, List<Entry> commands) throws InterruptedException {
+    PrimaryMessage[] answer = {submit(firstSequence, commands)};
+    if (answer[0] == null) {
+      await()
+          .atMost(ThreeReplicas.PATIENCE)
+          .until(
+              () -> {
+                reconnect();
+                answer[0] = submit(firstSequence, commands);
+                return answer[0] != null;
+              });
+    }
+    return answer[0];
+  }
+
   /**
    * The answer, or null if the stream broke or nobody answered: then what became of it is unknown.
    */
-  PrimaryMessage submit(long firstSequence, List<Entry> commands) throws InterruptedException {
+  private PrimaryMessage submit(long firstSequence, List<Entry> commands)
+      throws InterruptedException {
     Entries.Builder entries = Entries.newBuilder();
     for (int i = 0; i < commands.size(); i++) {
       entries.addEntries(
@@ -64,7 +83,7 @@ final class StoreClient {
             .build());
   }
 
-  void reconnect() {
+  private void reconnect() {
     connect();
     stream.onNext(hello(false, 0));
   }

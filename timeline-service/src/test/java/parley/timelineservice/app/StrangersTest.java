@@ -22,6 +22,7 @@ import parley.proto.store.Entry;
 import parley.proto.store.FollowRequest;
 import parley.proto.store.StatusRequest;
 import parley.proto.store.StoreGrpc;
+import parley.timelineservice.testing.OwnAddress;
 
 /** What strangers say to the timeline services costs them their calls, and nobody else anything. */
 class StrangersTest {
@@ -70,7 +71,7 @@ class StrangersTest {
 
   @Test
   void requestsThatTakeMuchMemoryDoNotEndTheProcess() throws Exception {
-    String address = "127.0.0.1:" + ThreeReplicas.freePort();
+    String address = OwnAddress.draw() + ":3056";
     ManagedChannel stranger = NettyChannelBuilder.forTarget(address).usePlaintext().build();
     StoreClient frontend = new StoreClient(List.of(address), 1, ThreeReplicas.INCARNATION);
     try (SmallProcess process = new SmallProcess(folder, address)) {
@@ -78,7 +79,7 @@ class StrangersTest {
       List<Entry> commands = crowd();
       for (int from = 0; from < commands.size(); from += AT_ONCE) {
         int to = Math.min(from + AT_ONCE, commands.size());
-        assertThat(frontend.submit(1 + from, commands.subList(from, to))).isNotNull();
+        frontend.commit(1 + from, commands.subList(from, to));
       }
 
       for (int i = 0; i < FOLLOWERS; i++) {
@@ -98,8 +99,7 @@ class StrangersTest {
           .isEqualTo(USERS);
 
       assertThat(process.isAlive()).isTrue();
-      frontend.reconnect();
-      assertThat(frontend.submit(commands.size() + 1, commands.subList(0, 1))).isNotNull();
+      frontend.commit(commands.size() + 1, commands.subList(0, 1));
     } finally {
       frontend.close();
       stranger.shutdownNow();

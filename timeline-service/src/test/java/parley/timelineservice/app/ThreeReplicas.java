@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,6 +25,7 @@ import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.testing.OwnAddress;
 
 /**
  * Three real replicas with real files and sockets, in one JVM, and a client of them whose only user
@@ -53,7 +52,7 @@ final class ThreeReplicas implements AutoCloseable {
   ThreeReplicas(Path folder) throws Exception {
     this.folder = folder;
     for (int host = 1; host <= COUNT; host++) {
-      addresses.put(host, "127.0.0.1:" + freePort());
+      addresses.put(host, OwnAddress.draw() + ":3056");
     }
     for (int host = 1; host <= COUNT; host++) {
       start(host);
@@ -210,24 +209,14 @@ final class ThreeReplicas implements AutoCloseable {
     return sequence;
   }
 
-  /** Submits until it is answered, with the same sequences each time, as a frontend does. */
+  /** Submits the producer's next commands until they are answered. */
   Submitted commit(Entry... commands) throws Exception {
-    PrimaryMessage[] answer = {client.submit(sequence, List.of(commands))};
-    if (answer[0] == null) {
-      await()
-          .atMost(PATIENCE)
-          .until(
-              () -> {
-                client.reconnect();
-                answer[0] = client.submit(sequence, List.of(commands));
-                return answer[0] != null;
-              });
-    }
-    assertThat(answer[0].getSubmitted().getOutcomesCount())
-        .as("answer to the commands from sequence %d: %s", sequence, answer[0])
+    PrimaryMessage answer = client.commit(sequence, List.of(commands));
+    assertThat(answer.getSubmitted().getOutcomesCount())
+        .as("answer to the commands from sequence %d: %s", sequence, answer)
         .isEqualTo(commands.length);
     sequence += commands.length;
-    return answer[0].getSubmitted();
+    return answer.getSubmitted();
   }
 
   /** Alice posts. */
@@ -263,11 +252,5 @@ final class ThreeReplicas implements AutoCloseable {
   public void close() {
     client.close();
     List.copyOf(replicas.keySet()).forEach(this::stop);
-  }
-
-  static int freePort() throws Exception {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

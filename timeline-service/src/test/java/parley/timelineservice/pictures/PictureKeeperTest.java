@@ -237,10 +237,12 @@ class PictureKeeperTest {
 
     commit(new Command.RemovePost("ann", post));
 
-    soon().until(() -> !isThere(CAT));
+    PictureStore.Usage left = new PictureStore.Usage(1, SAME_CAT.length);
+    soon().until(() -> store.usage().equals(left));
+    assertThat(isThere(CAT)).isFalse();
     pass(1_000);
     assertThat(isThere(SAME_CAT)).isTrue();
-    assertThat(store.usage()).isEqualTo(new PictureStore.Usage(1, SAME_CAT.length));
+    assertThat(store.usage()).isEqualTo(left);
   }
 
   @Test

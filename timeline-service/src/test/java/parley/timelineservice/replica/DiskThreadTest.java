@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Batch;
@@ -71,12 +73,42 @@ class DiskThreadTest {
     thread.close();
   }
 
+  @Test
+  void failureInTheBackgroundHaltsTheReplicaThoughNothingIsWritten() {
+    CompletableFuture<Throwable> halted = new CompletableFuture<>();
+    DiskThread thread =
+        new DiskThread(
+            disk, writeNumber -> {}, new ReplicaMetrics(), (why, cause) -> halted.complete(cause));
+    thread.start();
+    Error error = new OutOfMemoryError("as the disk says");
+    disk.onFailure.accept(error);
+    assertThat(halted).isCompletedWithValue(error);
+    thread.close();
+  }
+
+  @Test
+  void peopleLearnOfADiskThatHangsUntilItGoesOn() {
+    ReplicaMetrics metrics = new ReplicaMetrics();
+    DiskThread thread = new DiskThread(disk, writeNumber -> {}, metrics, (why, cause) -> {});
+    thread.start();
+    thread.write(new Effect.Persist(1, new Write.Promised(EPOCH)));
+    disk.first.join();
+    long now = System.nanoTime();
+    assertThat(metrics.diskProblem(now + TimeUnit.SECONDS.toNanos(5))).isEmpty();
+    assertThat(metrics.diskProblem(now + TimeUnit.SECONDS.toNanos(3_000)).orElseThrow())
+        .matches("its disk has not finished a write for 30\\d\\d s");
+    disk.goOn.complete(null);
+    thread.close();
+    assertThat(metrics.diskProblem(now + TimeUnit.SECONDS.toNanos(3_000))).isEmpty();
+  }
+
   /** The first transaction lasts until everything else is queued. */
   private static class RecordingDisk implements Disk {
 
     final CompletableFuture<Void> first = new CompletableFuture<>();
     final CompletableFuture<Void> goOn = new CompletableFuture<>();
     final List<AppliedSlot> appliedBeforeCommitted = new ArrayList<>();
+    Consumer<Throwable> onFailure;
     int transactions;
     long committed;
     long applied;
@@ -97,6 +129,11 @@ class DiskThreadTest {
           appliedBeforeCommitted.add(slot);
         }
       }
+    }
+
+    @Override
+    public void onFailure(Consumer<Throwable> listener) {
+      onFailure = listener;
     }
 
     @Override

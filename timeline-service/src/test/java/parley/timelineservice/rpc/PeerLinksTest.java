@@ -20,13 +20,14 @@ import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.Envelope;
 import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Message;
+import parley.timelineservice.testing.OwnAddress;
 
 class PeerLinksTest {
 
-  private static final String ADDRESS = "127.31.0.2";
   private static final int MAX_MESSAGE = 1 << 20;
   private static final Envelope LAST_PROBE = fetch(Long.MAX_VALUE);
 
+  private final String address = OwnAddress.draw();
   private final RpcThreads threads = new RpcThreads();
   private final ClusterClock clock = FakeHost.clock(1);
   private FakeHost host;
@@ -49,7 +50,7 @@ class PeerLinksTest {
   }
 
   private int startPeer(int port) throws IOException {
-    return Integer.parseInt(host.serve(ADDRESS, port).split(":")[1]);
+    return Integer.parseInt(host.serve(address, port).split(":")[1]);
   }
 
   private PeerLinks links(Map<Integer, String> peers) {
@@ -58,7 +59,7 @@ class PeerLinksTest {
   }
 
   private void connect(int port) {
-    links = links(Map.of(2, ADDRESS + ":" + port));
+    links = links(Map.of(2, address + ":" + port));
     probeUntilDelivered();
   }
 
@@ -100,7 +101,7 @@ class PeerLinksTest {
 
   @Test
   void replicasTellEachOtherWhatTheClocksShow() throws IOException {
-    links = links(Map.of(2, ADDRESS + ":" + startPeer(0)));
+    links = links(Map.of(2, address + ":" + startPeer(0)));
     long now = FakeHost.CLOCK_MS;
     soon().until(() -> clock.clocks().equals(Map.of(1, now + 1, 2, now + 2)));
   }
@@ -127,7 +128,7 @@ class PeerLinksTest {
   void linkComesUpByItselfWhenThePeerIsStartedLaterOrAgain() throws IOException {
     int port = startPeer(0);
     host.stopServing();
-    links = links(Map.of(2, ADDRESS + ":" + port));
+    links = links(Map.of(2, address + ":" + port));
     for (int start = 1; start <= 2; start++) {
       links.send(2, fetch(1));
       startPeer(port);
@@ -174,7 +175,7 @@ class PeerLinksTest {
     int port = startPeer(0);
     assertThatThrownBy(() -> startPeer(port))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining(ADDRESS + ":" + port)
+        .hasMessageContaining(address + ":" + port)
         .hasMessageContaining("another process");
   }
 }

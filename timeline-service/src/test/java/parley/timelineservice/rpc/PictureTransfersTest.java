@@ -23,11 +23,10 @@ import parley.proto.store.PicturePiece;
 import parley.proto.store.PutPictureReply;
 import parley.proto.store.StoreGrpc;
 import parley.timelineservice.pictures.PictureStore;
+import parley.timelineservice.testing.OwnAddress;
 
 /** Files of pictures between frontends and hosts, over the network. */
 class PictureTransfersTest {
-
-  private static final String ADDRESS = "127.31.1.1";
 
   @TempDir private Path data;
   private final List<AutoCloseable> open = new ArrayList<>();
@@ -53,7 +52,7 @@ class PictureTransfersTest {
   /** Returns where the host listens. */
   private String serve(PictureFolder pictures) throws IOException {
     server.pictures = new PictureStore(pictures, 1);
-    return server.serve(ADDRESS, 0);
+    return server.serve(OwnAddress.draw(), 0);
   }
 
   private PeerPictures peers(String... addresses) {
@@ -157,7 +156,7 @@ class PictureTransfersTest {
   @Test
   void picturesNeverTakeWhatTheDiskKeepsFreeForPosts() throws Exception {
     server.pictures = new PictureStore(folder, Long.MAX_VALUE);
-    StoreGrpc.StoreStub full = server.connect(server.serve(ADDRESS, 0));
+    StoreGrpc.StoreStub full = server.connect(server.serve(OwnAddress.draw(), 0));
     byte[] picture = picture(10);
 
     Status refused = put(full, PictureFolder.nameOf(picture), picture);

@@ -163,6 +163,37 @@ class PostQueriesTest {
   }
 
   @Test
+  void strangersFindNoUnlistedPosts() {
+    long listed = post("bob", "Hi, listed");
+    More more = new More(0, "", List.of(), "", List.of(), false, true, "");
+    long unlisted = commit(new Command.Post("bob", "Hi, unlisted", 1, 0, true).with(more));
+    assertThat(indexes(annsTimeline())).containsExactly(listed, unlisted);
+    assertThat(indexes(request().setAuthor("bob"))).containsExactly(listed, unlisted);
+    HistoryRequest.Builder everybody = request().setEverybody(true).setListed(true);
+    assertThat(indexes(everybody.setViewer("bob"))).containsExactly(listed);
+    assertThat(indexes(everybody.setWords("hi"))).containsExactly(listed, unlisted);
+    assertThat(indexes(everybody.setViewer("ann"))).containsExactly(listed);
+  }
+
+  @Test
+  void anEndedMuteHidesNothing() {
+    long bobs = post("bob");
+    long reply = reply("bob", bobs, "bob");
+    commit(new Command.Mute("ann", "bob", false, 500));
+    assertThat(indexes(annsTimeline().setViewer("ann").setNowMs(499))).isEmpty();
+    assertThat(indexes(annsTimeline().setViewer("ann").setNowMs(500))).containsExactly(bobs, reply);
+    LookupRequest.Builder replies =
+        LookupRequest.newBuilder()
+            .addKeys(PostingKind.REPLIES.key(bobs))
+            .setUpToIndex(reply)
+            .setLimit(9)
+            .setWithCommands(true)
+            .setViewer("ann");
+    assertThat(commands(queries.lookup(replies.setNowMs(499).build()))).isEmpty();
+    assertThat(commands(queries.lookup(replies.setNowMs(500).build()))).containsExactly(reply);
+  }
+
+  @Test
   void wordsAreFoundWhateverTheirCaseAndEncoding() {
     long upper = post("bob", "Crème, in a CAFE\u0301");
     post("bob", "café");
@@ -310,6 +341,22 @@ class PostQueriesTest {
         .containsExactly(List.of(ofGone, like), List.of(again));
     assertThat(commands(reply)).containsExactly(liked, like, again);
     assertThat(reply.getLengthsList()).containsExactly(3, 1, 0);
+  }
+
+  @Test
+  void ofTheFollowsOfAUserOnlyTheLastingOneIsShown() {
+    for (int i = 1; i <= 4; i++) {
+      commit(new Command.Follow("cy", "ann", i));
+      commit(new Command.Unfollow("cy", "ann"));
+    }
+    LookupRequest.Builder notices = lookup().addKeys(PostingKind.NOTICES.key(0));
+    assertThat(commands(queries.lookup(notices.build()))).isEmpty();
+    commit(new Command.Follow("cy", "ann", 5));
+    long last = replica.reads.appliedIndex();
+    LookupRequest all = notices.setAppliedIndex(last).setUpToIndex(last).build();
+    assertThat(commands(queries.lookup(all))).containsExactly(last);
+    commit(new Command.RemoveUser("ann"));
+    assertThat(commands(queries.lookup(all))).isEmpty();
   }
 
   @Test

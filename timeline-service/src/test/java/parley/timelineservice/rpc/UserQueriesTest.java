@@ -52,7 +52,7 @@ class UserQueriesTest {
             .add(new Command.AddToken("cy", token))
             .add(new Command.MarkRead("cy", 4, 3, 2))
             .add(new Command.Mute("ann", "dan", false))
-            .add(new Command.Mute("ann", "bob", false))
+            .add(new Command.Mute("ann", "bob", false, 500))
             .add(new Command.SetPassword("ann", "hash"))
             .add(new Command.CreateUser("eve", Command.Profile.EMPTY, "", 7_900));
     reads.timeline.apply(2, script.entries());
@@ -105,6 +105,7 @@ class UserQueriesTest {
     assertThat(users("limit: 3 followee: 'cy'")).isEqualTo("names: 'ann' next: 5");
     assertThat(users("limit: 3 followee: 'fay'")).isEqualTo("unknown_user: true");
     assertThat(users("limit: 3 muted_by: 'ann'")).isEqualTo("names: 'bob' names: 'dan' next: 5");
+    assertThat(users("limit: 3 muted_by: 'ann' now_ms: 500")).isEqualTo("names: 'dan' next: 5");
     assertThat(users("limit: 3 muted_by: 'bob'")).isEqualTo("next: 5");
     assertThat(users("limit: 3 muted_by: 'fay'")).isEqualTo("unknown_user: true");
     assertThatThrownBy(() -> users("applied_index: 15 limit: 3"))
@@ -126,9 +127,11 @@ class UserQueriesTest {
     assertThat(profiles("names: ['bob', 'nobody', 'ann'] ids: [4, 5] viewer: 'ann'"))
         .containsExactly(
             "id: 1 name: 'bob' followers: 1 followed_by_viewer: true posts: 0"
-                + " muted_by_viewer: true",
+                + " muted_by_viewer: true muted_until_ms: 500",
             ANN + " " + ANNS_PICTURE,
             "id: 4 name: 'eve' created_ms: 7000 posts: 0");
+    assertThat(profiles("names: 'bob' viewer: 'ann' now_ms: 500"))
+        .containsExactly("id: 1 name: 'bob' followers: 1 followed_by_viewer: true posts: 0");
     assertThat(profiles("names: 'ann' viewer: 'bob'"))
         .containsExactly(ANN + " follows_viewer: true " + ANNS_PICTURE);
     assertThat(profiles("names: ['Bob', 'nobody', 'bob']")).hasSize(1);
@@ -156,7 +159,9 @@ class UserQueriesTest {
   @Test
   void followeesComeInPagesTheFirstWithMutes() {
     assertThat(followees("applied_index: 14 user: 'ann' limit: 1"))
-        .isEqualTo("index: 14 ids: 1 since: 3 more: true has_password: true muted: 1 muted: 3");
+        .isEqualTo(
+            "index: 14 ids: 1 since: 3 more: true has_password: true muted: 1 muted: 3"
+                + " muted_until_ms: 500 muted_until_ms: 0");
     assertThat(followees("user: 'ann' limit: 1 behind_index: 3 with_names: true"))
         .isEqualTo("index: 14 ids: 2 since: 5 names: 'cy' has_password: true");
     assertThat(followees("user: 'dan' limit: 1")).isEqualTo("index: 14 user: 3");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
 import parley.log.Entry;
@@ -270,7 +271,7 @@ class CommandsTest extends TimelineTest {
 
   private List<String> muted(String name) {
     SocialGraph graph = timeline.graph();
-    return Arrays.stream(graph.muted(graph.id(name))).mapToObj(graph::name).toList();
+    return Arrays.stream(graph.mutes(graph.id(name)).ids()).mapToObj(graph::name).toList();
   }
 
   @Test
@@ -281,13 +282,34 @@ class CommandsTest extends TimelineTest {
     expect(Outcome.INVALID_USER, mute("ann", "ann"), mute("ann", "eve"), mute("eve", "ann"));
     expect(Outcome.NOT_FOLLOWING, unmute("bob", "ann"));
     assertThat(muted("ann")).containsExactly("bob", "cy");
-    assertThat(timeline.graph().isMuted(0, 1)).isTrue();
-    assertThat(timeline.graph().isMuted(1, 0)).isFalse();
+    assertThat(timeline.graph().mutes(0).include(1, 7)).isTrue();
+    assertThat(timeline.graph().mutes(1).include(0, 7)).isFalse();
     expect(Outcome.DONE, unmute("ann", "bob"));
     assertThat(muted("ann")).containsExactly("cy");
     assertThat(expect(Outcome.DONE, new Command.RemoveUser("cy")).changes())
         .contains(new Change.Unmuted(0, 2), new Change.Unmuted(2, 3));
     assertThat(muted("ann")).isEmpty();
+  }
+
+  /** No clock decides here: whoever asks brings the time. */
+  @Test
+  void aMuteEndsForQuestionsFromItsTimeOnAndALaterOneReplacesIt() {
+    registeredWithUsers("ann", "bob", "cy");
+    Command mute = new Command.Mute("ann", "bob", false, 500);
+    expect(Outcome.DONE, mute("ann", "cy"), mute);
+    expect(Outcome.ALREADY_FOLLOWING, mute);
+    Mutes mutes = timeline.graph().mutes(0);
+    assertThat(LongStream.of(0, 499, 500).mapToObj(now -> mutes.include(1, now)))
+        .containsExactly(true, true, false);
+    assertThat(mutes.include(2, Long.MAX_VALUE)).as("a mute without an end").isTrue();
+
+    AppliedSlot longer = expect(Outcome.DONE, new Command.Mute("ann", "bob", false, 900));
+    assertThat(longer.changes()).contains(new Change.Unmuted(0, 1), new Change.Muted(0, 1, 900));
+    assertThat(timeline.graph().mutes(0).end(1)).isEqualTo(900);
+    expect(Outcome.DONE, mute("ann", "bob"));
+    assertThat(timeline.graph().mutes(0).end(1)).isZero();
+    expect(Outcome.DONE, unmute("ann", "bob"));
+    assertThat(muted("ann")).containsExactly("cy");
   }
 
   // ---------------------------------------------------------------- pictures

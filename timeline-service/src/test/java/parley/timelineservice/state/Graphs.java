@@ -16,7 +16,7 @@ public final class Graphs {
   /** All users in order of creation. */
   public static List<String> users(SocialGraph graph) {
     SocialGraph.Page all =
-        graph.page(SocialGraph.UNKNOWN, SocialGraph.UNKNOWN, name -> true, 0, Integer.MAX_VALUE);
+        graph.page(SocialGraph.UNKNOWN, id -> true, name -> true, 0, Integer.MAX_VALUE);
     return all.ids().stream().map(graph::name).toList();
   }
 

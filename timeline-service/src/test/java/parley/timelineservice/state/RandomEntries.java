@@ -92,7 +92,7 @@ public final class RandomEntries {
       case 6 -> new Command.RemovePost(user(), recent((int) appliedIndex), random.nextInt(3) == 0);
       case 7, 8, 9 -> accountCommand(appliedIndex);
       case 10, 11 -> reaction((int) appliedIndex);
-      case 12 -> new Command.Mute(user(), user(), random.nextBoolean());
+      case 12 -> new Command.Mute(user(), user(), random.nextBoolean(), random.nextInt(3));
       case 13 -> new Command.Post(user(), text(), 1, 2, true).with(more((int) appliedIndex));
       case 14, 15, 16, 17, 18 -> pictureCommand((int) appliedIndex);
       case 19, 20 -> new Command.RemovePicture(pictureUser(), recent((int) appliedIndex));

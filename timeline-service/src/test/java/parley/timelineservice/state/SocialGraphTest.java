@@ -18,7 +18,7 @@ class SocialGraphTest {
   }
 
   private SocialGraph.Page page(int followee, int from, int limit) {
-    return graph.page(followee, SocialGraph.UNKNOWN, name -> true, from, limit);
+    return graph.page(followee, id -> true, name -> true, from, limit);
   }
 
   private void create(int users) {
@@ -54,7 +54,7 @@ class SocialGraphTest {
             for (int i = 1; i <= follows; i++) {
               int followee = (follower + i) % users;
               graph.make(new Change.Followed(follower, followee, users + 1L + i));
-              graph.make(new Change.Muted(follower, followee));
+              graph.make(new Change.Muted(follower, followee, 0));
             }
           }
         });

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Write;
 import parley.timelineservice.store.StorageScript.Contents;
 import parley.timelineservice.store.faults.LossyDisk;
+import parley.timelineservice.testing.Patience;
 
 /**
  * On a disk that is full or fails, write says so and returns for nothing more; after a restart all
@@ -33,6 +35,23 @@ class FailingDiskTest {
   @Test
   void failingDiskIsSaidAndAfterARestartEverythingIsThere() {
     assertThat(failAndRestart(LossyDisk::failWrites)).contains("could not be written");
+  }
+
+  @Test
+  void failureIsToldThoughNothingIsWrittenAnyMore() {
+    CompletableFuture<Throwable> told = new CompletableFuture<>();
+    try (LossyDisk disk = mount("idle", Map.of())) {
+      ReplicaStorage storage = StorageScript.open(disk);
+      storage.onFailure(told::complete);
+      StorageScript.after(3, 0).next().writeTo(storage);
+      disk.failWrites();
+      assertThat(told)
+          .succeedsWithin(Patience.LIMIT)
+          .isInstanceOf(StorageFailure.class)
+          .extracting(Throwable::getMessage)
+          .asString()
+          .contains("could not be written");
+    }
   }
 
   /** Returns what write said. */

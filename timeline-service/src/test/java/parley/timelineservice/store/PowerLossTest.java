@@ -26,7 +26,11 @@ import parley.timelineservice.store.faults.LossyDisk;
  */
 class PowerLossTest {
 
-  private static final int CUTS_TO_FIND_A_LOSS = 1_500;
+  /**
+   * The search ends at the first loss. One in 100 to 400 cuts finds one, depending on how the
+   * threads of the storage meet. So this many cuts without a loss never happen by chance.
+   */
+  private static final int CUTS_TO_FIND_A_LOSS = 20_000;
 
   @TempDir Path folder;
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.state.AppliedSlot;
@@ -133,21 +134,21 @@ public class ReleasedDataTest {
     long hash;
     try (TestReplica replica = new TestReplica(timeline(2), 25)) {
       assertThat(replica.timeline.format()).isEqualTo(1);
-      replica.commit(List.of(new Entry(0, 0, new Command.RaiseFormat(2))));
+      replica.commit(List.of(new Entry(0, 0, new Command.RaiseFormat(EntryCodec.FORMAT))));
       long number = replica.timeline.nextSequence(ReleasedData.FRONTEND);
       AppliedSlot applied =
           replica.commit(
               List.of(
                   entry(number, like),
                   entry(number + 1, new Command.Mute("cy", "bob", false)),
-                  entry(number + 2, new Command.Mute("cy", "ann", false)),
+                  entry(number + 2, new Command.Mute("cy", "ann", false, 900)),
                   entry(number + 3, new Command.MarkRead("ann", 0, 20, 10))));
       assertThat(applied.count()).isEqualTo(4);
       replica.store();
       hash = replica.timeline.stateHash();
     }
     try (TestReplica replica = new TestReplica(timeline(2), 25)) {
-      assertThat(replica.timeline.format()).isEqualTo(2);
+      assertThat(replica.timeline.format()).isEqualTo(EntryCodec.FORMAT);
       assertThat(replica.timeline.stateHash()).isEqualTo(hash);
       long number = replica.timeline.nextSequence(ReleasedData.FRONTEND);
       assertThat(replica.commit(List.of(entry(number, like))).results())

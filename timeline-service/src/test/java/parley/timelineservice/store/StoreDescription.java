@@ -84,7 +84,9 @@ public final class StoreDescription {
           user.name(), user.createdMs(), user.followers(), follows(graph, id));
       addAccount(graph.account(id));
       String muted =
-          Arrays.stream(graph.muted(id)).mapToObj(graph::name).collect(Collectors.joining(" "));
+          Arrays.stream(graph.mutes(id).ids())
+              .mapToObj(graph::name)
+              .collect(Collectors.joining(" "));
       if (!muted.isEmpty()) {
         add("  muted: %s", muted);
       }

@@ -1,0 +1,98 @@
+package parley.frontend.mastodon;
+
+import static parley.frontend.mastodon.Json.object;
+
+import io.grpc.Status;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import parley.frontend.web.Response;
+import parley.proto.v1.Cluster;
+import parley.proto.v1.GetClusterRequest;
+import parley.proto.v1.ParleyGrpc;
+
+/** Tells programs that know only an address what this server is, and where its users are. */
+final class DiscoveryEndpoints {
+  private static final String HOST_META =
+      """
+      <?xml version="1.0" encoding="UTF-8"?>
+      <XRD xmlns="http://docs.oasis-open.org/ns/xri/xrd-1.0">
+        <Link rel="lrdd" template="%s/.well-known/webfinger?resource={uri}"/>
+      </XRD>
+      """;
+
+  private DiscoveryEndpoints() {}
+
+  /** Answers with the address of this server's description. Some apps ask for it first. */
+  static CompletionStage<Response> nodeInfos(AppRequest request) {
+    return CompletableFuture.completedStage(
+        Response.json(
+            object(
+                "links",
+                List.of(
+                    object(
+                        "rel",
+                        "http://nodeinfo.diaspora.software/ns/schema/2.0",
+                        "href",
+                        request.http().origin() + "/nodeinfo/2.0")))));
+  }
+
+  static CompletionStage<Response> nodeInfo(AppRequest request) {
+    return request
+        .call(ParleyGrpc.getGetClusterMethod(), GetClusterRequest.getDefaultInstance())
+        .thenApply(
+            cluster ->
+                Response.json(
+                    object(
+                        "version", "2.0",
+                        "software", object("name", "parley", "version", version(cluster)),
+                        "protocols", List.of(),
+                        "services", object("inbound", List.of(), "outbound", List.of()),
+                        "openRegistrations", false,
+                        "usage",
+                            object(
+                                "users", object("total", cluster.getUsers()),
+                                "localPosts", cluster.getPosts()),
+                        // Tells apps that do not know Parley to treat it like Mastodon.
+                        "metadata", object("upstream", object("name", "mastodon")))));
+  }
+
+  private static String version(Cluster cluster) {
+    return cluster.getHostsList().stream()
+        .filter(host -> host.getId() == cluster.getAnsweringHost())
+        .map(Cluster.Host::getVersion)
+        .findFirst()
+        .orElse("");
+  }
+
+  /**
+   * Says where to ask for users. Apps take the name of the server from this address, if people have
+   * entered another one.
+   */
+  static CompletionStage<Response> hostMeta(AppRequest request) {
+    return CompletableFuture.completedStage(
+        Response.text(
+            "application/xrd+xml; charset=utf-8",
+            HOST_META.formatted(Html.escape(request.http().origin()))));
+  }
+
+  /** Finds the page of a user, who is named like {@code acct:alice@host1} or by that page. */
+  static CompletionStage<Response> webFinger(AppRequest request) {
+    String resource = request.value("resource").strip();
+    return PageAddress.ofHandle(resource.replaceFirst("^acct:", ""))
+        .or(() -> PageAddress.of(resource))
+        .map(address -> address.users(request))
+        .orElseGet(() -> CompletableFuture.completedStage(List.of()))
+        .thenApply(
+            found ->
+                found.stream()
+                    .findFirst()
+                    .map(user -> request.entities().webFinger(user))
+                    .orElseThrow(
+                        () ->
+                            Status.NOT_FOUND
+                                .withDescription("there is no user %s".formatted(resource))
+                                .asRuntimeException()))
+        .thenApply(entity -> Response.json(entity).with("content-type", "application/jrd+json"));
+  }
+}

@@ -1,0 +1,155 @@
+package parley.frontend.mastodon;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import parley.frontend.web.Response;
+
+/**
+ * Answers apps that ask for something that Parley lacks. Lists are empty. A change fails, and the
+ * app shows the reason. The opposite change succeeds, because its result holds anyway.
+ */
+final class MissingFeatures {
+  private static final List<String> LISTS =
+      List.of(
+          "/api/v1/accounts/familiar_followers",
+          "/api/v1/announcements",
+          "/api/v1/blocks",
+          "/api/v1/conversations",
+          "/api/v1/custom_emojis",
+          "/api/v1/domain_blocks",
+          "/api/v1/endorsements",
+          "/api/v1/featured_tags",
+          "/api/v1/featured_tags/suggestions",
+          "/api/v1/filters",
+          "/api/v1/follow_requests",
+          "/api/v1/followed_tags",
+          "/api/v1/instance/peers",
+          "/api/v1/instance/rules",
+          "/api/v1/lists",
+          "/api/v1/scheduled_statuses",
+          "/api/v1/trends/links",
+          "/api/v1/trends/statuses",
+          "/api/v1/trends/tags",
+          "/api/v2/filters",
+          "/api/v2/suggestions");
+
+  private static final List<String> LISTS_OF_ACCOUNTS =
+      List.of("/api/v1/accounts/{id}/featured_tags", "/api/v1/accounts/{id}/lists");
+
+  private static final Map<String, String> CHANGES =
+      Map.ofEntries(
+          Map.entry(
+              "/api/v1/accounts",
+              "Apps can't create accounts here. Sign up on this server's page."),
+          Map.entry(
+              "/api/v1/accounts/{id}/block",
+              "Everyone can read everything here, so nobody can be blocked. You can mute people."),
+          Map.entry("/api/v1/accounts/{id}/endorse", "Profiles can't feature other people here."),
+          Map.entry("/api/v1/accounts/{id}/note", "Parley can't keep notes about people."),
+          Map.entry("/api/v1/accounts/{id}/pin", "Profiles can't feature other people here."),
+          Map.entry(
+              "/api/v1/accounts/{id}/remove_from_followers",
+              "Everyone can read everything here, so followers can't be removed."),
+          Map.entry("/api/v1/domain_blocks", "This server shows no posts of other servers."),
+          Map.entry("/api/v1/featured_tags", "Profiles can't feature hashtags here."),
+          Map.entry("/api/v1/filters", "Posts can't be filtered here. You can mute people."),
+          Map.entry("/api/v2/filters", "Posts can't be filtered here. You can mute people."),
+          Map.entry("/api/v1/lists", "Parley has no lists of people."),
+          Map.entry("/api/v1/push/subscription", "Parley can't send push notifications."),
+          Map.entry(
+              "/api/v1/reports", "Posts can't be reported here. Tell those who run this server."),
+          Map.entry(
+              "/api/v1/statuses/{id}/mute",
+              "Conversations can't be muted here. You can mute people."),
+          Map.entry("/api/v1/statuses/{id}/pin", "Posts can't be pinned here."),
+          Map.entry("/api/v1/statuses/{id}/translate", "Parley can't translate posts."),
+          Map.entry("/api/v1/tags/{tag}/feature", "Profiles can't feature hashtags here."),
+          Map.entry("/api/v1/tags/{tag}/follow", "Hashtags can't be followed here, only people."));
+
+  private static final Map<String, Function<AppRequest, CompletionStage<Response>>> OPPOSITES =
+      Map.of(
+          "/api/v1/accounts/{id}/unblock", AccountEndpoints::relationship,
+          "/api/v1/accounts/{id}/unendorse", AccountEndpoints::relationship,
+          "/api/v1/accounts/{id}/unpin", AccountEndpoints::relationship,
+          "/api/v1/statuses/{id}/unmute", StatusEndpoints::one,
+          "/api/v1/statuses/{id}/unpin", StatusEndpoints::one,
+          "/api/v1/tags/{tag}/unfeature", TagEndpoints::one,
+          "/api/v1/tags/{tag}/unfollow", TagEndpoints::one);
+
+  /** Settings that nobody can switch on. */
+  private static final Map<String, String> ALWAYS_OFF =
+      Map.of(
+          "bot", "Accounts can't be marked as automated here.",
+          "hide_collections", "Everyone can see whom you follow here.",
+          "locked", "Anyone can follow you here. You can't approve followers.",
+          "notify", "Parley can't notify you of each post of a person.",
+          "source[sensitive]",
+              "Parley can't hide your pictures by default. Choose it for each post.");
+
+  /** Settings that nobody can switch off. */
+  private static final Map<String, String> ALWAYS_ON =
+      Map.of(
+          "discoverable", "Everyone can find every account here.",
+          "indexable", "Everyone can search all public posts here.",
+          "notifications", "A muted person sends no notifications either.",
+          "reblogs", "You can't hide the boosts of a person whom you follow. You can mute people.");
+
+  /** Settings that nobody can choose. */
+  private static final Map<String, String> ALWAYS_EMPTY =
+      Map.of(
+          "attribution_domains", "Parley can't name you as the author of websites.",
+          "fields_attributes", "Profiles have no extra fields here. Write it into your bio.",
+          "header", "Profiles have no header picture here, only an avatar.",
+          "languages", "You can't choose the languages in which you read a person.",
+          "poll[options]", "Parley has no polls.",
+          "scheduled_at", "Posts can't be scheduled here.",
+          "source[language]",
+              "Parley can't keep a language for your posts. Choose it for each post.");
+
+  private static final Map<String, String> ALWAYS_PUBLIC =
+      Map.of("source[privacy]", "Your posts are public unless you choose otherwise for each post.");
+
+  private MissingFeatures() {}
+
+  /** Adds all routes. They must precede routes for one account or post. */
+  static void addTo(BiConsumer<String, Function<AppRequest, CompletionStage<Response>>> routes) {
+    Response empty = Response.json(Json.array(List.of()));
+    LISTS.forEach(
+        path -> routes.accept("GET " + path, request -> CompletableFuture.completedStage(empty)));
+    LISTS_OF_ACCOUNTS.forEach(
+        path ->
+            routes.accept(
+                "GET " + path, request -> request.accountInPath().thenApply(user -> empty)));
+    CHANGES.forEach(
+        (path, why) ->
+            routes.accept(
+                "POST " + path,
+                request -> CompletableFuture.failedStage(AppRequest.impossible(why))));
+    OPPOSITES.forEach((path, answer) -> routes.accept("POST " + path, answer));
+  }
+
+  /**
+   * Refuses a change with a setting that Parley would ignore. Otherwise people would rely on it.
+   * Apps may send what holds anyway.
+   */
+  static void refuseSettings(AppRequest request) {
+    refuse(ALWAYS_OFF, request::flag);
+    refuse(ALWAYS_ON, setting -> !request.flag(setting, true));
+    refuse(ALWAYS_EMPTY, request::has);
+    refuse(ALWAYS_PUBLIC, setting -> !List.of("", "public").contains(request.value(setting)));
+  }
+
+  private static void refuse(Map<String, String> settings, Predicate<String> isWanted) {
+    settings.forEach(
+        (setting, why) -> {
+          if (isWanted.test(setting)) {
+            throw AppRequest.impossible(why);
+          }
+        });
+  }
+}

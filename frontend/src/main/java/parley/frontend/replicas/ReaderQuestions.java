@@ -1,0 +1,342 @@
+package parley.frontend.replicas;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import parley.frontend.delivery.Followees;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.Picture;
+import parley.proto.store.FolloweesReply;
+import parley.proto.store.FolloweesRequest;
+import parley.proto.store.HistoryReply;
+import parley.proto.store.HistoryRequest;
+import parley.proto.store.LookupReply;
+import parley.proto.store.LookupRequest;
+import parley.proto.store.ProfilesReply;
+import parley.proto.store.ProfilesRequest;
+import parley.proto.store.UsersReply;
+import parley.proto.store.UsersRequest;
+
+/** The questions for posts and users that one reader asks. Owned by the loop. */
+public final class ReaderQuestions {
+  private static final int NAMES_WEIGHT = 512;
+  private static final int FOLLOWEES_AT_ONCE = 100_000;
+
+  private final ReplicaReader replicas;
+  private final Reader reader;
+
+  ReaderQuestions(ReplicaReader replicas, Reader reader) {
+    this.replicas = replicas;
+    this.reader = reader;
+  }
+
+  /**
+   * Reads posts.
+   *
+   * @param limit at most 1,024
+   */
+  public void posts(PostQuery query, int limit, ReplicaCallback<FoundPosts> callback) {
+    if (limit == 0) {
+      callback.onAnswer().accept(new FoundPosts(List.of(), true, 0, false));
+      return;
+    }
+    HistoryRequest request = query.request(reader, limit, replicas.nowMs());
+    replicas.<HistoryRequest, HistoryReply>ask(
+        query.filter().words().isEmpty() ? replicas.reads : replicas.searches,
+        callback,
+        limit,
+        (replica, call) -> replica.history(request, call),
+        HistoryReply::getUnknownUser,
+        reply ->
+            callback
+                .onAnswer()
+                .accept(
+                    new FoundPosts(
+                        reply.getPostsList().stream().map(ReaderQuestions::post).toList(),
+                        !reply.getCut(),
+                        reply.getGoOnAt(),
+                        reply.getHasPassword())));
+  }
+
+  private static IndexedPost post(parley.proto.store.IndexedPost found) {
+    return new IndexedPost(
+        found.getIndex(),
+        EntryCodec.post(found.getPost()),
+        found.hasBoost() ? Optional.of(EntryCodec.react(found.getBoost())) : Optional.empty());
+  }
+
+  /** Asks the posting index. */
+  public void lookup(Lookup lookup, ReplicaCallback<Lookup.Found> callback) {
+    lookup(
+        lookup.request(reader, replicas.nowMs()),
+        new ReplicaCallback<>(
+            callback.isWanted(),
+            reply -> callback.onAnswer().accept(Lookup.found(reply)),
+            callback.onUnknownUser()));
+  }
+
+  private void lookup(LookupRequest request, ReplicaCallback<LookupReply> callback) {
+    replicas.<LookupRequest, LookupReply>ask(
+        replicas.reads,
+        callback,
+        1 + request.getKeysCount() * request.getLimit() + request.getIndexesCount(),
+        (replica, call) -> replica.lookup(request, call),
+        reply -> false,
+        callback.onAnswer());
+  }
+
+  /**
+   * Reads the names of all users, in order of creation.
+   *
+   * @param from 0, or {@link UserPage#next} of the previous page
+   * @param limit from 1 to {@link ReplicaReader#NAMES_MAX}
+   */
+  public void users(long asOfIndex, long from, int limit, ReplicaCallback<UserPage> callback) {
+    users(UsersRequest.newBuilder(), asOfIndex, from, limit, callback);
+  }
+
+  /**
+   * Reads users with their profiles, in pages like those of {@link #users}.
+   *
+   * @param words in the name or the display name; empty for all users
+   * @param viewer the user who asks, or empty
+   * @param limit from 1 to 1,000
+   */
+  public void usersWith(
+      String words,
+      String viewer,
+      long asOfIndex,
+      long from,
+      int limit,
+      ReplicaCallback<UserPage> callback) {
+    users(
+        UsersRequest.newBuilder().setContaining(words).setWithProfiles(true).setViewer(viewer),
+        asOfIndex,
+        from,
+        limit,
+        callback);
+  }
+
+  /**
+   * Reads the followers of a user with their profiles, in pages like those of {@link #usersWith}.
+   */
+  public void followers(
+      String followee, long asOfIndex, long from, int limit, ReplicaCallback<UserPage> callback) {
+    users(
+        UsersRequest.newBuilder().setFollowee(followee).setWithProfiles(true),
+        asOfIndex,
+        from,
+        limit,
+        callback);
+  }
+
+  /** Reads the users whom a user has muted, in pages like those of {@link #usersWith}. */
+  public void muted(
+      String user, long asOfIndex, long from, int limit, ReplicaCallback<UserPage> callback) {
+    users(
+        UsersRequest.newBuilder().setMutedBy(user).setWithProfiles(true).setViewer(user),
+        asOfIndex,
+        from,
+        limit,
+        callback);
+  }
+
+  private void users(
+      UsersRequest.Builder which,
+      long asOfIndex,
+      long from,
+      int limit,
+      ReplicaCallback<UserPage> callback) {
+    UsersRequest request =
+        which
+            .setAppliedIndex(asOfIndex)
+            .setFrom((int) Math.min(from, Integer.MAX_VALUE))
+            .setLimit(limit)
+            .setNowMs(replicas.nowMs())
+            .build();
+    replicas.<UsersRequest, UsersReply>ask(
+        replicas.reads,
+        callback,
+        NAMES_WEIGHT,
+        (replica, call) -> replica.users(request, call),
+        UsersReply::getUnknownUser,
+        reply ->
+            callback
+                .onAnswer()
+                .accept(
+                    new UserPage(
+                        reply.getNamesList(),
+                        reply.getProfilesList().stream().map(ReaderQuestions::profile).toList(),
+                        reply.getNext(),
+                        reply.getMore())));
+  }
+
+  /**
+   * Reads the names of the users whom a user follows, in the order of following.
+   *
+   * @param from 0, or {@link UserPage#next} of the previous page
+   * @param limit from 1 to {@link ReplicaReader#NAMES_MAX}
+   */
+  public void followees(
+      String user, long asOfIndex, long from, int limit, ReplicaCallback<UserPage> callback) {
+    followees(
+        FolloweesRequest.newBuilder().setWithNames(true).setBehindIndex(from).setLimit(limit),
+        user,
+        asOfIndex,
+        callback,
+        reply -> {
+          long next = reply.getSinceCount() == 0 ? from : lastSince(reply);
+          callback
+              .onAnswer()
+              .accept(new UserPage(reply.getNamesList(), List.of(), next, reply.getMore()));
+        });
+  }
+
+  /** Reads the ids of all users whom a user follows, for subscriptions. */
+  public void followees(String user, long asOfIndex, ReplicaCallback<Followees> callback) {
+    followees(user, asOfIndex, callback, new ArrayList<>());
+  }
+
+  private void followees(
+      String user,
+      long asOfIndex,
+      ReplicaCallback<Followees> callback,
+      List<FolloweesReply> before) {
+    long from = before.isEmpty() ? 0 : lastSince(before.get(before.size() - 1));
+    followees(
+        FolloweesRequest.newBuilder().setBehindIndex(from).setLimit(FOLLOWEES_AT_ONCE),
+        user,
+        asOfIndex,
+        callback,
+        reply -> {
+          before.add(reply);
+          if (reply.getMore()) {
+            followees(user, asOfIndex, callback, before);
+            return;
+          }
+          callback
+              .onAnswer()
+              .accept(
+                  new Followees(
+                      reply.getUser(),
+                      // Later parts may include newer changes. The subscription replays events from
+                      // the first part's index on, which brings all parts to the same state.
+                      before.get(0).getIndex(),
+                      before.stream()
+                          .flatMapToInt(r -> IntStream.range(0, r.getIdsCount()).map(r::getIds))
+                          .toArray(),
+                      before.stream()
+                          .flatMapToLong(
+                              r -> IntStream.range(0, r.getSinceCount()).mapToLong(r::getSince))
+                          .toArray(),
+                      mutedUntilMs(before.get(0))));
+        });
+  }
+
+  /** Hosts of older releases send no ends, because their mutes have none. */
+  private static Map<Integer, Long> mutedUntilMs(FolloweesReply reply) {
+    Map<Integer, Long> ends = new HashMap<>();
+    for (int i = 0; i < reply.getMutedCount(); i++) {
+      ends.put(reply.getMuted(i), i < reply.getMutedUntilMsCount() ? reply.getMutedUntilMs(i) : 0);
+    }
+    return ends;
+  }
+
+  private static long lastSince(FolloweesReply reply) {
+    return reply.getSince(reply.getSinceCount() - 1);
+  }
+
+  private void followees(
+      FolloweesRequest.Builder page,
+      String user,
+      long asOfIndex,
+      ReplicaCallback<?> callback,
+      Consumer<FolloweesReply> then) {
+    FolloweesRequest request = page.setUser(user).setAppliedIndex(asOfIndex).build();
+    replicas.<FolloweesRequest, FolloweesReply>ask(
+        replicas.reads,
+        callback,
+        NAMES_WEIGHT,
+        (replica, call) -> replica.followees(request, call),
+        FolloweesReply::getUnknownUser,
+        then);
+  }
+
+  /**
+   * Reads users by name, then by id. Leaves out users who do not exist.
+   *
+   * @param names together with the ids at most {@link ReplicaReader#PROFILES_MAX}
+   * @param viewer the user who asks, or empty
+   * @param callback never learns of an unknown user
+   */
+  public void profiles(
+      List<String> names,
+      List<Integer> ids,
+      String viewer,
+      long asOfIndex,
+      ReplicaCallback<List<PublicProfile>> callback) {
+    profiles(
+        ProfilesRequest.newBuilder()
+            .setAppliedIndex(asOfIndex)
+            .addAllNames(names)
+            .addAllIds(ids)
+            .setViewer(viewer)
+            .setNowMs(replicas.nowMs())
+            .build(),
+        callback);
+  }
+
+  /**
+   * Reads the users whom people mean by these names. Case does not matter. Leaves out users who do
+   * not exist.
+   *
+   * @param names at most {@link ReplicaReader#PROFILES_MAX}
+   * @param callback never learns of an unknown user
+   */
+  public void named(
+      List<String> names, long asOfIndex, ReplicaCallback<List<PublicProfile>> callback) {
+    profiles(
+        ProfilesRequest.newBuilder()
+            .setAppliedIndex(asOfIndex)
+            .addAllNames(names)
+            .setAnyCase(true)
+            .build(),
+        callback);
+  }
+
+  private void profiles(ProfilesRequest request, ReplicaCallback<List<PublicProfile>> callback) {
+    replicas.<ProfilesRequest, ProfilesReply>ask(
+        replicas.reads,
+        callback,
+        1 + request.getNamesCount() + request.getIdsCount(),
+        (replica, call) -> replica.profiles(request, call),
+        reply -> false,
+        reply ->
+            callback
+                .onAnswer()
+                .accept(reply.getProfilesList().stream().map(ReaderQuestions::profile).toList()));
+  }
+
+  private static PublicProfile profile(parley.proto.store.Profile profile) {
+    return new PublicProfile(
+        profile.getId(),
+        profile.getName(),
+        new Command.Profile(
+            profile.getDisplayName(), profile.getAbout(), Picture.of(profile.getPicture())),
+        profile.getHasPassword(),
+        profile.getCreatedMs(),
+        profile.getFollowers(),
+        profile.getFollowees(),
+        profile.hasPosts() ? OptionalInt.of(profile.getPosts()) : OptionalInt.empty(),
+        profile.getFollowedByViewer(),
+        profile.getFollowsViewer(),
+        profile.getMutedByViewer(),
+        profile.getMutedUntilMs());
+  }
+}

@@ -1,0 +1,147 @@
+package parley.frontend.v1;
+
+import com.google.common.base.Ascii;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.proto.v1.CreateUserRequest;
+import parley.proto.v1.DeletePictureRequest;
+
+/**
+ * Finds the users whom requests name in other letters. No two users' names differ in case alone, so
+ * {@code Mia} can only mean {@code mia}. All methods behind this class get the names as the users
+ * have chosen them. Owned by the loop.
+ */
+final class UserNames {
+  /** The fields of requests that name users. */
+  private static final Set<String> FIELDS =
+      Set.of("name", "names", "user", "author", "viewer", "follower", "followee", "muted");
+
+  /** Requests whose name is a new one, or that of a picture. */
+  private static final Set<Descriptor> OTHERS =
+      Set.of(CreateUserRequest.getDescriptor(), DeletePictureRequest.getDescriptor());
+
+  private static final int KNOWN_MAX = 10_000;
+
+  private final FrontendServices services;
+  private final ReadBarrier readings;
+  private final Map<Descriptor, List<FieldDescriptor>> fields = new HashMap<>();
+
+  /**
+   * Users' names by the names in requests. They stay right for ever, because nobody else can take
+   * such a name. The last used is at the end.
+   */
+  private final Map<String, String> known =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
+          return size() > KNOWN_MAX;
+        }
+      };
+
+  UserNames(FrontendServices services, ReadBarrier readings) {
+    this.services = services;
+    this.readings = readings;
+  }
+
+  /** Continues with the users' own names in the request. Names that nobody has stay as they are. */
+  <Q extends Message> void find(PendingCall call, Q request, Consumer<Q> then) {
+    Set<String> unknown = new LinkedHashSet<>();
+    replace(
+        request,
+        name -> {
+          if (!name.isEmpty() && !known.containsKey(name)) {
+            unknown.add(name);
+          }
+          return name;
+        });
+    Runnable answer = () -> then.accept(replace(request, name -> known.getOrDefault(name, name)));
+    if (unknown.isEmpty() || unknown.size() > PageSize.MAX) {
+      answer.run();
+      return;
+    }
+    learn(
+        call,
+        unknown,
+        () -> {
+          if (known.keySet().containsAll(unknown)) {
+            answer.run();
+          } else {
+            // The user may have been created a moment ago.
+            readings.whenCurrent(call, () -> learn(call, unknown, answer));
+          }
+        });
+  }
+
+  private void learn(PendingCall call, Set<String> names, Runnable then) {
+    services
+        .replicas()
+        .as(Reader.HOST)
+        .named(
+            List.copyOf(names),
+            services.timeline().appliedIndex(),
+            new ReplicaCallback<>(
+                call::isPending,
+                found -> {
+                  Map<String, String> users = new HashMap<>();
+                  found.forEach(user -> users.put(Ascii.toLowerCase(user.name()), user.name()));
+                  for (String name : names) {
+                    String user = users.get(Ascii.toLowerCase(name));
+                    if (user != null) {
+                      known.put(name, user);
+                    }
+                  }
+                  then.run();
+                },
+                () -> {}));
+  }
+
+  /** Replaces each name of a user in a request. Returns the same request if nothing has changed. */
+  @SuppressWarnings("unchecked")
+  private <Q extends Message> Q replace(Q request, UnaryOperator<String> names) {
+    Message.Builder changed = null;
+    for (FieldDescriptor field :
+        fields.computeIfAbsent(request.getDescriptorForType(), UserNames::fieldsOf)) {
+      Object before = request.getField(field);
+      Object after = before;
+      if (before instanceof Message part) {
+        after = replace(part, names);
+      } else if (before instanceof String name) {
+        after = names.apply(name);
+      } else {
+        after = ((List<String>) before).stream().map(names).toList();
+      }
+      if (!after.equals(before)) {
+        changed = changed == null ? request.toBuilder() : changed;
+        changed.setField(field, after);
+      }
+    }
+    return changed == null ? request : (Q) changed.build();
+  }
+
+  /** Returns the fields with names of users, and those with a message that has such fields. */
+  private static List<FieldDescriptor> fieldsOf(Descriptor message) {
+    return OTHERS.contains(message)
+        ? List.of()
+        : message.getFields().stream()
+            .filter(
+                field ->
+                    field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                        ? !field.isRepeated() && !fieldsOf(field.getMessageType()).isEmpty()
+                        : field.getJavaType() == FieldDescriptor.JavaType.STRING
+                            && FIELDS.contains(field.getName()))
+            .toList();
+  }
+}

@@ -1,0 +1,182 @@
+package parley.log;
+
+import com.google.protobuf.ByteString;
+import parley.proto.store.AddPicture;
+import parley.proto.store.AddToken;
+import parley.proto.store.CreateUser;
+import parley.proto.store.Entry;
+import parley.proto.store.Follow;
+import parley.proto.store.MarkRead;
+import parley.proto.store.Mute;
+import parley.proto.store.Post;
+import parley.proto.store.RaiseFormat;
+import parley.proto.store.Register;
+import parley.proto.store.RemovePicture;
+import parley.proto.store.RemovePost;
+import parley.proto.store.RemoveToken;
+import parley.proto.store.RemoveUser;
+import parley.proto.store.SetPassword;
+import parley.proto.store.SetProfile;
+import parley.proto.store.Unfollow;
+
+/** Writes one entry as a message, in one format of the log. Use it once. */
+final class EntryMessage implements Command.Cases<Entry.Builder> {
+  private final Entry.Builder message;
+  private final int format;
+
+  EntryMessage(parley.log.Entry entry, int format) {
+    this.format = format;
+    message =
+        Entry.newBuilder()
+            .setProducerId(entry.producerId())
+            .setSequence(entry.sequence())
+            .setAuthenticated(entry.authenticated());
+  }
+
+  @Override
+  public Entry.Builder of(Command.Register register) {
+    return message.setRegister(
+        Register.newBuilder().setHost(register.host()).setReplaces(register.replaces()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.RaiseFormat raise) {
+    return message.setRaiseFormat(RaiseFormat.newBuilder().setFormat(raise.format()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.CreateUser create) {
+    return message.setCreateUser(
+        CreateUser.newBuilder()
+            .setName(create.name())
+            .setDisplayName(create.profile().displayName())
+            .setAbout(create.profile().about())
+            .setPassword(create.password())
+            .setTimeMs(create.timeMs()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.Follow follow) {
+    Follow.Builder followed =
+        Follow.newBuilder().setFollower(follow.follower()).setFollowee(follow.followee());
+    if (format >= EntryCodec.CONVERSATION_FORMAT) {
+      followed.setTimeMs(follow.timeMs());
+    }
+    return message.setFollow(followed);
+  }
+
+  @Override
+  public Entry.Builder of(Command.Unfollow unfollow) {
+    return message.setUnfollow(
+        Unfollow.newBuilder().setFollower(unfollow.follower()).setFollowee(unfollow.followee()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.Post post) {
+    return message.setPost(EntryCodec.message(post, format));
+  }
+
+  @Override
+  public Entry.Builder of(Command.RemovedPost post) {
+    return message.setPost(
+        Post.newBuilder()
+            .setAuthor(post.author())
+            .setWriter(post.key().writer())
+            .setSequence(post.key().sequence())
+            .setRemovedText(ByteString.EMPTY));
+  }
+
+  @Override
+  public Entry.Builder of(Command.RemovePost remove) {
+    return message.setRemovePost(
+        RemovePost.newBuilder()
+            .setAuthor(remove.author())
+            .setIndex(remove.index())
+            .setKeepPictures(remove.keepsPictures()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.RemoveUser remove) {
+    return message.setRemoveUser(RemoveUser.newBuilder().setName(remove.name()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.SetProfile set) {
+    return message.setSetProfile(
+        SetProfile.newBuilder()
+            .setName(set.name())
+            .setDisplayName(set.profile().displayName())
+            .setAbout(set.profile().about())
+            .setPicture(set.profile().picture().encode()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.SetPassword set) {
+    return message.setSetPassword(
+        SetPassword.newBuilder().setName(set.name()).setPassword(set.password()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.AddToken add) {
+    return message.setAddToken(
+        AddToken.newBuilder()
+            .setName(add.name())
+            .setDigest(add.token().digest())
+            .setDevice(add.token().device())
+            .setTimeMs(add.token().createdMs())
+            .setExpiresMs(add.token().expiresMs()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.RemoveToken remove) {
+    return message.setRemoveToken(
+        RemoveToken.newBuilder().setName(remove.name()).setDigest(remove.digest()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.MarkRead read) {
+    return message.setMarkRead(
+        MarkRead.newBuilder()
+            .setName(read.name())
+            .setIndex(read.index())
+            .setNotificationsIndex(read.notificationsIndex())
+            .setClearedIndex(read.clearedIndex()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.React react) {
+    return message.setReact(EntryCodec.message(react));
+  }
+
+  @Override
+  public Entry.Builder of(Command.Mute mute) {
+    return message.setMute(
+        Mute.newBuilder()
+            .setName(mute.name())
+            .setMuted(mute.muted())
+            .setOff(mute.off())
+            .setUntilMs(mute.untilMs()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.AddPicture add) {
+    Picture picture = add.picture().withAbout("");
+    AddPicture.Builder added =
+        AddPicture.newBuilder()
+            .setName(add.name())
+            .setPicture(
+                (format < EntryCodec.AUDIENCE_FORMAT ? picture.reduced() : picture).message())
+            .setAgain(add.again())
+            .setTimeMs(add.timeMs());
+    return message.setAddPicture(
+        add.removed()
+            ? added.setRemovedAbout(ByteString.EMPTY)
+            : added.setAbout(add.picture().about()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.RemovePicture remove) {
+    return message.setRemovePicture(
+        RemovePicture.newBuilder().setName(remove.name()).setIndex(remove.index()));
+  }
+}
