@@ -102,6 +102,28 @@
       </dependency>
       <dependency>
         <groupId>parley</groupId>
+        <artifactId>parley-timeline-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
+        <artifactId>parley-timeline-service</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
+        <artifactId>parley-frontend</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
+        <artifactId>parley-frontend</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
         <artifactId>parley-client</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -44,6 +44,34 @@
       <artifactId>VectorGraphics2D</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- The library is tested with real frontends, on the fakes of their tests. -->
+    <dependency>
+      <groupId>parley</groupId>
+      <artifactId>parley-timeline-service</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>parley</groupId>
+      <artifactId>parley-timeline-service</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>parley</groupId>
+      <artifactId>parley-frontend</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>parley</groupId>
+      <artifactId>parley-frontend</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>

@@ -99,6 +99,18 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
+    <!-- Tests run the real rules of the timeline. A test-jar brings no libraries, so both jars are named. -->
+    <dependency>
+      <groupId>parley</groupId>
+      <artifactId>parley-timeline-service</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>parley</groupId>
+      <artifactId>parley-timeline-service</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
@@ -108,6 +120,22 @@
 
   <build>
     <plugins>
+      <!-- The tests of later modules use the fakes. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Maven looks for the jar even with -Dmaven.test.skip. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -1,6 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- What tries whole hosts tells of its progress itself: only what goes wrong is logged. -->
 <configuration>
+  <!-- Tests have the services on their class path, and so a second logback.xml. Logback would warn of it. -->
+  <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
