@@ -2,6 +2,7 @@ package parley.client;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -16,17 +17,17 @@ class PackageRulesTest {
   static final ArchRule LIBRARY_KNOWS_NO_COMMAND_LINE =
       noClasses()
           .that()
-          .resideOutsideOfPackage("parley.client.cli")
+          .resideOutsideOfPackage("parley.client.cli..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("parley.client.cli", "picocli..", "org.jline..", "me.tongfei..")
+          .resideInAnyPackage("parley.client.cli..", "picocli..", "org.jline..", "me.tongfei..")
           .because("programs use the library without a terminal; hand such things in as arguments");
 
   @ArchTest
   static final ArchRule LIBRARY_NEEDS_NO_OPTIONAL_JAR =
       classes()
           .that()
-          .resideOutsideOfPackages("parley.client.cli", "parley.client.traffic")
+          .resideOutsideOfPackages("parley.client.cli..", "parley.client.traffic")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
@@ -53,7 +54,7 @@ class PackageRulesTest {
   static final ArchRule LIBRARY_KNOWS_NO_COORDINATOR =
       noClasses()
           .that()
-          .resideOutsideOfPackage("parley.client.cli")
+          .resideOutsideOfPackage("parley.client.cli..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -64,7 +65,7 @@ class PackageRulesTest {
   static final ArchRule COMMAND_LINE_KNOWS_ONLY_THE_CONFIGURATION =
       noClasses()
           .that()
-          .resideInAPackage("parley.client.cli")
+          .resideInAPackage("parley.client.cli..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("parley.coordinator..")
@@ -84,11 +85,19 @@ class PackageRulesTest {
   static final ArchRule COMMAND_LINE_KNOWS_NO_WIRE_FORMAT =
       noClasses()
           .that()
-          .resideInAPackage("parley.client.cli")
+          .resideInAPackage("parley.client.cli..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.grpc..", "com.google.protobuf..", "parley.proto..")
           .because("only the library speaks gRPC; let it answer with a record");
+
+  @ArchTest
+  static final ArchRule PACKAGES_HAVE_NO_CYCLES =
+      slices()
+          .matching("parley.client.(**)")
+          .should()
+          .beFreeOfCycles()
+          .because("a part that two packages of commands need belongs in cli.shared");
 
   @ArchTest
   static final ArchRule ONLY_DISCOVERY_KNOWS_ZOOKEEPER =

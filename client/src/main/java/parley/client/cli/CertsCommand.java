@@ -5,6 +5,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import parley.client.cli.shared.ExitCode;
+import parley.client.cli.shared.UserError;
 import parley.common.tls.ClusterKey;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

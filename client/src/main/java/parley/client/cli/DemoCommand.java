@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.ExitCode;
 import parley.client.v1.Accounts.Account;
 import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;

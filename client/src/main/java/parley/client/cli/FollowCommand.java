@@ -2,6 +2,10 @@ package parley.client.cli;
 
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import parley.client.cli.shared.Change;
+import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.ExitCode;
+import parley.client.cli.shared.Json;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import picocli.CommandLine;

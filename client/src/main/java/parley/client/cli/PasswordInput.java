@@ -8,6 +8,8 @@ import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
+import parley.client.cli.shared.LineQueue;
+import parley.client.cli.shared.UserError;
 import parley.common.terminal.Terminals;
 import parley.common.terminal.Utf8Input;
 

@@ -2,6 +2,12 @@ package parley.client.cli;
 
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.ExitCode;
+import parley.client.cli.shared.Json;
+import parley.client.cli.shared.Pages;
+import parley.client.cli.shared.PostIndex;
+import parley.client.cli.shared.PostPrinter;
 import parley.client.v1.ConversationListener;
 import parley.client.v1.Conversations;
 import parley.client.v1.ParleyClient;
@@ -44,21 +50,9 @@ final class ThreadCommand implements Callable<Integer> {
         ConversationListener printer = Json.writingTo(lines);
         Pages.thread(conversations, post, printer::onPost, printer::onPost, printer::onPost);
       } else {
-        show(conversations, post, lines);
+        PostPrinter.showThread(conversations, post, lines);
       }
       return ExitCode.OK;
     }
-  }
-
-  /** Writes a thread for people. */
-  static void show(Conversations conversations, long post, Consumer<String> lines)
-      throws InterruptedException, ParleyException {
-    PostPrinter printer = PostPrinter.here(true);
-    Pages.thread(
-        conversations,
-        post,
-        above -> lines.accept(printer.format(above)),
-        asked -> lines.accept(printer.formatWhole(asked)),
-        reply -> lines.accept("  " + printer.format(reply)));
   }
 }

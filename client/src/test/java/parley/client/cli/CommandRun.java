@@ -16,7 +16,7 @@ import org.awaitility.core.ConditionFactory;
 import picocli.CommandLine;
 
 /** Runs one command in this process, and keeps its output. */
-final class CommandRun {
+public final class CommandRun {
 
   private static final long END_S = 60;
 
@@ -34,7 +34,7 @@ final class CommandRun {
   }
 
   /** Waits for a condition, long enough for a slow machine. */
-  static ConditionFactory soon() {
+  public static ConditionFactory soon() {
     return Awaitility.await().atMost(Duration.ofSeconds(END_S));
   }
 

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import parley.client.cli.shared.DefaultCluster;
+import parley.client.cli.shared.TlsOption;
 import parley.common.config.ConfigException;
 
 class DefaultClusterTest extends CommandTest {

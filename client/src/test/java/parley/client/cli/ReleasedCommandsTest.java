@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import parley.client.cli.shared.ExitCode;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Scripts that were written for the first release find its commands, options and exit statuses. */

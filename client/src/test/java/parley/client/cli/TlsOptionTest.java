@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.client.TestCertificate;
+import parley.client.cli.shared.ExitCode;
 import parley.client.v1.FakeCluster;
 import parley.client.v1.FakeParley;
 

@@ -1,0 +1,84 @@
+package parley.client.cli.load;
+
+import java.io.PrintWriter;
+import java.util.concurrent.ThreadLocalRandom;
+import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.ExitCode;
+import parley.client.cli.shared.Progress;
+import parley.client.traffic.Traffic;
+import parley.client.traffic.TrafficPlan;
+import parley.client.traffic.TrafficReport;
+import parley.client.v1.ParleyClient;
+import parley.client.v1.ParleyException;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * Runs test traffic for {@code load} and {@code replay}, with a progress bar and a report. Deletes
+ * the posts afterwards.
+ */
+final class TrafficRun {
+
+  @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
+  private CommandLine.Model.CommandSpec spec;
+
+  @Mixin private ClusterOption cluster;
+
+  @Option(names = "--keep-posts", description = "Don't delete the posts and follows at the end.")
+  private boolean keepPosts;
+
+  @Option(names = "--json", description = "Print an object instead of text.")
+  private boolean json;
+
+  /** Returns the exit status: success if each post was delivered exactly once and in order. */
+  int carryOut(String task, TrafficPlan plan) throws InterruptedException, ParleyException {
+    PrintWriter err = spec.commandLine().getErr();
+    String run = task + "-" + Integer.toHexString(ThreadLocalRandom.current().nextInt());
+    TrafficReport report;
+    boolean posted = false;
+    boolean done = true;
+    try (Progress progress = Progress.of(task, plan.posts() + plan.deliveries());
+        ParleyClient client =
+            cluster.connect(notice -> err.println(progress.above("parley: " + notice)));
+        Traffic traffic = new Traffic(client, plan, run, cluster.timeout(), progress::stepTo)) {
+      try {
+        traffic.prepare();
+        err.println(progress.above(announcement(plan)));
+        posted = true;
+        report = traffic.run();
+      } finally {
+        // Also after Ctrl-C and failures. A second Ctrl-C ends the program at once.
+        if (!keepPosts) {
+          if (posted) {
+            err.println(
+                progress.above("parley: deleting the posts; press Ctrl-C to keep the rest"));
+          }
+          done = undo(traffic, run, progress);
+        }
+      }
+    }
+    spec.commandLine().getOut().println(json ? TrafficJson.of(report) : TrafficText.of(report));
+    return report.isSound() && done ? ExitCode.OK : ExitCode.FAILURE;
+  }
+
+  private String announcement(TrafficPlan plan) {
+    return "parley: everyone can see these %d posts by %d users, such as %s, in the public timeline%s"
+        .formatted(
+            plan.posts(),
+            plan.authors().size(),
+            plan.authors().iterator().next(),
+            keepPosts ? ", where they stay" : "; they are deleted at the end");
+  }
+
+  private boolean undo(Traffic traffic, String run, Progress progress) throws InterruptedException {
+    try {
+      traffic.undo();
+      return true;
+    } catch (ParleyException e) {
+      String left = "parley: some posts that begin with '%s' may not have been deleted: %s";
+      spec.commandLine().getErr().println(progress.above(left.formatted(run, e.getMessage())));
+      return false;
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package parley.client.cli.shared;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import parley.client.ServerAddress;
+import parley.client.v1.ClientOptions;
+import parley.client.v1.ParleyClient;
+import parley.common.config.ConfigException;
+import parley.common.config.OperatorKey;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that choose the cluster, and how long a command waits for it. */
+public final class ClusterOption {
+
+  @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
+  private CommandLine.Model.CommandSpec spec;
+
+  @Option(
+      names = "--server",
+      paramLabel = "TARGET",
+      description =
+          "The frontends: HOST[:PORT],… (default port 3055) or"
+              + " zk://HOST:2181,…/parley/services/frontend. If one fails, another one is used. "
+              + DefaultCluster.HELP)
+  private String server;
+
+  private boolean isDefault;
+
+  @Mixin private TlsOption tls;
+
+  @Option(
+      names = "--timeout",
+      defaultValue = "30",
+      paramLabel = "SECONDS",
+      converter = Seconds.class,
+      description = "Give up after this many seconds without an answer (${DEFAULT-VALUE}).")
+  private Duration timeout;
+
+  /** Connects without a user. Prints changes of the connection on standard error. */
+  public ParleyClient connect() {
+    return telling(connect(target(), options()));
+  }
+
+  /** Connects without a user. {@code reader} receives a line for each change of the connection. */
+  public ParleyClient connect(Consumer<String> reader) {
+    return telling(connect(target(), options()), reader);
+  }
+
+  /**
+   * Connects for a user, with the token that {@code parley account} has stored, if there is one.
+   */
+  public ParleyClient connectAs(String user) throws IOException {
+    return telling(connectSilentlyAs(user));
+  }
+
+  /**
+   * Connects for a user. Without a token it connects as an operator, if this process may read the
+   * key of a host.
+   */
+  public ParleyClient connectAs(String user, OperatorOption operator) throws IOException {
+    Optional<OperatorKey> key =
+        token(user).isPresent() ? Optional.empty() : operator.key(frontends());
+    return key.isPresent() ? connectWith(key.get()) : connectAs(user);
+  }
+
+  /** Connects as an operator to the one frontend that knows the key. */
+  public ParleyClient connectWith(OperatorKey key) {
+    return telling(connect(key.frontend(), options().withOperatorKey(key.key())));
+  }
+
+  /** Connects for a user. The caller must report changes of the connection. */
+  public ParleyClient connectSilentlyAs(String user) throws IOException {
+    return connect(target(), token(user).map(options()::withToken).orElse(options()));
+  }
+
+  /** Returns the addresses of the frontends, or the target if it is no list of addresses. */
+  public Set<String> frontends() {
+    String target = target();
+    return !ServerAddress.isList(target)
+        ? Set.of(target)
+        : usable(() -> ServerAddress.parseList(target, tls.port())).stream()
+            .map(ServerAddress::toString)
+            .collect(Collectors.toSet());
+  }
+
+  private Optional<String> token(String user) throws IOException {
+    return TokenFile.ofThisUser().find(user, frontends());
+  }
+
+  private ClientOptions options() {
+    return ClientOptions.DEFAULT.withCallTimeout(timeout).withTrust(tls.trust());
+  }
+
+  private ParleyClient telling(ParleyClient client) {
+    PrintWriter err = spec.commandLine().getErr();
+    return telling(client, notice -> err.println("parley: " + notice));
+  }
+
+  private static ParleyClient telling(ParleyClient client, Consumer<String> reader) {
+    client.onConnection(new ConnectionNotices(reader));
+    return client;
+  }
+
+  private ParleyClient connect(String frontends, ClientOptions options) {
+    return usable(() -> ParleyClient.connect(frontends, options));
+  }
+
+  private String target() {
+    if (server == null) {
+      try {
+        server = DefaultCluster.ofThisProcess().frontends(tls);
+        isDefault = true;
+      } catch (ConfigException e) {
+        throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
+      }
+    }
+    return server;
+  }
+
+  private <T> T usable(Supplier<T> ofTarget) {
+    try {
+      return ofTarget.get();
+    } catch (IllegalArgumentException e) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(),
+          (isDefault ? DefaultCluster.VARIABLE : "--server") + ": " + e.getMessage(),
+          e);
+    }
+  }
+
+  public Duration timeout() {
+    return timeout;
+  }
+}

@@ -1,0 +1,47 @@
+package parley.client.cli.shared;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import parley.common.config.OperatorKey;
+import picocli.CommandLine.Option;
+
+/**
+ * The option for the folder with a host's key. The key lets an operator of the host act for all
+ * users.
+ */
+public final class OperatorOption {
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description =
+          "On a host: its data folder, if it is not this installation's. It has the key that lets"
+              + " an operator act for any user.")
+  private Path data;
+
+  /** Finds the key of one of these frontends, if this process may read it. */
+  public Optional<OperatorKey> key(Set<String> frontends) throws IOException {
+    for (Path folder : folders()) {
+      for (OperatorKey key : OperatorKey.readable(folder)) {
+        if (frontends.contains(key.frontend())) {
+          return Optional.of(key);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<Path> folders() {
+    if (data != null) {
+      return List.of(data);
+    }
+    String home = System.getProperty("parley.home");
+    // The hosts of make run use the second folder.
+    return home == null
+        ? List.of()
+        : List.of(Path.of(home, "data"), Path.of(home, "data", "local"));
+  }
+}

@@ -1,0 +1,165 @@
+package parley.client.cli.shared;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import parley.client.v1.ConversationListener;
+import parley.client.v1.Conversations;
+import parley.client.v1.ParleyException;
+import parley.client.v1.Picture;
+import parley.client.v1.PostDetails;
+import parley.client.v1.PostDetails.Boost;
+import parley.common.terminal.Printable;
+
+/** Writes posts for people. For one thread at a time. */
+public final class PostPrinter {
+
+  private static final String NO_TIME = "no time";
+  private static final int REMEMBERED_MAX = 10_000;
+
+  private final DateTimeFormatter timeFormat;
+  private final Style style;
+  private final boolean showsIndexes;
+
+  /** The line to write if a shown post or boost is deleted, by index. Only for the newest ones. */
+  private final NavigableMap<Long, String> farewells = new TreeMap<>();
+
+  /**
+   * @param showsIndexes also shows what people need to answer a post: its index, and the author
+   *     that it answers
+   */
+  public PostPrinter(ZoneId zone, Style style, boolean showsIndexes) {
+    this.timeFormat = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(zone);
+    this.style = style;
+    this.showsIndexes = showsIndexes;
+  }
+
+  /**
+   * Creates a printer with this machine's time zone, and with colours if standard output is a
+   * terminal.
+   */
+  static PostPrinter here(boolean showsIndexes) {
+    return new PostPrinter(ZoneId.systemDefault(), Style.ofOut(), showsIndexes);
+  }
+
+  /** Reads a whole thread, and writes it with indexes. */
+  public static void showThread(Conversations conversations, long post, Consumer<String> lines)
+      throws InterruptedException, ParleyException {
+    PostPrinter printer = here(true);
+    Pages.thread(
+        conversations,
+        post,
+        above -> lines.accept(printer.format(above)),
+        asked -> lines.accept(printer.formatWhole(asked)),
+        reply -> lines.accept("  " + printer.format(reply)));
+  }
+
+  /** Writes the events of a home timeline. Reports a deleted post only if the post was shown. */
+  public ConversationListener writingTo(Consumer<String> lines) {
+    return new ConversationListener() {
+      @Override
+      public void onPost(PostDetails post) {
+        lines.accept(format(post));
+      }
+
+      @Override
+      public void onPostRemoved(String author, long index) {
+        String farewell = farewells.remove(index);
+        if (farewell != null) {
+          lines.accept(style.faint(farewell));
+        }
+      }
+
+      @Override
+      public void onAuthorRemoved(String author) {
+        lines.accept(style.faint(Printable.of(author) + " was deleted, with all posts"));
+      }
+    };
+  }
+
+  String format(PostDetails post) {
+    // Without indexes, lines look as in the first release, which had no warnings.
+    return format(post, showsIndexes ? teaser(post) : content(post));
+  }
+
+  /** Writes a post that the reader has asked for, with the text behind its warning. */
+  private String formatWhole(PostDetails post) {
+    String warning = post.warning().isEmpty() ? "" : post.warning() + ": ";
+    return format(post, warning + content(post));
+  }
+
+  private String format(PostDetails post, String text) {
+    Optional<Boost> boost = post.boost();
+    Optional<Instant> time = boost.isPresent() ? boost.get().time() : post.post().time();
+    String author = Printable.of(post.post().author());
+    remember(post.post().index(), time, author + " deleted this post");
+    StringBuilder who = new StringBuilder(author);
+    if (showsIndexes && !post.replyToAuthor().isEmpty()) {
+      who.append(", to ").append(Printable.of(post.replyToAuthor()));
+    }
+    if (boost.isPresent()) {
+      String user = Printable.of(boost.get().user());
+      who.append(", boosted by ").append(user);
+      remember(boost.get().index(), time, user + " no longer boosts this post");
+    }
+    return line(time, post, who.toString(), text);
+  }
+
+  /** Writes that something was done, and to which post. */
+  String format(Optional<Instant> time, String what, Optional<PostDetails> post) {
+    return post.map(about -> line(time, about, what, teaser(about)))
+        .orElseGet(() -> style.faint(shown(time)) + " " + style.strong(what));
+  }
+
+  private String line(Optional<Instant> time, PostDetails post, String who, String text) {
+    return style.faint(shown(time))
+        + " "
+        + (showsIndexes ? post.post().index() + " " : "")
+        + style.strong(who + ":")
+        + " "
+        + Printable.of(text);
+  }
+
+  /** Returns the text and the descriptions of the pictures. */
+  private static String content(PostDetails post) {
+    StringBuilder content = new StringBuilder(post.post().text());
+    for (Picture picture : post.pictures()) {
+      content
+          .append(content.isEmpty() ? "" : " ")
+          .append(picture.description().isEmpty() ? "[picture" : "[picture: ")
+          .append(picture.description())
+          .append(']');
+    }
+    return content.toString();
+  }
+
+  private static String teaser(PostDetails post) {
+    return post.warning().isEmpty()
+        ? content(post)
+        : "%s [thread %d shows the text]".formatted(post.warning(), post.post().index());
+  }
+
+  private void remember(long index, Optional<Instant> time, String farewell) {
+    farewells.put(index, shown(time) + " " + farewell);
+    if (farewells.size() > REMEMBERED_MAX) {
+      farewells.pollFirstEntry();
+    }
+  }
+
+  private String shown(Optional<Instant> time) {
+    return "[" + time.map(this::shown).orElse(NO_TIME) + "]";
+  }
+
+  private String shown(Instant time) {
+    try {
+      return timeFormat.format(time);
+    } catch (DateTimeException beyondTheCalendar) {
+      return NO_TIME;
+    }
+  }
+}

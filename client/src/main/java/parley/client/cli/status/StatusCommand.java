@@ -1,0 +1,90 @@
+package parley.client.cli.status;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import parley.client.ClusterProbe;
+import parley.client.ClusterStatus;
+import parley.client.cli.shared.ExitCode;
+import parley.client.cli.shared.Seconds;
+import parley.client.cli.shared.Style;
+import parley.client.cli.shared.UserError;
+import parley.common.terminal.Terminals;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows the state of all hosts at a glance: the primary, lagging replicas, and missing hosts. */
+@Command(
+    name = "status",
+    description = {
+      "Shows the state of each host.",
+      "Columns: role; lag: commands behind the primary; memory: used for users and follows; data:"
+          + " size on disk; disk free; sync: time of a write to the log; ZooKeeper's role; and"
+          + " version. Below: why the primary changed last, and any problems.",
+      "Exit status 0: a primary serves; 1: none does. Ctrl-C ends --watch, with exit status 0."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  parley status --conf zk-conf --watch",
+      "  parley status --server 10.0.0.1,10.0.0.2,10.0.0.3 --json"
+    },
+    mixinStandardHelpOptions = true)
+public final class StatusCommand implements Callable<Integer> {
+
+  private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J\u001b[3J";
+
+  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+  @Mixin private FrontendsOption frontends;
+
+  @Option(
+      names = "--watch",
+      arity = "0..1",
+      fallbackValue = "1",
+      paramLabel = "SECONDS",
+      converter = Seconds.class,
+      description = "Refresh every SECONDS seconds (${FALLBACK-VALUE}).")
+  private Duration pause;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "5",
+      converter = Seconds.class,
+      description = "Seconds to wait for each host (${DEFAULT-VALUE}).")
+  private Duration timeout;
+
+  @Option(names = "--json", description = "Print an object instead of the table.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws UserError {
+    try (ClusterProbe probe = frontends.probe()) {
+      return pause == null ? show(probe, "") : watch(probe);
+    }
+  }
+
+  private int watch(ClusterProbe probe) {
+    // On a terminal, each table replaces the last one.
+    String before = Terminals.isOut() && !json ? CLEAR_SCREEN : "";
+    try {
+      int exitCode = show(probe, before);
+      while (!spec.commandLine().getOut().checkError()) {
+        Thread.sleep(pause.toMillis());
+        exitCode = show(probe, before);
+      }
+      return exitCode;
+    } catch (InterruptedException ctrlC) {
+      // People end the command with Ctrl-C.
+      return ExitCode.OK;
+    }
+  }
+
+  private int show(ClusterProbe probe, String before) {
+    ClusterStatus status = probe.status(timeout);
+    String shown = json ? StatusJson.of(status) : new StatusTable(Style.ofOut()).of(status);
+    spec.commandLine().getOut().println(before + shown);
+    return status.primary().isPresent() ? ExitCode.OK : ExitCode.FAILURE;
+  }
+}

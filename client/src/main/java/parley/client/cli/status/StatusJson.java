@@ -1,0 +1,78 @@
+package parley.client.cli.status;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import parley.client.ClusterStatus;
+import parley.client.ClusterStatus.Host;
+import parley.client.ClusterStatus.Replica;
+import parley.client.cli.shared.Json;
+
+/** Writes a cluster's status as one JSON object, without unknown fields. */
+final class StatusJson {
+
+  private record ClusterFields(
+      Integer primary, long users, long posts, ChangeFields lastChange, List<HostFields> hosts) {}
+
+  private record ChangeFields(String time, String text) {}
+
+  private record HostFields(
+      String frontend,
+      boolean reachable,
+      String problem,
+      Integer host,
+      String role,
+      Long epoch,
+      Long appliedIndex,
+      Long lag,
+      Long committedSlot,
+      Long sessions,
+      Integer memoryPercent,
+      Long dataBytes,
+      Long diskFreeBytes,
+      Integer syncMicros,
+      Long picturesToCopy,
+      String zooKeeper,
+      String version) {}
+
+  private StatusJson() {}
+
+  static String of(ClusterStatus cluster) {
+    return Json.of(
+        new ClusterFields(
+            cluster.primary().map(Host::id).orElse(null),
+            cluster.users(),
+            cluster.posts(),
+            cluster
+                .lastChange()
+                .map(change -> new ChangeFields(change.time().toString(), change.text()))
+                .orElse(null),
+            cluster.hosts().stream().map(host -> fields(cluster, host)).toList()));
+  }
+
+  private static HostFields fields(ClusterStatus cluster, Host host) {
+    Optional<Replica> replica = host.replica();
+    return new HostFields(
+        host.frontend().toString(),
+        replica.isPresent(),
+        host.problem().isEmpty() ? null : host.problem(),
+        host.id() == 0 ? null : host.id(),
+        orNull(replica, Replica::role),
+        orNull(replica, Replica::epoch),
+        orNull(replica, Replica::appliedIndex),
+        cluster.lag(host).orElse(null),
+        orNull(replica, Replica::committedSlot),
+        orNull(replica, Replica::sessions),
+        orNull(replica, Replica::memoryPercent),
+        orNull(replica, Replica::dataBytes),
+        host.diskFreeBytes() == 0 ? null : host.diskFreeBytes(),
+        orNull(replica, Replica::syncMicros),
+        orNull(replica, Replica::picturesToCopy),
+        host.zooKeeper().isEmpty() ? null : host.zooKeeper(),
+        orNull(replica, Replica::version));
+  }
+
+  private static <T> T orNull(Optional<Replica> replica, Function<Replica, T> field) {
+    return replica.map(field).orElse(null);
+  }
+}

@@ -1,0 +1,153 @@
+package parley.client.cli.status;
+
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import parley.client.ClusterStatus;
+import parley.client.ClusterStatus.Host;
+import parley.client.ClusterStatus.Replica;
+import parley.client.cli.shared.Style;
+import parley.common.terminal.Printable;
+
+/**
+ * Writes a cluster's status as text: one line for each host, then lines about the whole cluster,
+ * then all problems.
+ */
+final class StatusTable {
+
+  private static final List<String> HEADER =
+      List.of(
+          "host",
+          "address",
+          "role",
+          "lag",
+          "memory",
+          "data",
+          "disk free",
+          "sync",
+          "zookeeper",
+          "version");
+  private static final String NO_ANSWER = "no answer";
+  private static final String NOTHING = "-";
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
+  private static final List<String> UNITS = List.of("B", "KB", "MB", "GB", "TB");
+
+  private final Style style;
+
+  StatusTable(Style style) {
+    this.style = style;
+  }
+
+  String of(ClusterStatus cluster) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(HEADER);
+    cluster.hosts().forEach(host -> rows.add(row(cluster, host)));
+    int[] widths = widths(rows);
+    List<String> lines = new ArrayList<>();
+    lines.add(style.faint(line(HEADER, widths)));
+    for (int i = 0; i < cluster.hosts().size(); i++) {
+      lines.add(styled(line(rows.get(i + 1), widths), cluster.hosts().get(i)));
+    }
+    cluster
+        .primary()
+        .flatMap(Host::replica)
+        .ifPresent(
+            primary ->
+                lines.add(
+                    "%s, %s, %d online through hw2; epoch %d"
+                        .formatted(
+                            count(cluster.users(), "user"),
+                            count(cluster.posts(), "post"),
+                            primary.sessions(),
+                            primary.epoch())));
+    cluster.lastChange().ifPresent(change -> lines.add(told(change)));
+    for (Host host : cluster.hosts()) {
+      host.replica()
+          .map(Replica::picturesToCopy)
+          .filter(pictures -> pictures > 0)
+          .ifPresent(pictures -> lines.add(name(host) + ": " + picturesToCopy(pictures)));
+      if (!host.problem().isEmpty()) {
+        lines.add(style.bad(name(host) + ": " + Printable.of(host.problem())));
+      }
+    }
+    return String.join(System.lineSeparator(), lines);
+  }
+
+  private static String count(long number, String what) {
+    return number + " " + what + (number == 1 ? "" : "s");
+  }
+
+  private static String picturesToCopy(long pictures) {
+    return String.format(Locale.ROOT, "%,d picture%s to copy", pictures, pictures == 1 ? "" : "s");
+  }
+
+  private static String told(ClusterStatus.Change change) {
+    return TIME.format(change.time().atZone(ZoneId.systemDefault())) + "  " + change.text();
+  }
+
+  private static String name(Host host) {
+    return "host " + (host.id() == 0 ? "at " + host.frontend().host() : host.id());
+  }
+
+  private static List<String> row(ClusterStatus cluster, Host host) {
+    Optional<Replica> replica = host.replica();
+    return List.of(
+        host.id() == 0 ? NOTHING : Integer.toString(host.id()),
+        host.frontend().host(),
+        replica.map(Replica::role).orElse(NO_ANSWER),
+        cluster.lag(host).map(lag -> Long.toString(lag)).orElse(NOTHING),
+        cell(replica, its -> its.memoryPercent() + "%"),
+        cell(replica, its -> size(its.dataBytes())),
+        host.diskFreeBytes() == 0 ? NOTHING : size(host.diskFreeBytes()),
+        cell(
+            replica.filter(its -> its.syncMicros() > 0),
+            its -> String.format(Locale.ROOT, "%.1f ms", its.syncMicros() / 1_000.0)),
+        host.zooKeeper().isEmpty() ? NOTHING : host.zooKeeper(),
+        cell(replica, Replica::version));
+  }
+
+  private static String cell(Optional<Replica> replica, Function<Replica, String> text) {
+    return replica.map(text).orElse(NOTHING);
+  }
+
+  private static String size(long bytes) {
+    double shown = bytes;
+    int unit = 0;
+    while (shown >= 1_000 && unit < UNITS.size() - 1) {
+      shown /= 1_000;
+      unit++;
+    }
+    return String.format(Locale.ROOT, shown < 10 && unit > 0 ? "%.1f " : "%.0f ", shown)
+        + UNITS.get(unit);
+  }
+
+  private static int[] widths(List<List<String>> rows) {
+    int[] widths = new int[HEADER.size()];
+    for (List<String> row : rows) {
+      for (int column = 0; column < row.size(); column++) {
+        widths[column] = Math.max(widths[column], row.get(column).length());
+      }
+    }
+    return widths;
+  }
+
+  private static String line(List<String> row, int[] widths) {
+    StringBuilder line = new StringBuilder();
+    for (int column = 0; column < row.size(); column++) {
+      line.append(String.format("%-" + (widths[column] + 2) + "s", row.get(column)));
+    }
+    return line.toString().stripTrailing();
+  }
+
+  private String styled(String line, Host host) {
+    if (host.replica().isEmpty()) {
+      return style.bad(line);
+    }
+    return host.replica().get().serving() ? style.strong(line) : line;
+  }
+}

@@ -1,0 +1,67 @@
+package parley.client.cli.status;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import parley.client.ServerAddress;
+import parley.client.cli.shared.DefaultCluster;
+import parley.client.cli.shared.ExitCode;
+import parley.client.cli.shared.Seconds;
+import parley.client.cli.shared.TlsOption;
+import parley.client.cli.shared.UserError;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Waits until frontends serve, for scripts. */
+@Command(
+    name = "wait",
+    description = {
+      "Waits until a frontend is ready.",
+      "Exit status 1: the address is not a frontend's; 4: none was ready in time."
+    },
+    footer = {"", "Example: parley wait --server 127.0.0.1,127.0.0.2 --all --timeout 30"},
+    mixinStandardHelpOptions = true)
+public final class WaitCommand implements Callable<Integer> {
+
+  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+
+  @Option(
+      names = "--server",
+      paramLabel = "HOST[:PORT],…",
+      converter = Servers.OfFrontends.class,
+      description = "The frontends. Default port: 3055, or 3057 with TLS. " + DefaultCluster.HELP)
+  private Servers servers;
+
+  @Mixin private TlsOption tls;
+
+  @Option(names = "--all", description = "Wait for all of them, not only for one.")
+  private boolean all;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "30",
+      converter = Seconds.class,
+      description = "Give up after this many seconds (${DEFAULT-VALUE}).")
+  private Duration timeout;
+
+  private List<ServerAddress> addresses() throws UserError {
+    return servers == null ? Servers.ofDefaultCluster(tls) : servers.addresses(tls.port());
+  }
+
+  @Override
+  public Integer call() throws InterruptedException, UserError {
+    try (ServingWatch watch = new ServingWatch(addresses(), tls.trust())) {
+      boolean serving = all ? watch.awaitAll(timeout) : watch.awaitAny(timeout);
+      if (!serving) {
+        spec.commandLine()
+            .getErr()
+            .println(
+                "parley: not ready after " + Seconds.shown(timeout) + ": " + watch.notServing());
+      }
+      return serving ? ExitCode.OK : ExitCode.UNREACHABLE;
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package parley.client.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import parley.client.ClusterStatus;
+import parley.client.ClusterStatus.Change;
+import parley.client.ClusterStatus.Host;
+import parley.client.ClusterStatus.Replica;
+import parley.client.ServerAddress;
+import parley.client.cli.shared.Style;
+
+class StatusTableTest {
+
+  private static final Replica PRIMARY =
+      new Replica("primary", true, 4, 1_200, 77, 3, 7, 1_234_567_890, 432, "1.2");
+  private static final Replica STANDBY =
+      new Replica("standby", false, 4, 1_195, 76, 0, 7, 950, 432, "1.2");
+  private static final ClusterStatus CLUSTER =
+      new ClusterStatus(
+          List.of(
+              host(1, "", "follower", 80_000_000_000L, PRIMARY),
+              host(2, "", "leader", 80_000_000_000L, STANDBY),
+              host(3, "the disk is full", "", 4_096, null)),
+          10,
+          1_100,
+          Optional.of(new Change(Instant.EPOCH, "Host 1 leads: host 3 had ended.")));
+
+  @Test
+  void oneLineForEachHostThenWhatConcernsAllThenWhatIsWrong() {
+    List<String> lines = new StatusTable(Style.PLAIN).of(CLUSTER).lines().toList();
+    assertThat(lines.subList(0, 4).stream().map(StatusTableTest::cells))
+        .containsExactly(
+            List.of(
+                "host",
+                "address",
+                "role",
+                "lag",
+                "memory",
+                "data",
+                "disk free",
+                "sync",
+                "zookeeper",
+                "version"),
+            List.of(
+                "1",
+                "127.0.0.1",
+                "primary",
+                "0",
+                "7%",
+                "1.2 GB",
+                "80 GB",
+                "0.4 ms",
+                "follower",
+                "1.2"),
+            List.of(
+                "2",
+                "127.0.0.2",
+                "standby",
+                "5",
+                "7%",
+                "950 B",
+                "80 GB",
+                "0.4 ms",
+                "leader",
+                "1.2"),
+            List.of("3", "127.0.0.3", "no answer", "-", "-", "-", "4.1 KB", "-", "-", "-"));
+    assertThat(lines.get(4)).isEqualTo("10 users, 1100 posts, 3 online through hw2; epoch 4");
+    assertThat(lines.get(5)).endsWith("Host 1 leads: host 3 had ended.");
+    assertThat(lines.subList(6, lines.size())).containsExactly("host 3: the disk is full");
+  }
+
+  @Test
+  void aWarningMakesNoHostLookDown() throws Exception {
+    String warning = "the certificate for clients expires on 2027-01-04";
+    Host warned = host(1, warning, "leader", 1, PRIMARY);
+    ClusterStatus cluster = new ClusterStatus(List.of(warned), 1, 1, Optional.empty());
+    List<String> lines = new StatusTable(Style.PLAIN).of(cluster).lines().toList();
+    assertThat(cells(lines.get(1))).startsWith("1", "127.0.0.1", "primary", "0");
+    assertThat(lines).last().isEqualTo("host 1: " + warning);
+    JsonNode json = new ObjectMapper().readTree(StatusJson.of(cluster)).path("hosts").path(0);
+    assertThat(json.path("reachable").asBoolean()).isTrue();
+    assertThat(json.path("problem").asText()).isEqualTo(warning);
+  }
+
+  @Test
+  void hostThatCopiesPicturesSaysHowManyItLacks() throws Exception {
+    Replica newcomer = new Replica("standby", false, 4, 1_195, 76, 0, 7, 950, 432, "1.2", 12_300);
+    Host full = host(3, "no room for pictures", "", 1, newcomer);
+    ClusterStatus cluster =
+        new ClusterStatus(List.of(host(1, "", "", 1, PRIMARY), full), 1, 1, Optional.empty());
+    assertThat(new StatusTable(Style.PLAIN).of(cluster).lines().skip(4))
+        .containsExactly("host 3: 12,300 pictures to copy", "host 3: no room for pictures");
+    JsonNode hosts = new ObjectMapper().readTree(StatusJson.of(cluster)).path("hosts");
+    assertThat(hosts.path(0).path("picturesToCopy").asLong(-1)).isZero();
+    assertThat(hosts.path(1).path("picturesToCopy").asLong()).isEqualTo(12_300);
+  }
+
+  @Test
+  void coloursAreAroundTheLines() {
+    String plain = new StatusTable(Style.PLAIN).of(CLUSTER);
+    String coloured = new StatusTable(Style.COLOURED).of(CLUSTER);
+    assertThat(coloured).contains("\u001b[31m").isNotEqualTo(plain);
+    assertThat(coloured.replaceAll("\u001b\\[\\d+m", "")).isEqualTo(plain);
+  }
+
+  @Test
+  void withoutAPrimaryNobodyLags() {
+    Host standby = host(2, "", "leader", 1, STANDBY);
+    ClusterStatus cluster = new ClusterStatus(List.of(standby), 0, 0, Optional.empty());
+    assertThat(cluster.primary()).isEmpty();
+    assertThat(cluster.lag(standby)).isEmpty();
+  }
+
+  @Test
+  void primaryOfAnEarlierEpochIsNone() {
+    Host deposed = host(1, "", "", 1, PRIMARY);
+    Host next = host(2, "", "", 1, new Replica("primary", true, 5, 12, 2, 1, 1, 1, 1, ""));
+    ClusterStatus cluster = new ClusterStatus(List.of(deposed, next), 0, 0, Optional.empty());
+    assertThat(cluster.primary()).contains(next);
+  }
+
+  @Test
+  void jsonLeavesOutWhatIsUnknown() throws Exception {
+    JsonNode cluster = new ObjectMapper().readTree(StatusJson.of(CLUSTER));
+    assertThat(cluster.path("primary").asInt()).isEqualTo(1);
+    JsonNode standby = cluster.path("hosts").path(1);
+    assertThat(standby.path("lag").asInt()).isEqualTo(5);
+    assertThat(standby.path("zooKeeper").asText()).isEqualTo("leader");
+    assertThat(standby.has("problem")).isFalse();
+    JsonNode gone = cluster.path("hosts").path(2);
+    assertThat(gone.path("reachable").asBoolean(true)).isFalse();
+    assertThat(gone.has("role")).isFalse();
+    assertThat(gone.path("problem").asText()).isEqualTo("the disk is full");
+  }
+
+  private static List<String> cells(String line) {
+    return List.of(line.split("\\s{2,}"));
+  }
+
+  private static Host host(int id, String problem, String peer, long diskFree, Replica replica) {
+    ServerAddress frontend = new ServerAddress("127.0.0." + id, 3055);
+    return new Host(frontend, id, problem, peer, diskFree, Optional.ofNullable(replica));
+  }
+}
