@@ -28,6 +28,14 @@ class ArchitectureTest {
           .because("each package can then be read by itself; hand in an interface instead");
 
   @ArchTest
+  static final ArchRule noCyclesBetweenInnerPackages =
+      slices()
+          .matching("parley.frontend.(**)")
+          .should()
+          .beFreeOfCycles()
+          .because("what the methods of v1 share belongs in .v1.steps");
+
+  @ArchTest
   static final ArchRule pureOfTheNetwork =
       noClasses()
           .that()

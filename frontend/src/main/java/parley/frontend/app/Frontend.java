@@ -51,7 +51,7 @@ import parley.frontend.replicas.TimelineTail;
 import parley.frontend.v1.ClusterMethods;
 import parley.frontend.v1.HomeTimelineMessages;
 import parley.frontend.v1.ParleyService;
-import parley.frontend.v1.PictureUploads;
+import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.web.Web;
 import parley.frontend.web.WebSettings;
 
@@ -218,6 +218,8 @@ public final class Frontend implements AutoCloseable {
             services,
             new ClusterMethods(cluster, host, addresses, pages),
             new PictureUploads(
+                loop,
+                services,
                 transcoder,
                 new PictureSender(loop, replicas),
                 (long) settings.picturesDayMb() << 20));

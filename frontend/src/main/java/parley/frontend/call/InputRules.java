@@ -113,6 +113,20 @@ public record InputRules(int nameBytesMax, int textBytesMax) {
     }
   }
 
+  /** Refuses an index at which no command can stand. */
+  public static void checkIndex(String what, long index) throws InvalidInput {
+    if (index < 1) {
+      throw new InvalidInput(what, "the %s is %d; indexes start at 1".formatted(what, index));
+    }
+  }
+
+  /** Does the same for a value in which 0 stands for none. */
+  public static void checkIndexIfAny(String what, long index) throws InvalidInput {
+    if (index != 0) {
+      checkIndex(what, index);
+    }
+  }
+
   private static void checkBytes(String what, String text, int max) throws InvalidInput {
     // A char takes at most three bytes, so most texts need no counting.
     if (text.length() * 3 > max) {

@@ -40,7 +40,7 @@ public final class ReplicaReader {
   public static final int NAMES_MAX = 10_000;
 
   /** The limit for users in one question, by name or id. */
-  static final int PROFILES_MAX = 1_000;
+  public static final int PROFILES_MAX = 1_000;
 
   private final FrontendLoop loop;
   private final Replicas replicas;

@@ -7,6 +7,9 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.CommandLane;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.proto.v1.FollowUserRequest;
@@ -22,11 +25,14 @@ import parley.proto.v1.UnfollowUserResponse;
 final class FollowMethods {
   private final FrontendServices services;
   private final ReadBarrier readings;
+  private final Pages pages;
   private final UserMethods userMethods;
 
-  FollowMethods(FrontendServices services, ReadBarrier readings, UserMethods userMethods) {
+  FollowMethods(
+      FrontendServices services, ReadBarrier readings, Pages pages, UserMethods userMethods) {
     this.services = services;
     this.readings = readings;
+    this.pages = pages;
     this.userMethods = userMethods;
   }
 
@@ -97,7 +103,7 @@ final class FollowMethods {
               switch (outcome) {
                 // One of the two does not exist. If it is not the first, it is the other.
                 case INVALID_USER ->
-                    readings.whenKnown(call, () -> CallError.noUser(other).end(call), user);
+                    readings.whenExisting(call, user, () -> CallError.noUser(other).end(call));
                 case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
                 default -> call.reply(response.apply(outcome == Outcome.DONE));
               }
@@ -111,13 +117,11 @@ final class FollowMethods {
     String user = request.getUser();
     services.rules().checkAsked("user", user);
     int size = PageSize.of(request.getPageSize());
-    if (request.getPageToken().isEmpty()) {
-      readings.whenCurrent(call, () -> readFollowees(call, user, 0, size));
-      return;
-    }
-    ResumeToken.Place token = ResumeToken.FOLLOWEES.read("page_token", request.getPageToken());
-    readings.whenReached(
-        token, token.numbers()[0], call, () -> readFollowees(call, user, token.numbers()[0], size));
+    pages.whenResumed(
+        call,
+        ResumeToken.FOLLOWEES,
+        request.getPageToken(),
+        from -> readFollowees(call, user, from, size));
   }
 
   private void readFollowees(
@@ -130,25 +134,25 @@ final class FollowMethods {
             services.timeline().appliedIndex(),
             behindIndex,
             size,
-            ReadBarrier.asker(
-                call,
-                new NamedUser("user", user),
-                userPage ->
-                    userMethods.read(
-                        call,
-                        userPage.names(),
-                        List.of(),
-                        "",
-                        found -> {
-                          ListFolloweesResponse.Builder page =
-                              ListFolloweesResponse.newBuilder().addAllUsers(found);
-                          if (userPage.more()) {
-                            page.setNextPageToken(
-                                ResumeToken.FOLLOWEES.of(
-                                    services.timeline().cluster(), userPage.next()));
-                          }
-                          call.reply(page.build());
-                        })));
+            new NamedUser("user", user)
+                .callback(
+                    call,
+                    userPage ->
+                        userMethods.read(
+                            call,
+                            userPage.names(),
+                            List.of(),
+                            "",
+                            found -> {
+                              ListFolloweesResponse.Builder page =
+                                  ListFolloweesResponse.newBuilder().addAllUsers(found);
+                              if (userPage.more()) {
+                                page.setNextPageToken(
+                                    ResumeToken.FOLLOWEES.of(
+                                        services.timeline().cluster(), userPage.next()));
+                              }
+                              call.reply(page.build());
+                            })));
   }
 
   void listFollowers(UnaryCall<?, ListFollowersResponse> call, ListFollowersRequest request)
@@ -156,13 +160,11 @@ final class FollowMethods {
     String user = request.getUser();
     services.rules().checkAsked("user", user);
     int size = PageSize.of(request.getPageSize());
-    if (request.getPageToken().isEmpty()) {
-      readings.whenCurrent(call, () -> readFollowers(call, user, 0, size));
-      return;
-    }
-    ResumeToken.Place token = ResumeToken.FOLLOWERS.read("page_token", request.getPageToken());
-    readings.whenReached(
-        token, token.numbers()[1], call, () -> readFollowers(call, user, token.numbers()[0], size));
+    pages.whenResumed(
+        call,
+        ResumeToken.FOLLOWERS,
+        request.getPageToken(),
+        from -> readFollowers(call, user, from, size));
   }
 
   private void readFollowers(
@@ -176,19 +178,19 @@ final class FollowMethods {
             index,
             from,
             size,
-            ReadBarrier.asker(
-                call,
-                new NamedUser("user", user),
-                found -> {
-                  ListFollowersResponse.Builder page =
-                      ListFollowersResponse.newBuilder()
-                          .addAllUsers(UserMethods.encode(found.profiles()));
-                  if (found.more()) {
-                    page.setNextPageToken(
-                        ResumeToken.FOLLOWERS.of(
-                            services.timeline().cluster(), found.next(), index));
-                  }
-                  call.reply(page.build());
-                }));
+            new NamedUser("user", user)
+                .callback(
+                    call,
+                    found -> {
+                      ListFollowersResponse.Builder page =
+                          ListFollowersResponse.newBuilder()
+                              .addAllUsers(UserMethods.encode(found.profiles()));
+                      if (found.more()) {
+                        page.setNextPageToken(
+                            ResumeToken.FOLLOWERS.of(
+                                services.timeline().cluster(), found.next(), index));
+                      }
+                      call.reply(page.build());
+                    }));
   }
 }

@@ -9,6 +9,11 @@ import parley.frontend.delivery.Selection;
 import parley.frontend.delivery.Subscriber;
 import parley.frontend.delivery.Subscription;
 import parley.frontend.delivery.TimelineEvent;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OpeningStream;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.UserNames;
 import parley.proto.v1.WatchHomeTimelineRequest;
 
 /**
@@ -54,9 +59,8 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
   }
 
   @Override
-  void onFirst(WatchHomeTimelineRequest request) throws InvalidInput {
-    user = new NamedUser("user", request.getUser());
-    services.rules().checkAsked(user.field(), user.name());
+  protected void onFirst(WatchHomeTimelineRequest request) throws InvalidInput {
+    user = NamedUser.checked(services.rules(), "user", request.getUser());
     selection =
         new Selection(
             false, request.getFewerReplies(), request.getWithBoosts(), request.getWithOwn());
@@ -67,22 +71,27 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
     } else {
       ResumeToken.Place cursor = ResumeToken.CURSOR.read("cursor", request.getCursor());
       long index = cursor.numbers()[0];
-      readings.whenReached(cursor, index, this, () -> enter(user, account -> readFollowees(index)));
+      readings.whenReached(
+          this,
+          cursor.field(),
+          cursor.cluster(),
+          index,
+          () -> enter(user, account -> readFollowees(index)));
     }
   }
 
   @Override
-  void onFurther(WatchHomeTimelineRequest request) {
+  protected void onFurther(WatchHomeTimelineRequest request) {
     throw new IllegalStateException("a message has come that was not requested");
   }
 
   @Override
-  void onLast() {
+  protected void onLast() {
     // Every such call begins with a half-close.
   }
 
   @Override
-  void onEnd() {
+  protected void onEnd() {
     openWatches.remove(this);
     if (subscription != null) {
       services.timeline().fanout().close(subscription);
@@ -160,8 +169,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
   }
 
   private void readFollowees(long index) {
-    services.readFollowees(
-        user.name(), ReadBarrier.asker(this, user, followees -> open(followees, index)));
+    services.readFollowees(user.name(), user.callback(this, followees -> open(followees, index)));
   }
 
   private void open(Followees followees, long index) {

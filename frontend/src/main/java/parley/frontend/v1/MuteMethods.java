@@ -5,6 +5,8 @@ import java.util.function.Function;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.proto.v1.ListMutedRequest;
@@ -23,11 +25,13 @@ final class MuteMethods {
 
   private final FrontendServices services;
   private final ReadBarrier readings;
+  private final Pages pages;
   private final FollowMethods follows;
 
-  MuteMethods(FrontendServices services, ReadBarrier readings, FollowMethods follows) {
+  MuteMethods(FrontendServices services, ReadBarrier readings, Pages pages, FollowMethods follows) {
     this.services = services;
     this.readings = readings;
+    this.pages = pages;
     this.follows = follows;
   }
 
@@ -80,16 +84,10 @@ final class MuteMethods {
   }
 
   void list(UnaryCall<?, ListMutedResponse> call, ListMutedRequest request) throws InvalidInput {
-    NamedUser user = new NamedUser("user", request.getUser());
-    services.rules().checkAsked(user.field(), user.name());
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     int size = PageSize.of(request.getPageSize());
-    if (request.getPageToken().isEmpty()) {
-      readings.whenCurrent(call, () -> readPage(call, user, 0, size));
-      return;
-    }
-    ResumeToken.Place token = ResumeToken.MUTED.read("page_token", request.getPageToken());
-    readings.whenReached(
-        token, token.numbers()[1], call, () -> readPage(call, user, token.numbers()[0], size));
+    pages.whenResumed(
+        call, ResumeToken.MUTED, request.getPageToken(), from -> readPage(call, user, from, size));
   }
 
   private void readPage(UnaryCall<?, ListMutedResponse> call, NamedUser user, long from, int size) {
@@ -111,9 +109,8 @@ final class MuteMethods {
                   index,
                   from,
                   size,
-                  ReadBarrier.asker(
+                  user.callback(
                       call,
-                      user,
                       found -> {
                         ListMutedResponse.Builder page =
                             ListMutedResponse.newBuilder()

@@ -6,6 +6,8 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.Command.React;
 import parley.log.PostingKind;
@@ -19,31 +21,33 @@ import parley.proto.v1.Post;
 final class NotificationMethods {
   private final FrontendServices services;
   private final ReadBarrier readings;
+  private final Pages pages;
   private final PostDetails details;
   private final UnreadCount unreadCount;
 
   NotificationMethods(
       FrontendServices services,
       ReadBarrier readings,
+      Pages pages,
       PostDetails details,
       UnreadCount unreadCount) {
     this.services = services;
     this.readings = readings;
+    this.pages = pages;
     this.details = details;
     this.unreadCount = unreadCount;
   }
 
   void list(UnaryCall<?, ListNotificationsResponse> call, ListNotificationsRequest request)
       throws InvalidInput {
-    NamedUser user = new NamedUser("user", request.getUser());
-    services.rules().checkAsked(user.field(), user.name());
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     int size = PageSize.of(request.getPageSize());
     List<Kind> kinds = request.getKindsList();
     if (kinds.contains(Kind.KIND_UNSPECIFIED) || kinds.contains(Kind.UNRECOGNIZED)) {
       throw new InvalidInput(
           "kinds", "the kinds can be REPLY, MENTION, LIKED, BOOSTED and FOLLOWED");
     }
-    readings.whenHere(
+    pages.whenHere(
         call,
         ResumeToken.NOTIFICATIONS,
         request.getPageToken(),

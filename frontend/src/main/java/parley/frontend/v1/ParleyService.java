@@ -11,6 +11,12 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.ServiceBuilder;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.v1.pictures.PictureMethods;
+import parley.frontend.v1.pictures.PictureUploads;
+import parley.frontend.v1.pictures.UploadedPictures;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.UserNames;
 import parley.proto.v1.ParleyGrpc;
 
 /** Connects each method of {@code parley.v1.Parley} with the class that answers it. */
@@ -21,7 +27,6 @@ public final class ParleyService {
   private final FrontendServices services;
   private final ClusterMethods cluster;
   private final PictureUploads uploads;
-  private final UploadPlaces uploadPlaces = new UploadPlaces();
   private final ReadBarrier readings;
   private final UserNames userNames;
   private final Set<HomeTimelineWatch> openWatches = new LinkedHashSet<>();
@@ -43,33 +48,33 @@ public final class ParleyService {
   /** Starts the timers. Call it before the loop starts, or on the loop. */
   public void start() {
     loop.every(CURSOR_MS, () -> openWatches.forEach(HomeTimelineWatch::tick));
-    loop.every(CURSOR_MS, () -> uploadPlaces.tick(System.nanoTime()));
+    uploads.start();
   }
 
   /** Returns the service for the server. */
   public ServerServiceDefinition definition() {
     ResentPostLookup resentPostLookup = new ResentPostLookup(services, readings);
+    PostDetails details = new PostDetails(services);
+    Pages pages = new Pages(services, readings, details);
     Passwords passwords = new Passwords(loop);
     UploadedPictures uploadedPictures = new UploadedPictures(services, readings);
     PictureMethods pictureMethods = new PictureMethods(services, readings, uploadedPictures);
-    UserMethods userMethods = new UserMethods(services, readings, uploadedPictures, passwords);
+    UserMethods userMethods =
+        new UserMethods(services, readings, pages, uploadedPictures, passwords);
     SignInMethods signInMethods = new SignInMethods(services, readings, passwords);
-    FollowMethods followMethods = new FollowMethods(services, readings, userMethods);
-    MuteMethods mutes = new MuteMethods(services, readings, followMethods);
+    FollowMethods followMethods = new FollowMethods(services, readings, pages, userMethods);
+    MuteMethods mutes = new MuteMethods(services, readings, pages, followMethods);
     PostMethods posts = new PostMethods(services, readings, uploadedPictures, resentPostLookup);
-    PostDetails details = new PostDetails(services);
-    PostPages pages = new PostPages(services, details);
     TimelineMethods timelineMethods = new TimelineMethods(services, readings, pages);
-    SearchMethods searchMethods = new SearchMethods(services, readings, pages);
+    SearchMethods searchMethods = new SearchMethods(services, pages);
     UnreadCount unreadCount = new UnreadCount(services);
     NotificationMethods notificationMethods =
-        new NotificationMethods(services, readings, details, unreadCount);
+        new NotificationMethods(services, readings, pages, details, unreadCount);
     Inboxes inboxes = new Inboxes(loop, unreadCount);
     services.timeline().onNotices(inboxes);
     ReactionMethods reactions = new ReactionMethods(services, readings);
-    ReactionListMethods reactionLists =
-        new ReactionListMethods(services, readings, pages, userMethods);
-    ThreadMethods threadMethods = new ThreadMethods(services, readings, details);
+    ReactionListMethods reactionLists = new ReactionListMethods(services, pages, userMethods);
+    ThreadMethods threadMethods = new ThreadMethods(services, readings, pages, details);
     return new ServiceBuilder(ParleyGrpc.getServiceDescriptor(), loop, services)
             .unary(ParleyGrpc.getCreateUserMethod(), refusing(userMethods::create))
             .unary(ParleyGrpc.getGetUserMethod(), refusing(userMethods::get))
@@ -115,16 +120,7 @@ public final class ParleyService {
             .stream(
                 ParleyGrpc.getAddPictureMethod(),
                 ParleyGrpc.getAddPictureMethod().getResponseMarshaller(),
-                call ->
-                    new PictureUpload(
-                        services,
-                        readings,
-                        userNames,
-                        uploadedPictures,
-                        uploads,
-                        uploadPlaces,
-                        loop,
-                        call))
+                call -> uploads.open(userNames, call))
             .stream(
                 ParleyGrpc.getWatchHomeTimelineMethod(),
                 new EncodedMarshaller(),

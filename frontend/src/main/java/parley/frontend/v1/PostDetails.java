@@ -77,11 +77,6 @@ final class PostDetails {
                 () -> {}));
   }
 
-  /** Passes on the same posts with their details. */
-  void add(PendingCall call, Viewer viewer, List<Post> posts, Consumer<List<Post>> then) {
-    read(call, viewer, posts, detailed -> then.accept(posts.stream().map(detailed).toList()));
-  }
-
   private static List<React.Kind> visible(Viewer viewer) {
     if (!viewer.isSomebody()) {
       return List.of();

@@ -6,11 +6,11 @@ import java.util.List;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.replicas.IndexedPost;
+import parley.frontend.v1.pictures.PictureMethods;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.TextLinks;
 import parley.proto.v1.Boost;
-import parley.proto.v1.Picture;
 import parley.proto.v1.Post;
 
 /** Converts posts between {@code parley.v1} and the log. */
@@ -65,7 +65,7 @@ final class PostMapping {
       boolean unlisted,
       String language)
       throws InvalidInput {
-    checkIndexIfAny(path + "reply_to", replyTo);
+    InputRules.checkIndexIfAny(path + "reply_to", replyTo);
     if (!language.isEmpty() && !More.isLanguage(language)) {
       throw new InvalidInput(
           path + "language",
@@ -85,27 +85,6 @@ final class PostMapping {
         .build();
   }
 
-  /**
-   * @throws InvalidInput if no post can have this index
-   */
-  static void checkIndex(long index) throws InvalidInput {
-    checkIndex("index", index);
-  }
-
-  /** Does the same for a field in which 0 stands for no post. */
-  static void checkIndexIfAny(String field, long index) throws InvalidInput {
-    if (index != 0) {
-      checkIndex(field, index);
-    }
-  }
-
-  /** Does the same for a field with another name. */
-  static void checkIndex(String field, long index) throws InvalidInput {
-    if (index < 1) {
-      throw new InvalidInput(field, "the %s is %d; indexes start at 1".formatted(field, index));
-    }
-  }
-
   /** Returns the fields that most posts lack: those beside the text. */
   static Post more(Command.Post post) {
     List<String> tags = TextLinks.tags(post.text());
@@ -119,22 +98,10 @@ final class PostMapping {
         .addAllMentions(more.mentions())
         .addAllTags(tags)
         .setWarning(more.warning())
-        .addAllPictures(more.pictures().stream().map(PostMapping::picture).toList())
+        .addAllPictures(more.pictures().stream().map(PictureMethods::encode).toList())
         .setSensitive(more.sensitive())
         .setUnlisted(more.unlisted())
         .setLanguage(more.language())
-        .build();
-  }
-
-  static Picture picture(parley.log.Picture picture) {
-    return Picture.newBuilder()
-        .setId(picture.upload())
-        .setName(picture.name())
-        .setWidth(picture.width())
-        .setHeight(picture.height())
-        .setDescription(picture.about())
-        .setBlurhash(picture.blurhash())
-        .setAnimated(picture.animated())
         .build();
   }
 

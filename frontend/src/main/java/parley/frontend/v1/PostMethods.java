@@ -17,6 +17,10 @@ import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pictures.UploadedPictures;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Outcome;
@@ -93,7 +97,7 @@ final class PostMethods {
               .formatted(shown.size(), Picture.EACH_MAX));
     }
     for (ShownPicture picture : shown) {
-      PostMapping.checkIndex("pictures.id", picture.getId());
+      InputRules.checkIndex("pictures.id", picture.getId());
       InputRules.checkDescription("pictures.description", picture.getDescription());
     }
     pictures.findUsable(
@@ -119,7 +123,7 @@ final class PostMethods {
     String author = request.getAuthor();
     long index = request.getIndex();
     services.rules().checkAsked("author", author);
-    PostMapping.checkIndex(index);
+    InputRules.checkIndex("index", index);
     CallError gone = CallError.noPost(author, index);
     readings.whenCurrent(
         call,
@@ -134,17 +138,17 @@ final class PostMethods {
               .posts(
                   PostQuery.newest(new PostQuery.Author(author), index),
                   1,
-                  ReadBarrier.asker(
-                      call,
-                      new NamedUser("author", author),
-                      newest -> {
-                        newest.posts().stream()
-                            .filter(post -> post.index() == index)
-                            .findFirst()
-                            .ifPresentOrElse(
-                                post -> remove(call, post, request.getKeepPictures(), gone),
-                                () -> gone.end(call));
-                      }));
+                  new NamedUser("author", author)
+                      .callback(
+                          call,
+                          newest -> {
+                            newest.posts().stream()
+                                .filter(post -> post.index() == index)
+                                .findFirst()
+                                .ifPresentOrElse(
+                                    post -> remove(call, post, request.getKeepPictures(), gone),
+                                    () -> gone.end(call));
+                          }));
         });
   }
 

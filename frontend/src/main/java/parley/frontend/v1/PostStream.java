@@ -8,6 +8,11 @@ import parley.frontend.call.StreamCall;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.OutcomeListener;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OpeningStream;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.UserNames;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Outcome;
@@ -64,7 +69,7 @@ final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResp
   }
 
   @Override
-  void onFirst(StreamPostsRequest message) throws InvalidInput {
+  protected void onFirst(StreamPostsRequest message) throws InvalidInput {
     requested--;
     if (!message.hasOpening()) {
       throw new InvalidInput("opening", "the first message must have an opening");
@@ -82,7 +87,7 @@ final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResp
   }
 
   @Override
-  void onFurther(StreamPostsRequest message) throws InvalidInput {
+  protected void onFurther(StreamPostsRequest message) throws InvalidInput {
     requested--;
     if (!message.hasPost()) {
       throw new InvalidInput("post", "each message after the first must have a post");
@@ -125,7 +130,7 @@ final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResp
   }
 
   @Override
-  void onLast() {
+  protected void onLast() {
     maybeEnd();
   }
 
@@ -160,7 +165,7 @@ final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResp
   }
 
   @Override
-  void onEnd() {
+  protected void onEnd() {
     services.budget().removeStream();
   }
 

@@ -2,8 +2,11 @@ package parley.frontend.v1;
 
 import java.util.List;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command.React;
 import parley.log.PostingKind;
 import parley.proto.v1.ListReactedPostsRequest;
@@ -18,25 +21,21 @@ import parley.proto.v1.Range;
  */
 final class ReactionListMethods {
   private final FrontendServices services;
-  private final ReadBarrier readings;
-  private final PostPages pages;
+  private final Pages pages;
   private final UserMethods userMethods;
 
-  ReactionListMethods(
-      FrontendServices services, ReadBarrier readings, PostPages pages, UserMethods userMethods) {
+  ReactionListMethods(FrontendServices services, Pages pages, UserMethods userMethods) {
     this.services = services;
-    this.readings = readings;
     this.pages = pages;
     this.userMethods = userMethods;
   }
 
   void listPosts(UnaryCall<?, ListReactedPostsResponse> call, ListReactedPostsRequest request)
       throws InvalidInput {
-    NamedUser user = new NamedUser("user", request.getUser());
-    services.rules().checkAsked(user.field(), user.name());
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     React.Kind kind = kind(request.getReactionValue());
     int size = PageSize.of(request.getPageSize());
-    readings.whenHere(
+    pages.whenHere(
         call,
         request.getViewer(),
         ResumeToken.REACTED_POSTS,
@@ -88,7 +87,7 @@ final class ReactionListMethods {
 
   void listReactors(UnaryCall<?, ListReactorsResponse> call, ListReactorsRequest request)
       throws InvalidInput {
-    PostMapping.checkIndex(request.getIndex());
+    InputRules.checkIndex("index", request.getIndex());
     Viewer.check(services.rules(), request.getViewer());
     React.Kind kind = kind(request.getReactionValue());
     if (kind == React.Kind.BOOKMARK) {
@@ -96,7 +95,7 @@ final class ReactionListMethods {
     }
     PostingKind list = kind == React.Kind.LIKE ? PostingKind.LIKES : PostingKind.BOOSTS;
     int size = PageSize.of(request.getPageSize());
-    readings.whenHere(
+    pages.whenHere(
         call,
         ResumeToken.REACTORS,
         request.getPageToken(),

@@ -3,6 +3,7 @@ package parley.frontend.v1;
 import java.util.List;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
@@ -11,6 +12,9 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command.React;
 import parley.log.Outcome;
 import parley.proto.v1.AddReactionRequest;
@@ -64,7 +68,7 @@ final class ReactionMethods {
                 case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
                 // One of the two was removed. If it is not the user, it is the author with all
                 // posts.
-                case INVALID_USER -> readings.whenKnown(call, () -> gone.end(call), user);
+                case INVALID_USER -> readings.whenExisting(call, user, () -> gone.end(call));
                 default -> gone.end(call);
               }
             });
@@ -115,7 +119,7 @@ final class ReactionMethods {
       throws InvalidInput {
     services.rules().checkAsked(user.field(), user.name());
     React.Kind kind = ReactionListMethods.kind(reaction);
-    PostMapping.checkIndex(index);
+    InputRules.checkIndex("index", index);
     readings.whenCurrent(
         call,
         () ->

@@ -10,6 +10,8 @@ import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 
 /**
  * Finds the earlier posts of one writer among the newest posts of its author. Clients need them
@@ -53,10 +55,9 @@ final class ResentPostLookup {
                         new PostQuery.Author(author),
                         Math.min(services.timeline().appliedIndex(), before.getAsLong() - 1)),
                     NEWEST,
-                    ReadBarrier.asker(
-                        call,
-                        new NamedUser("author", author),
-                        recent -> then.accept(bySequence(recent.posts(), writer)))));
+                    new NamedUser("author", author)
+                        .callback(
+                            call, recent -> then.accept(bySequence(recent.posts(), writer)))));
   }
 
   private static Map<Long, IndexedPost> bySequence(List<IndexedPost> posts, long writer) {

@@ -115,7 +115,7 @@ enum ResumeToken {
     return new Place(cluster, field, values);
   }
 
-  private static InvalidInput invalid(String field, String token) {
+  static InvalidInput invalid(String field, String token) {
     return new InvalidInput(
         field,
         "the %s %s is not valid: use one from a response"

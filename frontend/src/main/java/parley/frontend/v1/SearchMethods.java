@@ -9,6 +9,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PostQuery;
+import parley.frontend.v1.steps.NamedUser;
 import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.log.TextLinks;
@@ -29,12 +30,10 @@ final class SearchMethods {
   private static final int TAGS_MAX = 4;
 
   private final FrontendServices services;
-  private final ReadBarrier readings;
-  private final PostPages pages;
+  private final Pages pages;
 
-  SearchMethods(FrontendServices services, ReadBarrier readings, PostPages pages) {
+  SearchMethods(FrontendServices services, Pages pages) {
     this.services = services;
-    this.readings = readings;
     this.pages = pages;
   }
 
@@ -55,7 +54,7 @@ final class SearchMethods {
     NamedUser author = new NamedUser("author", request.getAuthor());
     boolean all = author.name().isEmpty();
     int size = PageSize.of(request.getPageSize());
-    readings.whenHere(
+    pages.whenHere(
         call,
         request.getViewer(),
         ResumeToken.SEARCH,
@@ -87,7 +86,7 @@ final class SearchMethods {
       throws InvalidInput {
     int size = PageSize.of(request.getPageSize());
     Wish wish = Wish.of(request);
-    readings.whenHere(
+    pages.whenHere(
         call,
         request.getViewer(),
         ResumeToken.TAG,

@@ -14,6 +14,9 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.proto.v1.ListTokensRequest;
@@ -139,8 +142,7 @@ final class SignInMethods {
   }
 
   void signOut(UnaryCall<?, SignOutResponse> call, SignOutRequest request) throws InvalidInput {
-    NamedUser user = new NamedUser("name", request.getName());
-    services.rules().checkAsked(user.field(), user.name());
+    NamedUser user = NamedUser.checked(services.rules(), "name", request.getName());
     if (!request.getEverywhere() && request.getTokenId().isEmpty() && own(call).isEmpty()) {
       if (call.caller().mayActAs(user.name())) {
         throw new InvalidInput("token_id", "the token_id is empty, and the call has no token");
@@ -180,8 +182,7 @@ final class SignInMethods {
 
   void listTokens(UnaryCall<?, ListTokensResponse> call, ListTokensRequest request)
       throws InvalidInput {
-    NamedUser user = new NamedUser("name", request.getName());
-    services.rules().checkAsked(user.field(), user.name());
+    NamedUser user = NamedUser.checked(services.rules(), "name", request.getName());
     readings.whenCurrent(
         call,
         () ->

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
@@ -13,6 +14,9 @@ import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.PostingKind;
 import parley.proto.v1.GetPostRequest;
@@ -27,16 +31,18 @@ final class ThreadMethods {
 
   private final FrontendServices services;
   private final ReadBarrier readings;
+  private final Pages pages;
   private final PostDetails details;
 
-  ThreadMethods(FrontendServices services, ReadBarrier readings, PostDetails details) {
+  ThreadMethods(FrontendServices services, ReadBarrier readings, Pages pages, PostDetails details) {
     this.services = services;
     this.readings = readings;
+    this.pages = pages;
     this.details = details;
   }
 
   void getPost(UnaryCall<?, Post> call, GetPostRequest request) throws InvalidInput {
-    PostMapping.checkIndex(request.getIndex());
+    InputRules.checkIndex("index", request.getIndex());
     Viewer.check(services.rules(), request.getViewer());
     readings.whenCurrent(
         call,
@@ -45,7 +51,8 @@ final class ThreadMethods {
                 call,
                 request.getIndex(),
                 post ->
-                    readings.withViewer(
+                    Viewer.find(
+                        services,
                         call,
                         request.getViewer(),
                         viewer ->
@@ -71,9 +78,8 @@ final class ThreadMethods {
         .posts(
             new PostQuery(new PostQuery.Everybody(), index - 1, index, false, WITH_BOOSTS),
             1,
-            ReadBarrier.asker(
+            NamedUser.NOBODY.callback(
                 call,
-                NamedUser.NOBODY,
                 found -> {
                   if (found.posts().isEmpty()) {
                     CallError.noPost(index).end(call);
@@ -85,15 +91,10 @@ final class ThreadMethods {
 
   void getThread(UnaryCall<?, GetThreadResponse> call, GetThreadRequest request)
       throws InvalidInput {
-    PostMapping.checkIndex(request.getIndex());
+    InputRules.checkIndex("index", request.getIndex());
     Viewer.check(services.rules(), request.getViewer());
-    if (request.getPageToken().isEmpty()) {
-      readings.whenCurrent(call, () -> readThread(call, request, 0));
-      return;
-    }
-    ResumeToken.Place token = ResumeToken.THREAD.read("page_token", request.getPageToken());
-    long behind = token.numbers()[0];
-    readings.whenReached(token, behind, call, () -> readThread(call, request, behind));
+    pages.whenResumed(
+        call, ResumeToken.THREAD, request.getPageToken(), from -> readThread(call, request, from));
   }
 
   /**
@@ -106,7 +107,8 @@ final class ThreadMethods {
         call,
         request.getIndex(),
         found ->
-            readings.withViewer(
+            Viewer.find(
+                services,
                 call,
                 request.getViewer(),
                 viewer -> {

@@ -1,11 +1,15 @@
 package parley.frontend.v1;
 
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.proto.v1.ListHomeTimelineRequest;
 import parley.proto.v1.ListHomeTimelineResponse;
@@ -26,9 +30,9 @@ import parley.proto.v1.MarkReadResponse;
 final class TimelineMethods {
   private final FrontendServices services;
   private final ReadBarrier readings;
-  private final PostPages pages;
+  private final Pages pages;
 
-  TimelineMethods(FrontendServices services, ReadBarrier readings, PostPages pages) {
+  TimelineMethods(FrontendServices services, ReadBarrier readings, Pages pages) {
     this.services = services;
     this.readings = readings;
     this.pages = pages;
@@ -36,14 +40,13 @@ final class TimelineMethods {
 
   void listPosts(UnaryCall<?, ListPostsResponse> call, ListPostsRequest request)
       throws InvalidInput {
-    NamedUser author = new NamedUser("author", request.getAuthor());
-    services.rules().checkAsked(author.field(), author.name());
+    NamedUser author = NamedUser.checked(services.rules(), "author", request.getAuthor());
     int size = PageSize.of(request.getPageSize());
     // A reader of one user's posts wants to see them, even if that user is muted.
     PostQuery.Filter filter =
         new PostQuery.Filter(
             "", request.getWithBoosts(), false, request.getWithoutReplies(), false);
-    readings.whenHere(
+    pages.whenHere(
         call,
         request.getViewer(),
         ResumeToken.POSTS,
@@ -68,10 +71,9 @@ final class TimelineMethods {
   void listHomeTimeline(
       UnaryCall<?, ListHomeTimelineResponse> call, ListHomeTimelineRequest request)
       throws InvalidInput {
-    NamedUser user = new NamedUser("user", request.getUser());
-    services.rules().checkAsked(user.field(), user.name());
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     int size = PageSize.of(request.getPageSize());
-    readings.whenHere(
+    pages.whenHere(
         call,
         ResumeToken.HOME_TIMELINE,
         request.getPageToken(),
@@ -112,8 +114,7 @@ final class TimelineMethods {
   }
 
   void markRead(UnaryCall<?, MarkReadResponse> call, MarkReadRequest request) throws InvalidInput {
-    NamedUser user = new NamedUser("user", request.getUser());
-    services.rules().checkAsked(user.field(), user.name());
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     Command.MarkRead read = read(user.name(), request);
     CommandLane commands =
         services.commands(
@@ -130,12 +131,12 @@ final class TimelineMethods {
   }
 
   private Command.MarkRead read(String user, MarkReadRequest request) throws InvalidInput {
-    PostMapping.checkIndexIfAny("notifications_index", request.getNotificationsIndex());
-    PostMapping.checkIndexIfAny("cleared_index", request.getClearedIndex());
+    InputRules.checkIndexIfAny("notifications_index", request.getNotificationsIndex());
+    InputRules.checkIndexIfAny("cleared_index", request.getClearedIndex());
     if (request.getNotificationsIndex() == 0 && request.getClearedIndex() == 0) {
-      PostMapping.checkIndex(request.getIndex());
+      InputRules.checkIndex("index", request.getIndex());
     }
-    PostMapping.checkIndexIfAny("index", request.getIndex());
+    InputRules.checkIndexIfAny("index", request.getIndex());
     return services.hasConversations()
         ? new Command.MarkRead(
             user, request.getIndex(), request.getNotificationsIndex(), request.getClearedIndex())
@@ -146,7 +147,7 @@ final class TimelineMethods {
       UnaryCall<?, ListPublicTimelineResponse> call, ListPublicTimelineRequest request)
       throws InvalidInput {
     int size = PageSize.of(request.getPageSize());
-    readings.whenHere(
+    pages.whenHere(
         call,
         request.getViewer(),
         ResumeToken.PUBLIC_TIMELINE,

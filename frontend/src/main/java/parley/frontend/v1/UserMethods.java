@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.CommandLane;
@@ -14,6 +15,11 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.pictures.PictureMethods;
+import parley.frontend.v1.pictures.UploadedPictures;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.Picture;
 import parley.log.PostingKind;
@@ -32,16 +38,19 @@ import parley.proto.v1.User;
 final class UserMethods {
   private final FrontendServices services;
   private final ReadBarrier readings;
+  private final Pages pages;
   private final UploadedPictures pictures;
   private final Passwords passwords;
 
   UserMethods(
       FrontendServices services,
       ReadBarrier readings,
+      Pages pages,
       UploadedPictures pictures,
       Passwords passwords) {
     this.services = services;
     this.readings = readings;
+    this.pages = pages;
     this.pictures = pictures;
     this.passwords = passwords;
   }
@@ -84,10 +93,9 @@ final class UserMethods {
   }
 
   void update(UnaryCall<?, User> call, UpdateUserRequest request) throws InvalidInput {
-    NamedUser user = new NamedUser("name", request.getName());
-    services.rules().checkAsked(user.field(), user.name());
+    NamedUser user = NamedUser.checked(services.rules(), "name", request.getName());
     services.rules().checkProfile(request.getDisplayName(), request.getAbout());
-    PostMapping.checkIndexIfAny("picture", request.getPicture());
+    InputRules.checkIndexIfAny("picture", request.getPicture());
     readings.whenCurrent(
         call,
         () ->
@@ -137,8 +145,7 @@ final class UserMethods {
 
   void delete(UnaryCall<?, DeleteUserResponse> call, DeleteUserRequest request)
       throws InvalidInput {
-    NamedUser user = new NamedUser("name", request.getName());
-    services.rules().checkAsked(user.field(), user.name());
+    NamedUser user = NamedUser.checked(services.rules(), "name", request.getName());
     submit(
         call,
         new Command.RemoveUser(user.name()),
@@ -263,13 +270,11 @@ final class UserMethods {
     int size = PageSize.of(request.getPageSize());
     services.rules().checkLabel("query", request.getQuery());
     Viewer.check(services.rules(), request.getViewer());
-    if (request.getPageToken().isEmpty()) {
-      readings.whenCurrent(call, () -> readPage(call, request, 0, size));
-      return;
-    }
-    ResumeToken.Place token = ResumeToken.USERS.read("page_token", request.getPageToken());
-    readings.whenReached(
-        token, token.numbers()[1], call, () -> readPage(call, request, token.numbers()[0], size));
+    pages.whenResumed(
+        call,
+        ResumeToken.USERS,
+        request.getPageToken(),
+        from -> readPage(call, request, from, size));
   }
 
   private void readPage(
@@ -343,7 +348,8 @@ final class UserMethods {
       then.accept(users);
       return;
     }
-    readings.withViewer(
+    Viewer.find(
+        services,
         call,
         viewer,
         found ->
@@ -379,7 +385,7 @@ final class UserMethods {
       user.setMuteEndTime(PostMapping.time(publicProfile.mutedUntilMs()));
     }
     if (!publicProfile.own().picture().isNone()) {
-      user.setPicture(PostMapping.picture(publicProfile.own().picture()));
+      user.setPicture(PictureMethods.encode(publicProfile.own().picture()));
     }
     if (publicProfile.createdMs() != 0) {
       user.setCreateTime(PostMapping.time(publicProfile.createdMs()));

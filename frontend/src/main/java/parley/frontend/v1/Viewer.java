@@ -1,8 +1,12 @@
 package parley.frontend.v1;
 
+import java.util.function.Consumer;
+import parley.frontend.call.AccessControl;
+import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Reader;
 
 /**
@@ -28,5 +32,20 @@ record Viewer(String name, int id, boolean mayActAs) {
   /** Returns who reads for this viewer: the caller, without what the viewer has muted. */
   Reader reader(PendingCall call) {
     return call.reader().withoutMutedBy(mayActAs ? name : "");
+  }
+
+  /** Continues with the user of this name, or with nobody if there is no such user. */
+  static void find(
+      FrontendServices services, PendingCall call, String name, Consumer<Viewer> then) {
+    if (name.isEmpty() || !services.hasConversations()) {
+      then.accept(NOBODY);
+      return;
+    }
+    AccessControl access = services.access();
+    Consumer<PrivateAccount> found =
+        account ->
+            then.accept(
+                new Viewer(name, account.id(), access.admits(call.caller(), name, account)));
+    access.read(name, call::isPending, found, () -> then.accept(NOBODY));
   }
 }

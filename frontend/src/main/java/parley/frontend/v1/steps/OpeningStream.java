@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.steps;
 
 import com.google.protobuf.Message;
 import io.grpc.Metadata;
@@ -31,7 +31,7 @@ import parley.frontend.replicas.PrivateAccount;
  * @param <Q> the messages of the client
  * @param <R> the messages for the client
  */
-abstract class OpeningStream<Q extends Message, R>
+public abstract class OpeningStream<Q extends Message, R>
     implements StreamHandler<Q>, PendingCall, OpenCalls.OpenCall {
   private final FrontendServices services;
   private final ReadBarrier readings;
@@ -41,7 +41,7 @@ abstract class OpeningStream<Q extends Message, R>
   private long firstNanos;
   private AccessControl.UserStream userStream;
 
-  enum State {
+  protected enum State {
     AWAITING_OPENING,
     FINDING_USER,
     OPEN,
@@ -49,7 +49,7 @@ abstract class OpeningStream<Q extends Message, R>
     CLOSED
   }
 
-  OpeningStream(
+  protected OpeningStream(
       FrontendServices services,
       ReadBarrier readings,
       UserNames userNames,
@@ -61,21 +61,21 @@ abstract class OpeningStream<Q extends Message, R>
   }
 
   /** Handles the first message. Becomes {@link State#OPEN} once the stream can be opened. */
-  abstract void onFirst(Q message) throws InvalidInput;
+  protected abstract void onFirst(Q message) throws InvalidInput;
 
-  abstract void onFurther(Q message) throws InvalidInput;
+  protected abstract void onFurther(Q message) throws InvalidInput;
 
   /** The client has sent its first message, and will send nothing more. */
-  abstract void onLast();
+  protected abstract void onLast();
 
   /** Frees everything that the stream holds. */
-  abstract void onEnd();
+  protected abstract void onEnd();
 
   /**
    * Continues in the name of a user who exists and admits the client. Ends the stream later if the
    * client loses its access.
    */
-  final void enter(NamedUser user, Consumer<PrivateAccount> then) {
+  protected final void enter(NamedUser user, Consumer<PrivateAccount> then) {
     readings.whenAdmitted(
         this,
         user,
@@ -86,23 +86,23 @@ abstract class OpeningStream<Q extends Message, R>
         });
   }
 
-  final State state() {
+  protected final State state() {
     return state;
   }
 
-  final void become(State next) {
+  protected final void become(State next) {
     if (state == State.FINDING_USER) {
       services.openCalls().remove(this);
     }
     state = next;
   }
 
-  final StreamCall<Q, R> client() {
+  protected final StreamCall<Q, R> client() {
     return client;
   }
 
   /** Ends the stream. A second call does nothing. */
-  final void end(Status status, Metadata details) {
+  protected final void end(Status status, Metadata details) {
     if (state != State.CLOSED) {
       become(State.CLOSED);
       services.access().leave(userStream);

@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

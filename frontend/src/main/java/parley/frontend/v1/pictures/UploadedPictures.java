@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
@@ -12,6 +12,9 @@ import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.Command.AddPicture;
 import parley.log.More;
@@ -22,7 +25,7 @@ import parley.log.PostingKind;
  * Finds a user's pictures by their ids, and decides whether posts and profiles may show them. Owned
  * by the loop.
  */
-final class UploadedPictures {
+public final class UploadedPictures {
   private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
   private static final int DAYS_UPLOADS_MAX = 1_000;
 
@@ -34,7 +37,7 @@ final class UploadedPictures {
   private final FrontendServices services;
   private final ReadBarrier readings;
 
-  UploadedPictures(FrontendServices services, ReadBarrier readings) {
+  public UploadedPictures(FrontendServices services, ReadBarrier readings) {
     this.services = services;
     this.readings = readings;
   }
@@ -67,7 +70,7 @@ final class UploadedPictures {
    * Does the same for pictures that a post or profile will show. Also ends the call if hosts will
    * soon remove one.
    */
-  void findUsable(
+  public void findUsable(
       PendingCall call,
       NamedUser user,
       String field,
@@ -105,7 +108,7 @@ final class UploadedPictures {
    * Reads a user's profile as of the newest index that this frontend has applied. It is empty if
    * there is no such user.
    */
-  void readProfile(PendingCall call, NamedUser user, Consumer<Command.Profile> then) {
+  public void readProfile(PendingCall call, NamedUser user, Consumer<Command.Profile> then) {
     services
         .replicas()
         .as(Reader.HOST)

@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.steps;
 
 import com.google.common.base.Ascii;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -16,6 +16,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.ReplicaReader;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.DeletePictureRequest;
 
@@ -24,7 +25,7 @@ import parley.proto.v1.DeletePictureRequest;
  * {@code Mia} can only mean {@code mia}. All methods behind this class get the names as the users
  * have chosen them. Owned by the loop.
  */
-final class UserNames {
+public final class UserNames {
   /** The fields of requests that name users. */
   private static final Set<String> FIELDS =
       Set.of("name", "names", "user", "author", "viewer", "follower", "followee", "muted");
@@ -51,13 +52,13 @@ final class UserNames {
         }
       };
 
-  UserNames(FrontendServices services, ReadBarrier readings) {
+  public UserNames(FrontendServices services, ReadBarrier readings) {
     this.services = services;
     this.readings = readings;
   }
 
   /** Continues with the users' own names in the request. Names that nobody has stay as they are. */
-  <Q extends Message> void find(PendingCall call, Q request, Consumer<Q> then) {
+  public <Q extends Message> void find(PendingCall call, Q request, Consumer<Q> then) {
     Set<String> unknown = new LinkedHashSet<>();
     replace(
         request,
@@ -68,7 +69,7 @@ final class UserNames {
           return name;
         });
     Runnable answer = () -> then.accept(replace(request, name -> known.getOrDefault(name, name)));
-    if (unknown.isEmpty() || unknown.size() > PageSize.MAX) {
+    if (unknown.isEmpty() || unknown.size() > ReplicaReader.PROFILES_MAX) {
       answer.run();
       return;
     }

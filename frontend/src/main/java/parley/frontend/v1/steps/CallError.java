@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.steps;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.Message;
@@ -19,20 +19,20 @@ import parley.log.More;
 import parley.proto.v1.User;
 
 /** The error of a call: a text for people, and a google.rpc.Status for programs. */
-record CallError(Status status, Metadata details) {
+public record CallError(Status status, Metadata details) {
   private static final String USER_TYPE = User.getDescriptor().getFullName();
   private static final String SEQUENCE_TYPE = "SEQUENCE";
   private static final String PICTURE_TYPE = "PICTURE";
 
-  static CallError invalid(InvalidInput why) {
+  public static CallError invalid(InvalidInput why) {
     return of(Code.INVALID_ARGUMENT, why.getMessage(), field(why.what(), why.getMessage()));
   }
 
-  static CallError noUser(NamedUser user) {
+  public static CallError noUser(NamedUser user) {
     return ofUser(Code.NOT_FOUND, "there is no user named " + InputRules.shown(user.name()), user);
   }
 
-  static CallError userExists(NamedUser user) {
+  public static CallError userExists(NamedUser user) {
     return ofUser(
         Code.ALREADY_EXISTS,
         "the name %s is already taken".formatted(InputRules.shown(user.name())),
@@ -40,7 +40,7 @@ record CallError(Status status, Metadata details) {
   }
 
   /** The name differs from an existing one only in capital letters. */
-  static CallError nameTooSimilar(NamedUser user) {
+  public static CallError nameTooSimilar(NamedUser user) {
     return ofUser(
         Code.ALREADY_EXISTS,
         "the name %s is already taken, with other capital letters"
@@ -49,11 +49,11 @@ record CallError(Status status, Metadata details) {
   }
 
   /** The caller has not authenticated as this user, who has a password. */
-  static CallError mayNotActAs(Principal principal, String user) {
+  public static CallError mayNotActAs(Principal principal, String user) {
     return new CallError(principal.refusal(user), new Metadata());
   }
 
-  static CallError nameOfRemovedUser(NamedUser user) {
+  public static CallError nameOfRemovedUser(NamedUser user) {
     return ofUser(
         Code.ALREADY_EXISTS,
         "the name %s belonged to a deleted user, and can't be used again"
@@ -61,22 +61,22 @@ record CallError(Status status, Metadata details) {
         user);
   }
 
-  static CallError noToken(String id) {
+  public static CallError noToken(String id) {
     String text = "there is no token with the id " + InputRules.shown(id);
     return of(Code.NOT_FOUND, text, field("token_id", text));
   }
 
-  static CallError noPost(String author, long index) {
+  public static CallError noPost(String author, long index) {
     String text = "there is no post by %s at index %d".formatted(InputRules.shown(author), index);
     return of(Code.NOT_FOUND, text, field("index", text));
   }
 
-  static CallError noPost(long index) {
+  public static CallError noPost(long index) {
     return noPostAt("index", index);
   }
 
   /** The post that a reply answers was removed, or never existed. */
-  static CallError noPostToAnswer(String field, Command.Post reply) {
+  public static CallError noPostToAnswer(String field, Command.Post reply) {
     return noPostAt(field, More.decode(reply.more()).replyTo());
   }
 
@@ -86,19 +86,19 @@ record CallError(Status status, Metadata details) {
   }
 
   /** The user has uploaded no picture with this id, or it was removed. */
-  static CallError noPicture(String field, String user, long id) {
+  public static CallError noPicture(String field, String user, long id) {
     String text = "%s has no picture with the id %d".formatted(InputRules.shown(user), id);
     return of(Code.NOT_FOUND, text, field(field, text));
   }
 
   /** No user has uploaded a picture with this name, or it was removed. */
-  static CallError noPicture(String name) {
+  public static CallError noPicture(String name) {
     String text = "there is no picture named " + name;
     return of(Code.NOT_FOUND, text, field("name", text));
   }
 
   /** Hosts will soon remove the picture. */
-  static CallError unusedPicture(String field, long id) {
+  public static CallError unusedPicture(String field, long id) {
     return unmet(
         PICTURE_TYPE,
         field,
@@ -111,14 +111,14 @@ record CallError(Status status, Metadata details) {
    *
    * @param field the field of the request with the sequence
    */
-  static CallError outOfSequence(String field, long sequence) {
+  public static CallError outOfSequence(String field, long sequence) {
     String text =
         "post %d is out of order: an earlier post of this writer is missing, or the writer is unknown"
             .formatted(sequence);
     return unmet(SEQUENCE_TYPE, field, text);
   }
 
-  void end(PendingCall call) {
+  public void end(PendingCall call) {
     call.fail(status, details);
   }
 

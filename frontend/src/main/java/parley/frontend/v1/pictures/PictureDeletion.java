@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
@@ -9,6 +9,8 @@ import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
 import parley.log.Picture;
 import parley.log.PostingKind;

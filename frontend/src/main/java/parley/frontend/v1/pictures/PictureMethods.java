@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
@@ -11,6 +11,9 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.CommandLane;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.proto.v1.DeletePictureRequest;
 import parley.proto.v1.DeletePictureResponse;
@@ -19,7 +22,7 @@ import parley.proto.v1.Picture;
 import parley.proto.v1.UpdatePictureRequest;
 
 /** Answers GetPicture, UpdatePicture and DeletePicture. Owned by the loop. */
-final class PictureMethods {
+public final class PictureMethods {
   private static final Status OPERATORS_ONLY =
       Status.PERMISSION_DENIED.withDescription(
           "only operators of a host can delete pictures; users delete the posts that show them");
@@ -28,28 +31,29 @@ final class PictureMethods {
   private final ReadBarrier readings;
   private final UploadedPictures pictures;
 
-  PictureMethods(FrontendServices services, ReadBarrier readings, UploadedPictures pictures) {
+  public PictureMethods(
+      FrontendServices services, ReadBarrier readings, UploadedPictures pictures) {
     this.services = services;
     this.readings = readings;
     this.pictures = pictures;
   }
 
-  void get(UnaryCall<?, Picture> call, GetPictureRequest request) throws InvalidInput {
-    NamedUser user = new NamedUser("user", request.getUser());
-    services.rules().checkAsked(user.field(), user.name());
-    PostMapping.checkIndex("id", request.getId());
+  /** Answers GetPicture. */
+  public void get(UnaryCall<?, Picture> call, GetPictureRequest request) throws InvalidInput {
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
+    InputRules.checkIndex("id", request.getId());
     pictures.find(
         call,
         user,
         "id",
         List.of(request.getId()),
-        found -> call.reply(PostMapping.picture(found.get(0).picture())));
+        found -> call.reply(encode(found.get(0).picture())));
   }
 
-  void update(UnaryCall<?, Picture> call, UpdatePictureRequest request) throws InvalidInput {
-    NamedUser user = new NamedUser("user", request.getUser());
-    services.rules().checkAsked(user.field(), user.name());
-    PostMapping.checkIndex("id", request.getId());
+  /** Answers UpdatePicture. */
+  public void update(UnaryCall<?, Picture> call, UpdatePictureRequest request) throws InvalidInput {
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
+    InputRules.checkIndex("id", request.getId());
     InputRules.checkDescription("description", request.getDescription());
     pictures.findUsable(
         call,
@@ -65,7 +69,7 @@ final class PictureMethods {
             call.caller(),
             (command, outcome, index) -> {
               switch (outcome) {
-                case DONE -> call.reply(PostMapping.picture(picture));
+                case DONE -> call.reply(encode(picture));
                 case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
                 case NO_SUCH_POST ->
                     CallError.noPicture("id", user.name(), picture.upload()).end(call);
@@ -76,7 +80,8 @@ final class PictureMethods {
     call.onGone(commands::withdraw);
   }
 
-  void delete(UnaryCall<?, DeletePictureResponse> call, DeletePictureRequest request)
+  /** Answers DeletePicture. */
+  public void delete(UnaryCall<?, DeletePictureResponse> call, DeletePictureRequest request)
       throws InvalidInput {
     String name = request.getName();
     if (!PictureFolder.isName(name)) {
@@ -92,5 +97,18 @@ final class PictureMethods {
     ByteString file = ByteString.copyFrom(HexFormat.of().parseHex(name));
     readings.whenCurrentWithPictures(
         call, () -> new PictureDeletion(services, pictures, call, file).begin());
+  }
+
+  /** Converts a picture of the log for {@code parley.v1}. */
+  public static Picture encode(parley.log.Picture picture) {
+    return Picture.newBuilder()
+        .setId(picture.upload())
+        .setName(picture.name())
+        .setWidth(picture.width())
+        .setHeight(picture.height())
+        .setDescription(picture.about())
+        .setBlurhash(picture.blurhash())
+        .setAnimated(picture.animated())
+        .build();
   }
 }

@@ -1,26 +1,25 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import java.util.HexFormat;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.common.PictureFolder;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.StreamCall;
-import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.PictureFile;
-import parley.frontend.pictures.TranscodedPicture;
 import parley.frontend.pictures.UnreadablePictureException;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.PictureSender;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OpeningStream;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.UserNames;
 import parley.log.Command;
 import parley.log.Outcome;
 import parley.proto.v1.AddPictureRequest;
@@ -32,7 +31,7 @@ import parley.proto.v1.Picture;
  *
  * <ol>
  *   <li>It waits for a place, because each upload takes megabytes.
- *   <li>It receives the file, and lets {@link PictureUploads#transcoder} draw the picture anew.
+ *   <li>It receives the file, and lets {@link PictureUploads#draw} draw the picture anew.
  *   <li>It sends the result to the hosts. Two of them must have synced it.
  *   <li>It adds the picture to the log. The index of this command is the picture's id.
  * </ol>
@@ -60,7 +59,6 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
   private final UploadedPictures pictures;
   private final PictureUploads uploads;
   private final UploadPlaces places;
-  private final FrontendLoop loop;
   private final CommandLane commands;
   private NamedUser user;
   private String description;
@@ -82,7 +80,6 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
       UploadedPictures pictures,
       PictureUploads uploads,
       UploadPlaces places,
-      FrontendLoop loop,
       StreamCall<AddPictureRequest, Picture> client) {
     super(services, readings, userNames, client);
     this.services = services;
@@ -90,20 +87,18 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
     this.pictures = pictures;
     this.uploads = uploads;
     this.places = places;
-    this.loop = loop;
     this.commands = services.commands(client.caller(), this::onOutcome);
     client.request(1);
   }
 
   @Override
-  void onFirst(AddPictureRequest message) throws InvalidInput {
+  protected void onFirst(AddPictureRequest message) throws InvalidInput {
     if (!message.hasOpening()) {
       throw new InvalidInput("opening", "the first message must have an opening");
     }
     Opening opening = message.getOpening();
-    user = new NamedUser("opening.user", opening.getUser());
+    user = NamedUser.checked(services.rules(), "opening.user", opening.getUser());
     description = opening.getDescription();
-    services.rules().checkAsked(user.field(), user.name());
     InputRules.checkDescription("opening.description", description);
     readings.whenCurrentWithPictures(this, () -> enter(user, this::checkAccount));
   }
@@ -123,22 +118,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
    */
   @Override
   public void begin() {
-    long limit = uploads.dayBytesMax();
-    pictures.readDaysBytes(
-        this,
-        userId,
-        limit,
-        bytes -> {
-          if (bytes < limit) {
-            takeFile();
-          } else {
-            fail(
-                Status.RESOURCE_EXHAUSTED.withDescription(
-                    "your pictures of the last 24 hours take %d MB on each host, which is the limit; try again later"
-                        .formatted(limit >> 20)),
-                new Metadata());
-          }
-        });
+    uploads.whenBelowLimit(this, userId, this::takeFile);
   }
 
   private void takeFile() {
@@ -151,7 +131,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
   }
 
   @Override
-  void onFurther(AddPictureRequest message) throws InvalidInput {
+  protected void onFurther(AddPictureRequest message) throws InvalidInput {
     ByteString piece = message.getPiece();
     if (!message.hasPiece()) {
       throw new InvalidInput("piece", "each message after the first must have a piece");
@@ -172,7 +152,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
   }
 
   @Override
-  void onLast() {
+  protected void onLast() {
     if (state() != State.OPEN) {
       return;
     }
@@ -182,23 +162,12 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
     }
     isAtWork = true;
     int bytes = received.size();
-    CompletableFuture<Named> drawing =
-        uploads
-            .transcoder()
-            .transcode(received.toByteArray())
-            .thenApply(drawn -> new Named(nameOf(drawn), drawn));
+    byte[] file = received.toByteArray();
     received = ByteString.EMPTY;
-    drawing.whenComplete((drawn, why) -> loop.execute(() -> onDrawn(bytes, drawn, why)));
+    uploads.draw(file, (drawn, why) -> onDrawn(bytes, drawn, why));
   }
 
-  /** The hash of the file, too, is computed on the drawing thread, because it takes long. */
-  private record Named(ByteString name, TranscodedPicture drawn) {}
-
-  private static ByteString nameOf(TranscodedPicture drawn) {
-    return ByteString.copyFrom(HexFormat.of().parseHex(PictureFolder.nameOf(drawn.file())));
-  }
-
-  private void onDrawn(int receivedBytes, Named named, Throwable why) {
+  private void onDrawn(int receivedBytes, PictureUploads.Named named, Throwable why) {
     if (named != null && isPending()) {
       byte[] file = named.drawn().file();
       client().hold(file.length - receivedBytes);
@@ -212,7 +181,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
               file.length,
               named.drawn().blurhash(),
               named.drawn().animated());
-      uploads.sender().send(named.name(), UnsafeByteOperations.unsafeWrap(file), this);
+      uploads.store(named, this);
       return;
     }
     if (why != null && why.getCause() instanceof UnreadablePictureException unreadable) {
@@ -260,7 +229,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
   }
 
   private void reply(long id) {
-    client().send(PostMapping.picture(picture.withUpload(id)));
+    client().send(PictureMethods.encode(picture.withUpload(id)));
     end(Status.OK, new Metadata());
   }
 
@@ -282,7 +251,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
   }
 
   @Override
-  void onEnd() {
+  protected void onEnd() {
     received = ByteString.EMPTY;
     commands.withdraw();
     if (!isAtWork) {

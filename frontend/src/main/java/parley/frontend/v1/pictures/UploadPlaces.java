@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pictures;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,0 +1,150 @@
+package parley.frontend.v1;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReaderQuestions;
+import parley.frontend.replicas.UserPage;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.proto.v1.Post;
+import parley.proto.v1.Range;
+
+/** Finds where the page of a request begins, and reads pages of posts. Owned by the loop. */
+final class Pages {
+  private final FrontendServices services;
+  private final ReadBarrier readings;
+  private final PostDetails details;
+
+  Pages(FrontendServices services, ReadBarrier readings, PostDetails details) {
+    this.services = services;
+    this.readings = readings;
+    this.details = details;
+  }
+
+  /**
+   * Continues when this frontend can read a page of users or replies.
+   *
+   * @param kind its first number says where the page begins; its last one is an index
+   * @param then takes the token's first number; 0 for the first page
+   */
+  void whenResumed(PendingCall call, ResumeToken kind, String pageToken, LongConsumer then)
+      throws InvalidInput {
+    if (pageToken.isEmpty()) {
+      readings.whenCurrent(call, () -> then.accept(0));
+      return;
+    }
+    ResumeToken.Place token = kind.read("page_token", pageToken);
+    long[] numbers = token.numbers();
+    readings.whenReached(
+        call,
+        token.field(),
+        token.cluster(),
+        numbers[numbers.length - 1],
+        () -> then.accept(numbers[0]));
+  }
+
+  /**
+   * Returns the token for the users behind a page that was read as of this index, or "" at the end.
+   */
+  String next(ResumeToken kind, UserPage page, long asOf) {
+    return page.more() ? kind.of(services.timeline().cluster(), page.next(), asOf) : "";
+  }
+
+  /** Continues when this frontend has the part of the timeline that a request wants. */
+  void whenHere(
+      PendingCall call, ResumeToken kind, String pageToken, Range range, Consumer<Stretch> then)
+      throws InvalidInput {
+    InputRules.checkIndexIfAny("range.before", range.getBefore());
+    InputRules.checkIndexIfAny("range.after", range.getAfter());
+    if (pageToken.isEmpty()) {
+      readings.whenCurrent(call, () -> then.accept(first(kind, range)));
+      return;
+    }
+    if (!range.equals(Range.getDefaultInstance())) {
+      throw new InvalidInput("range", "use either a page_token or a range, not both");
+    }
+    ResumeToken.Place token = kind.read("page_token", pageToken);
+    long before = token.numbers()[0];
+    long asOf = kind == ResumeToken.HOME_TIMELINE ? token.numbers()[1] : before;
+    long behind = token.numbers()[token.numbers().length - 1];
+    if (before > asOf) {
+      throw ResumeToken.invalid("page_token", pageToken);
+    }
+    Stretch rest = new Stretch(kind, token.cluster(), behind, Math.max(0, before - 1), false, asOf);
+    readings.whenReached(call, token.field(), token.cluster(), asOf, () -> then.accept(rest));
+  }
+
+  /** Does the same, and also finds the user for whom posts are shown. */
+  void whenHere(
+      PendingCall call,
+      String viewer,
+      ResumeToken kind,
+      String pageToken,
+      Range range,
+      BiConsumer<Stretch, Viewer> then)
+      throws InvalidInput {
+    Viewer.check(services.rules(), viewer);
+    whenHere(
+        call,
+        kind,
+        pageToken,
+        range,
+        stretch -> Viewer.find(services, call, viewer, found -> then.accept(stretch, found)));
+  }
+
+  private Stretch first(ResumeToken kind, Range range) {
+    long asOf = services.timeline().appliedIndex();
+    long upTo = range.getBefore() == 0 ? asOf : Math.min(asOf, range.getBefore() - 1);
+    return new Stretch(
+        kind, services.timeline().cluster(), range.getAfter(), upTo, range.getOldest(), asOf);
+  }
+
+  /**
+   * Reads a page of posts with their details, as of the newest index that this frontend has
+   * applied.
+   *
+   * @param user the user in the query; the call ends if there is no such user
+   * @param reader who reads the posts
+   */
+  void read(
+      PendingCall call,
+      NamedUser user,
+      Viewer viewer,
+      Reader reader,
+      PostQuery query,
+      int size,
+      PostPage.Receiver then) {
+    ReaderQuestions questions = services.replicas().as(reader);
+    PostPage.Source source =
+        (rest, limit, page) -> questions.posts(rest, limit, user.callback(call, page));
+    PostPage.Receiver found = (posts, next) -> addDetails(call, viewer, posts, next, then);
+    boolean leavesOut = query.filter().leavesOut() || !reader.muting().isEmpty();
+    new PostPage(size, leavesOut, source, found).read(query);
+  }
+
+  /** Does the same for the posts in a list of the posting index. */
+  void read(
+      PendingCall call,
+      Viewer viewer,
+      PostingPage.Selection selection,
+      Stretch stretch,
+      PostPage.Receiver then) {
+    PostingPage.Receiver found =
+        (postings, next) -> addDetails(call, viewer, PostingPage.posts(postings), next, then);
+    new PostingPage(services, call::isPending, selection, found).read(stretch);
+  }
+
+  private void addDetails(
+      PendingCall call, Viewer viewer, List<Post> posts, long next, PostPage.Receiver then) {
+    details.read(
+        call, viewer, posts, detailed -> then.accept(posts.stream().map(detailed).toList(), next));
+  }
+}

@@ -1,0 +1,144 @@
+package parley.frontend.v1.steps;
+
+import io.grpc.Metadata;
+import java.util.function.Consumer;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
+import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.ReadIndex;
+import parley.log.EntryCodec;
+
+/**
+ * Delays calls until this frontend's timeline is recent enough for them. Ends calls that name
+ * unknown users. Owned by the loop.
+ */
+public final class ReadBarrier {
+  private final FrontendServices services;
+
+  public ReadBarrier(FrontendServices services) {
+    this.services = services;
+  }
+
+  /** Continues when this frontend has applied everything that was committed before. */
+  public void whenCurrent(PendingCall call, Runnable then) {
+    services
+        .reads()
+        .read(
+            new ReadIndex.Read() {
+              @Override
+              public void onCurrent() {
+                if (call.isPending()) {
+                  then.run();
+                }
+              }
+
+              @Override
+              public boolean isWanted() {
+                return call.isPending();
+              }
+            });
+  }
+
+  /**
+   * Continues if all hosts know this format of the log. A frontend that has just started must read
+   * the timeline first to know this.
+   */
+  public void whenKnown(PendingCall call, int format, Runnable then) {
+    if (services.knows(format)) {
+      then.run();
+    } else {
+      whenCurrent(call, format, then);
+    }
+  }
+
+  /** Continues when this frontend is up to date, if all hosts know this format of the log. */
+  public void whenCurrent(PendingCall call, int format, Runnable then) {
+    whenCurrent(
+        call,
+        () -> {
+          if (services.knows(format)) {
+            then.run();
+          } else {
+            call.fail(FrontendServices.notYet(format), new Metadata());
+          }
+        });
+  }
+
+  /** Continues if all hosts know replies, reactions and mutes. */
+  public void whenConversing(PendingCall call, Runnable then) {
+    whenKnown(call, EntryCodec.CONVERSATION_FORMAT, then);
+  }
+
+  /** Continues when this frontend is up to date, if all hosts know pictures. */
+  public void whenCurrentWithPictures(PendingCall call, Runnable then) {
+    whenCurrent(call, EntryCodec.PICTURE_FORMAT, then);
+  }
+
+  /** Continues if the user exists. */
+  public void whenExisting(PendingCall call, NamedUser user, Runnable then) {
+    services
+        .access()
+        .find(
+            user.name(),
+            call::isPending,
+            privateAccount -> then.run(),
+            () -> CallError.noUser(user).end(call));
+  }
+
+  /**
+   * Continues if the user exists, and the caller may act in this name. Reads the newest state that
+   * this frontend has applied.
+   */
+  public void whenAdmitted(PendingCall call, NamedUser user, Consumer<PrivateAccount> then) {
+    services
+        .access()
+        .read(
+            user.name(),
+            call::isPending,
+            privateAccount -> {
+              if (services.access().admits(call.caller(), user.name(), privateAccount)) {
+                then.accept(privateAccount);
+              } else {
+                CallError.mayNotActAs(call.caller(), user.name()).end(call);
+              }
+            },
+            () -> CallError.noUser(user).end(call));
+  }
+
+  /**
+   * Continues when this frontend has applied an index that a client names.
+   *
+   * <p>The client has the index from a response. So it is wrong if it is still missing when this
+   * frontend is up to date. It is also wrong if it belongs to another cluster.
+   *
+   * @param field the request's field with the index and the cluster
+   */
+  public void whenReached(PendingCall call, String field, long cluster, long index, Runnable then) {
+    if (isHere(cluster, index)) {
+      then.run();
+      return;
+    }
+    whenCurrent(
+        call,
+        () -> {
+          if (isHere(cluster, index)) {
+            then.run();
+          } else {
+            String why =
+                cluster == services.timeline().cluster()
+                    ? "is beyond the end of the timeline"
+                    : "is from before this cluster was restored: start again without it";
+            CallError.invalid(new InvalidInput(field, "the %s %s".formatted(field, why))).end(call);
+          }
+        });
+  }
+
+  private boolean isHere(long cluster, long index) {
+    AppliedTimeline timeline = services.timeline();
+    return timeline.isStarted()
+        && timeline.cluster() == cluster
+        && timeline.appliedIndex() >= index;
+  }
+}
