@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
@@ -40,6 +41,11 @@ class ArchitectureTest {
     "parley.timelineservice.primary.."
   };
   private static final String STORAGE = "parley.timelineservice.store..";
+  private static final String FILES = "parley.timelineservice.store.files";
+  private static final String WAL = "parley.timelineservice.store.wal";
+  private static final String POSTINGS = "parley.timelineservice.store.postings";
+  private static final String H2 = "parley.timelineservice.store.h2";
+  private static final String TABLES = "parley.timelineservice.store.tables";
   private static final String RPC = "parley.timelineservice.rpc..";
   private static final String SQL = "parley.timelineservice.sql..";
   private static final String BACKUP = "parley.timelineservice.backup..";
@@ -129,6 +135,56 @@ class ArchitectureTest {
       noClassOutside(STORAGE, SQL)
           .resideInAnyPackage("java.sql..", "javax.sql..", "org.h2..")
           .because("one thread writes, and a failure halts the process: ask ReplicaStorage for it");
+
+  @ArchTest
+  static final ArchRule roomsOfTheStoreBuildOnEachOther =
+      layeredArchitecture()
+          .consideringOnlyDependenciesInLayers()
+          .layer("files")
+          .definedBy(FILES)
+          .layer("parts")
+          .definedBy(WAL, POSTINGS, H2)
+          .layer("tables")
+          .definedBy(TABLES)
+          .layer("store")
+          .definedBy("parley.timelineservice.store")
+          .whereLayer("store")
+          .mayNotBeAccessedByAnyLayer()
+          .whereLayer("tables")
+          .mayOnlyBeAccessedByLayers("store")
+          .whereLayer("parts")
+          .mayOnlyBeAccessedByLayers("tables", "store")
+          .because("a lower package should take a callback from the upper one");
+
+  @ArchTest
+  static final ArchRule partsOfTheStoreDoNotKnowEachOther =
+      slices()
+          .matching("parley.timelineservice.store.(wal|postings|h2)")
+          .should()
+          .notDependOnEachOther()
+          .because("they are joined in ReplicaDatabase and ReplicaStorage");
+
+  @ArchTest
+  static final ArchRule storeIsUsedThroughItsDoors =
+      noClassOutside(STORAGE)
+          .resideInAnyPackage(WAL, POSTINGS, H2)
+          .because("one thread writes each file: ask ReplicaStorage");
+
+  @ArchTest
+  static final ArchRule insideOfH2StaysInItsAdapter =
+      noClassOutside(H2)
+          .resideInAnyPackage("org.h2.store..", "org.h2.mvstore..", "org.h2.engine..")
+          .because("any release of H2 may change these classes: open files through Folder");
+
+  @ArchTest
+  static final ArchRule ownFilesNeedNoDatabase =
+      noClasses()
+          .that()
+          .resideInAnyPackage(FILES, WAL, POSTINGS)
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("java.sql..", "org.h2..")
+          .because("an upgrade of H2 must not touch these files: SQL belongs into .tables");
 
   @ArchTest
   static final ArchRule networkStaysBehindRpc =

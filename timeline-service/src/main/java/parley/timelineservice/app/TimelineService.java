@@ -54,7 +54,7 @@ import parley.timelineservice.rpc.RpcSettings;
 import parley.timelineservice.rpc.RpcThreads;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.store.ReplicaStorage;
-import parley.timelineservice.store.StorageFailure;
+import parley.timelineservice.store.files.StorageFailure;
 
 /** Puts the parts of a timeline service together: storage, core, loop, network and latch. */
 final class TimelineService {

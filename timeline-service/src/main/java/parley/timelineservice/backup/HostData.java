@@ -9,8 +9,8 @@ import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.function.IntFunction;
 import parley.common.config.HostFolder;
-import parley.timelineservice.store.DatabaseFile;
 import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /**
  * The data of a stopped host, which is replaced as a whole. It stays on the disk where it is, even

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import parley.timelineservice.store.DatabaseFile;
 import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /** Copies the data of a service that is not running. A copy of files in use would be torn. */
 final class StoppedFile {

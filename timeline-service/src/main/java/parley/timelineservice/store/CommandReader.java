@@ -5,6 +5,7 @@ import parley.log.Command;
 import parley.log.Entry;
 import parley.timelineservice.state.Removals;
 import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.store.tables.EffectiveSlot;
 
 /**
  * Reads single commands, and leaves out removed ones and ended follows. It has to check each
@@ -13,7 +14,7 @@ import parley.timelineservice.state.SocialGraph;
  */
 final class CommandReader {
 
-  /** Reads applied slots, as {@link SlotsTable#read} does, from memory or disk. */
+  /** Reads applied slots, as {@link RecentSlots#from} does, from memory or disk. */
   interface Slots {
     List<EffectiveSlot> from(long index, boolean up, long maxBytes);
   }

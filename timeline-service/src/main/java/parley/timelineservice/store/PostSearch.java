@@ -12,6 +12,7 @@ import parley.timelineservice.state.TimelineReads.Found;
 import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.timelineservice.state.TimelineReads.Selection;
 import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.store.tables.EffectiveSlot;
 
 /**
  * Finds the posts of one {@link Selection}. For some authors it uses the posting index. For all

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import parley.timelineservice.store.tables.EffectiveSlot;
 
 /**
  * Keeps the newest applied slots in memory. Readers of the newest posts never need the disk. They

@@ -21,6 +21,17 @@ import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.PeerCheckStorage;
 import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.store.files.Folder;
+import parley.timelineservice.store.files.StorageFailure;
+import parley.timelineservice.store.postings.PostingIndex;
+import parley.timelineservice.store.tables.AppliedState;
+import parley.timelineservice.store.tables.DatabaseFile;
+import parley.timelineservice.store.tables.HardState;
+import parley.timelineservice.store.tables.ReplicaDatabase;
+import parley.timelineservice.store.tables.ReplicaRow;
+import parley.timelineservice.store.wal.RollbackGuard;
+import parley.timelineservice.store.wal.WriteAheadLog;
+import parley.timelineservice.store.wal.WriteCodec;
 
 /**
  * A replica's durable storage. A write is durable once its record is in the {@link WriteAheadLog},
@@ -59,8 +70,8 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
 
   private final DatabaseFile file;
   private final Sizes sizes;
-  private final UnflushedSlots unflushedSlots = new UnflushedSlots();
   private final ReplicaDatabase database;
+  private final StoredTimeline reads;
   private final WriteAheadLog wal;
   private final RollbackGuard guard;
   private final DurableState durableState;
@@ -84,6 +95,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
   private boolean closing;
   private StorageFailure failure;
   private Consumer<Throwable> onFailure = early -> {};
+  private volatile Consumer<Set<String>> onPicturesRemoved = names -> {};
 
   private ReplicaStorage(DatabaseFile file, LongSupplier incarnations, Sizes sizes) {
     this.file = file;
@@ -93,9 +105,15 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
     erasedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(sizes.eraseMillis());
     database =
         ReplicaDatabase.open(
-            file, unflushedSlots, incarnations, sizes.postings(), this::wakeFlushing, this::fail);
+            file,
+            this::picturesRemoved,
+            incarnations,
+            sizes.postings(),
+            this::wakeFlushing,
+            this::fail);
+    reads = new StoredTimeline(database);
     try {
-      wal = new WriteAheadLog(file.walFiles(), sizes.walBytes());
+      wal = new WriteAheadLog(file.files(), sizes.walBytes());
       guard = file.rollbackGuard();
       recover();
       durableState = readDurableState();
@@ -141,12 +159,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
   public static ReplicaStorage restore(
       Path folder, Path guardFile, long backup, LongSupplier incarnations) {
     DatabaseFile file = new DatabaseFile(folder, guardFile);
-    try {
-      DatabaseFile.shutDown(
-          file.openOrCreate(empty -> Schema.create(empty, incarnations, false, backup)));
-    } catch (SQLException e) {
-      throw file.failure(e);
-    }
+    ReplicaDatabase.create(file, incarnations, backup);
     return open(file, incarnations, Sizes.USUAL);
   }
 
@@ -178,7 +191,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
     if (lastRecord < acknowledged) {
       throw new StorageFailure(
           "its newest writes are lost, it holds %d of %d that were acknowledged: %s"
-              .formatted(lastRecord, acknowledged, DatabaseFile.REMEDY));
+              .formatted(lastRecord, acknowledged, StorageFailure.REMEDY));
     }
     hardState = database.stored().hardState();
     apply();
@@ -190,7 +203,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
       List<AppliedSlot> effects = new ArrayList<>();
       for (AcceptedBatch row : committed(timeline.appliedSlot() + 1, sizes.transactionBytes())) {
         AppliedSlot slot = timeline.apply(row.slot(), EntryCodec.decode(row.batch().bytes()));
-        database.reads().applied(slot, row.batch());
+        reads.applied(slot, row.batch());
         effects.add(slot);
       }
       database.write(List.of(), effects, lastRecord);
@@ -223,7 +236,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
 
   /** Returns the applied timeline for readers. The caller tells it of further slots. */
   public StoredTimeline reads() {
-    return database.reads();
+    return reads;
   }
 
   // ------------------------------------------------------------------ writing
@@ -246,7 +259,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
     broken = true;
     int bytes = 0;
     try {
-      ReadConnections.refuseInterrupted();
+      Folder.refuseInterrupted();
       HardState next = hardState;
       for (Write write : newWrites) {
         next = next.after(write);
@@ -265,7 +278,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
         guard.heard(durableState.incarnation(), ++lastRecord);
         guard.save();
       }
-      newWrites.forEach(unflushedSlots::add);
+      newWrites.forEach(database::hold);
       hardState = next;
     } catch (IOException | RuntimeException e) {
       throw file.writeFailure(e);
@@ -309,7 +322,12 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
    * @param listener called by the thread that flushes; it must return quickly, and never throw
    */
   public void onPicturesRemoved(Consumer<Set<String>> listener) {
-    database.onPicturesRemoved(listener);
+    onPicturesRemoved = listener;
+  }
+
+  private void picturesRemoved(Set<String> names, Set<Long> uploads) {
+    reads.erased(uploads);
+    onPicturesRemoved.accept(names);
   }
 
   /**
@@ -449,7 +467,6 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
             : records.get(records.size() - 1).number();
     database.write(all, applied, number);
     wal.flushed(number);
-    all.forEach(unflushedSlots::flushed);
   }
 
   // ------------------------------------------------------------------ reading
@@ -465,7 +482,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
       if (slots.size() <= i || slots.get(i).slot() != fromSlot + i) {
         throw new StorageFailure(
             "the committed slot %d is missing in %s: %s"
-                .formatted(fromSlot + i, file.path(), DatabaseFile.REMEDY));
+                .formatted(fromSlot + i, file.path(), StorageFailure.REMEDY));
       }
     }
     return slots;

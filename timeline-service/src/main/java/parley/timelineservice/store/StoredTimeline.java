@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.LongPredicate;
-import java.util.function.LongSupplier;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.PostingKind;
-import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
@@ -20,6 +18,9 @@ import parley.timelineservice.state.Removals;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.store.postings.PostingIndex;
+import parley.timelineservice.store.tables.EffectiveSlot;
+import parley.timelineservice.store.tables.ReplicaDatabase;
 
 /**
  * The applied timeline for readers. The newest slots come from memory, all others from the files.
@@ -32,14 +33,7 @@ public final class StoredTimeline implements TimelineReads {
 
   private static final long RECENT_BYTES = 16L << 20;
 
-  /** Reads the batches of committed slots, as {@link ReplicaDatabase#slots} does. */
-  interface SlotReader {
-    List<AcceptedBatch> read(long fromSlot, long upToSlot, long maxBytes);
-  }
-
-  private final ReadConnections connections;
-  private final BatchFile entries;
-  private final SlotReader slots;
+  private final ReplicaDatabase database;
   private final PostingIndex postings;
   private final RecentSlots recent;
   private final SocialGraph graph;
@@ -48,29 +42,15 @@ public final class StoredTimeline implements TimelineReads {
   private volatile long appliedSlot;
   private volatile long appliedIndex;
 
-  /**
-   * @param stored how far the state tables had come when the file was opened
-   * @param graph the users and follows of the state machine
-   * @param storedIndex the applied index up to which effects are durable now
-   */
-  StoredTimeline(
-      ReadConnections connections,
-      BatchFile entries,
-      SlotReader slots,
-      PostingIndex postings,
-      AppliedState stored,
-      SocialGraph graph,
-      Removals removals,
-      LongSupplier storedIndex) {
-    this.connections = connections;
-    this.entries = entries;
-    this.slots = slots;
-    this.postings = postings;
-    this.removals = removals;
-    this.recent = new RecentSlots(RECENT_BYTES, storedIndex);
-    this.appliedSlot = stored.appliedSlot();
-    this.appliedIndex = stored.appliedIndex();
-    this.graph = graph;
+  /** Begins with the slots that the database has applied. */
+  StoredTimeline(ReplicaDatabase database) {
+    this.database = database;
+    postings = database.postings();
+    graph = database.timeline().graph();
+    removals = database.timeline().removals();
+    recent = new RecentSlots(RECENT_BYTES, () -> database.stored().progress().appliedIndex());
+    appliedSlot = database.stored().progress().appliedSlot();
+    appliedIndex = database.stored().progress().appliedIndex();
   }
 
   /**
@@ -245,9 +225,7 @@ public final class StoredTimeline implements TimelineReads {
 
   private List<EffectiveSlot> slotsFrom(long index, boolean up, long maxBytes) {
     List<EffectiveSlot> found = recent.from(index, up, maxBytes);
-    return found.isEmpty()
-        ? connections.read(c -> SlotsTable.read(c, entries, index, up, maxBytes))
-        : found;
+    return found.isEmpty() ? database.effectiveSlots(index, up, maxBytes) : found;
   }
 
   private void requireApplied(long index) {
@@ -264,7 +242,7 @@ public final class StoredTimeline implements TimelineReads {
 
   @Override
   public List<Slot> slots(long fromSlot, int maxBytes) {
-    return slots.read(fromSlot, appliedSlot, maxBytes).stream()
+    return database.slots(fromSlot, appliedSlot, maxBytes).stream()
         .map(
             row ->
                 new Slot(

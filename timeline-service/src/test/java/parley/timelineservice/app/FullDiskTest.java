@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.timelineservice.store.StorageFailure;
+import parley.timelineservice.store.files.StorageFailure;
 
 /**
  * A replica whose file system is full says so and ends, and has acknowledged nothing that it does

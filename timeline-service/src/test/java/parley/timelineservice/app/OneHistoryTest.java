@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.timelineservice.store.StorageFailure;
+import parley.timelineservice.store.files.StorageFailure;
 
 /**
  * Whatever operators do to data folders, replicas with different histories never serve together,

@@ -39,8 +39,8 @@ import parley.proto.store.StatusRequest;
 import parley.proto.store.StatusUpdate;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.state.Script;
-import parley.timelineservice.store.DatabaseFile;
 import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.tables.DatabaseFile;
 import parley.timelineservice.testing.CommandRun;
 import parley.timelineservice.testing.TestLog;
 

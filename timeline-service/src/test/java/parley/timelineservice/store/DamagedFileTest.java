@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.timelineservice.store.StorageScript.Contents;
 import parley.timelineservice.store.faults.LossyDisk;
+import parley.timelineservice.store.files.StorageFailure;
+import parley.timelineservice.store.postings.PostingIndexTest;
 
 /** A damaged file is told from a whole one at the start, in one line that says what to do. */
 class DamagedFileTest {

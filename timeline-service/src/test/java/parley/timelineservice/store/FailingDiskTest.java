@@ -14,6 +14,7 @@ import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Write;
 import parley.timelineservice.store.StorageScript.Contents;
 import parley.timelineservice.store.faults.LossyDisk;
+import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.testing.Patience;
 
 /**

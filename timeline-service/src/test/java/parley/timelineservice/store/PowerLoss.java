@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import parley.timelineservice.store.StorageScript.Contents;
 import parley.timelineservice.store.faults.LossyDisk;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /**
  * Replica storages on disks that lose their power at moments drawn from a seed: while they are
@@ -92,7 +93,7 @@ final class PowerLoss {
 
   private ReplicaStorage open(LossyDisk disk) {
     return ReplicaStorage.open(
-        new DatabaseFile(disk.folder(), fileSystem, options),
+        new DatabaseFile(disk.folder(), disk, fileSystem, options),
         () -> StorageScript.INCARNATION,
         StorageScript.SIZES);
   }
@@ -172,7 +173,7 @@ final class PowerLoss {
     /** What the log does not point to any more is overwritten, whenever the power went. */
     private void requireNothingLeft(LossyDisk mounted) {
       byte[] entries = mounted.files().get("timeline.entries");
-      DatabaseFile file = new DatabaseFile(mounted.folder(), fileSystem, options);
+      DatabaseFile file = new DatabaseFile(mounted.folder(), mounted, fileSystem, options);
       try (Connection connection = file.open();
           Statement statement = connection.createStatement();
           ResultSet rows = statement.executeQuery("SELECT entries_at, entries_length FROM log")) {

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.timelineservice.store.faults.LossyDisk;
+import parley.timelineservice.store.h2.H2ChecksumPath;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /**
  * What write returned for is there after a power cut, whatever the disk had kept back until then:

@@ -19,6 +19,9 @@ import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.store.postings.PostingIndex;
+import parley.timelineservice.store.tables.DatabaseFile;
+import parley.timelineservice.store.wal.RollbackGuard;
 
 /**
  * Writes the data folders that are kept from a release, for {@link ReleasedDataTest}: {@code

@@ -21,6 +21,8 @@ import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.store.files.StorageFailure;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /**
  * Single writes are durable or refused as the core expects. {@link StorageScript} compares whole
@@ -144,7 +146,7 @@ class ReplicaStorageTest {
     for (int start = 0; start < 2; start++) {
       assertThatThrownBy(this::open)
           .isInstanceOf(StorageFailure.class)
-          .hasMessageContaining("its format is 3, and this release reads format " + Schema.FORMAT)
+          .hasMessageContaining("its format is 3, and this release reads format 9")
           .hasMessageContaining("nothing was changed")
           .hasMessageNotContaining("away");
     }

@@ -26,6 +26,9 @@ import parley.timelineservice.state.StateMachine;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.Lists;
 import parley.timelineservice.store.faults.LossyDisk;
+import parley.timelineservice.store.h2.H2ChecksumPath;
+import parley.timelineservice.store.postings.PostingIndex;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /**
  * What a replica may write in the course of its life, always the same for a seed, and what must be
@@ -48,7 +51,7 @@ final class StorageScript {
 
   static DatabaseFile file(LossyDisk disk) {
     return new DatabaseFile(
-        disk.folder(), H2ChecksumPath.PREFIX + LossyDisk.SCHEME + ":", DatabaseFile.OPTIONS);
+        disk.folder(), disk, H2ChecksumPath.PREFIX + LossyDisk.SCHEME + ":", DatabaseFile.OPTIONS);
   }
 
   private static final Map<Integer, Long> FOUNDERS = Map.of(1, INCARNATION, 2, 22L, 3, 33L);

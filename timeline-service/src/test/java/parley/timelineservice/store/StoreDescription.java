@@ -19,6 +19,7 @@ import parley.timelineservice.state.SocialGraph.Followees;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /**
  * Says in lines all that a store holds for people, so that two releases can be compared. The lines

@@ -2,6 +2,7 @@ package parley.timelineservice.store;
 
 import java.nio.file.Path;
 import java.util.stream.IntStream;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /**
  * A process to be killed: checks what the one before it left, then writes step after step of a

@@ -14,6 +14,8 @@ import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.store.postings.PostingIndex;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /**
  * Drives a replica storage the way the running replica does: a batch is durable first, then
@@ -21,11 +23,11 @@ import parley.timelineservice.state.StateMachine;
  */
 public final class TestReplica implements AutoCloseable {
 
-  static final long PRODUCER = 0xF1;
+  public static final long PRODUCER = 0xF1;
   static final Epoch EPOCH = new Epoch(1, 1, 11);
 
   public final ReplicaStorage storage;
-  final StateMachine timeline;
+  public final StateMachine timeline;
   public final StoredTimeline reads;
   private final List<AppliedSlot> effects = new ArrayList<>();
   private long lastSlot;
@@ -39,11 +41,11 @@ public final class TestReplica implements AutoCloseable {
   /**
    * @param postings in memory: all others are in files, of which there are many then
    */
-  TestReplica(Path folder, int postings) {
+  public TestReplica(Path folder, int postings) {
     this(folder, new PostingIndex.Sizes(postings, Integer.MAX_VALUE, 100));
   }
 
-  TestReplica(Path folder, PostingIndex.Sizes postings) {
+  public TestReplica(Path folder, PostingIndex.Sizes postings) {
     storage =
         ReplicaStorage.open(
             new DatabaseFile(folder),
@@ -73,7 +75,7 @@ public final class TestReplica implements AutoCloseable {
   }
 
   /** The same, of users who have shown who they are. */
-  AppliedSlot commitProven(Command... commands) {
+  public AppliedSlot commitProven(Command... commands) {
     return commit(true, commands);
   }
 
@@ -99,7 +101,7 @@ public final class TestReplica implements AutoCloseable {
   }
 
   /** Writes all effects, and waits until the tables hold them. */
-  void store() {
+  public void store() {
     write();
     soon().until(() -> storage.fingerprint().appliedIndex() == written);
   }

@@ -16,6 +16,7 @@ import parley.log.Command;
 import parley.log.More;
 import parley.log.Picture;
 import parley.timelineservice.state.Script;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /** What people get to see in SQL: what is applied and took effect, and nothing else (R13). */
 class TimelineFunctionsTest {

@@ -6,14 +6,13 @@ import java.nio.channels.FileLock;
 import org.h2.store.fs.FakeFileChannel;
 import org.h2.store.fs.FileBaseDefault;
 
-/** H2's view of a file of a lossy disk; without one, of the folder itself, which can be synced. */
+/** An open file of a lossy disk. */
 final class LossyChannel extends FileBaseDefault {
 
-  private final LossyDisk disk;
   private final LossyFile file;
 
-  LossyChannel(LossyDisk disk, LossyFile file) {
-    this.disk = disk;
+  LossyChannel(LossyFile file) {
+
     this.file = file;
   }
 
@@ -39,11 +38,7 @@ final class LossyChannel extends FileBaseDefault {
 
   @Override
   public void force(boolean metaData) throws IOException {
-    if (file == null) {
-      disk.syncNames();
-    } else {
-      file.force();
-    }
+    file.force();
   }
 
   @Override

@@ -1,6 +1,8 @@
 package parley.timelineservice.store.faults;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.h2.store.fs.FilePath;
+import parley.timelineservice.store.files.Folder;
 
 /**
  * A disk in memory that remembers what it was asked to do in which order, so that tests can ask
@@ -20,9 +23,9 @@ import org.h2.store.fs.FilePath;
  * any combination, one of them perhaps torn in its middle. A file's name is left for sure only once
  * its folder was synced.
  *
- * <p>Mounted on a folder, it holds the files that H2 opens there as {@code lossy:FOLDER/...}.
+ * <p>Mounted on a folder, it also holds the file that H2 opens there as {@code lossy:FOLDER/...}.
  */
-public final class LossyDisk implements AutoCloseable {
+public final class LossyDisk implements Folder, AutoCloseable {
 
   /** What H2 writes before a path on such a disk. */
   public static final String SCHEME = "lossy";
@@ -75,15 +78,30 @@ public final class LossyDisk implements AutoCloseable {
     return folder;
   }
 
-  boolean isFolder(Path path) {
-    return path.equals(folder);
+  @Override
+  public FileChannel open(String name) {
+    return new LossyChannel(create(name));
+  }
+
+  @Override
+  public FileChannel openForReading(String name) throws IOException {
+    LossyFile file = find(name);
+    if (file == null) {
+      throw new NoSuchFileException(name);
+    }
+    return new LossyChannel(file);
+  }
+
+  @Override
+  public synchronized List<String> names() {
+    return List.copyOf(files.keySet());
   }
 
   synchronized LossyFile find(String name) {
     return files.get(name);
   }
 
-  synchronized LossyFile create(String name) {
+  private synchronized LossyFile create(String name) {
     return files.computeIfAbsent(
         name,
         n -> {
@@ -92,18 +110,21 @@ public final class LossyDisk implements AutoCloseable {
         });
   }
 
-  synchronized void rename(String name, String to) {
+  @Override
+  public synchronized void rename(String name, String to) {
     files.put(to, files.remove(name).renamed(to));
     operations.add(new Operation.Renamed(name, to));
   }
 
-  synchronized void delete(String name) {
+  @Override
+  public synchronized void delete(String name) {
     if (files.remove(name) != null) {
       operations.add(new Operation.Deleted(name));
     }
   }
 
-  synchronized void syncNames() {
+  @Override
+  public synchronized void sync() {
     operations.add(new Operation.NamesSynced());
   }
 

@@ -2,7 +2,6 @@ package parley.timelineservice.store.faults;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,7 @@ public final class LossyPath extends FilePathWrapper {
 
   @Override
   public List<FilePath> newDirectoryStream() {
-    return LossyDisk.at(path()).files().keySet().stream()
+    return LossyDisk.at(path()).names().stream()
         .map(file -> FilePath.get(SCHEME_PREFIX + path().resolve(file)))
         // H2 changes the list.
         .collect(Collectors.toCollection(ArrayList::new));
@@ -62,11 +61,6 @@ public final class LossyPath extends FilePathWrapper {
   }
 
   @Override
-  public void moveTo(FilePath newName, boolean atomicReplace) {
-    LossyDisk.at(path()).rename(fileName(), newName.getName());
-  }
-
-  @Override
   public FilePath toRealPath() {
     return this;
   }
@@ -74,16 +68,6 @@ public final class LossyPath extends FilePathWrapper {
   @Override
   public FileChannel open(String mode) throws IOException {
     LossyDisk disk = LossyDisk.at(path());
-    if (disk == null) {
-      return super.open(mode);
-    }
-    if (disk.isFolder(path())) {
-      return new LossyChannel(disk, null);
-    }
-    LossyFile file = mode.equals("r") ? disk.find(fileName()) : disk.create(fileName());
-    if (file == null) {
-      throw new NoSuchFileException(name);
-    }
-    return new LossyChannel(disk, file);
+    return mode.equals("r") ? disk.openForReading(fileName()) : disk.open(fileName());
   }
 }

@@ -1,0 +1,373 @@
+package parley.timelineservice.store.postings;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.log.PostingKeys;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.store.files.Folder;
+
+/**
+ * Holds the postings of a part of the timeline, in a file that never changes. {@link PostingWriter}
+ * writes it. All blocks have one size, and each has a checksum. Any thread may read, unless it is
+ * interrupted.
+ *
+ * <pre>
+ * lists       each block: how many indexes its first list has in earlier blocks; then the lists.
+ *             A list is its key, its indexes as differences, and 0. Further keys are differences.
+ * filter      some bits for each key, since most lists that are looked for do not exist
+ * directory   the first key and the first index of each block of lists
+ * end         see {@link End}
+ * </pre>
+ */
+final class PostingFile implements PostingPart {
+
+  private static final Logger log = LoggerFactory.getLogger(PostingFile.class);
+
+  /** Begins the name of each file. The first and the last index follow. */
+  static final String NAME = "index.";
+
+  static final int BLOCK = 4096;
+  static final int CHECKSUM = Integer.BYTES;
+  static final int PAYLOAD = BLOCK - CHECKSUM;
+
+  /**
+   * The last block.
+   *
+   * @param removals the value of {@link parley.timelineservice.state.Removals#count(long, long)}
+   *     when the file was begun
+   */
+  record End(
+      int keyRule,
+      long incarnation,
+      long firstIndex,
+      long lastIndex,
+      long removals,
+      long keys,
+      long postings,
+      int listBlocks,
+      int filterBlocks) {
+
+    private static End read(ByteBuffer from) {
+      return new End(
+          from.getInt(),
+          from.getLong(),
+          from.getLong(),
+          from.getLong(),
+          from.getLong(),
+          from.getLong(),
+          from.getLong(),
+          from.getInt(),
+          from.getInt());
+    }
+
+    void write(ByteBuffer to) {
+      to.putInt(keyRule).putLong(incarnation).putLong(firstIndex).putLong(lastIndex);
+      to.putLong(removals).putLong(keys).putLong(postings).putInt(listBlocks).putInt(filterBlocks);
+    }
+  }
+
+  private final Folder folder;
+  private final String name;
+  private final FileChannel file;
+  private final End end;
+
+  /** The first key in each block of lists, and the first index. */
+  private final long[] firstKeys;
+
+  private final long[] firstIndexes;
+  private volatile boolean damaged;
+
+  /**
+   * Opens all usable files, in the order of the timeline, and deletes the others. The opened files
+   * do not overlap. After a crash, files that were merged may still stand beside the larger one.
+   *
+   * @param lastIndex a file that goes beyond this index is deleted
+   */
+  static List<PostingFile> openAll(Folder folder, long incarnation, long lastIndex)
+      throws IOException {
+    List<PostingFile> found = new ArrayList<>();
+    for (String name : folder.names()) {
+      if (name.endsWith(PostingWriter.UNFINISHED)) {
+        folder.delete(name);
+      } else if (name.startsWith(NAME)) {
+        try {
+          found.add(new PostingFile(folder, name, incarnation));
+        } catch (IOException | RuntimeException e) {
+          log.warn("{} cannot be used, and is made anew: {}", name, e.getMessage());
+          folder.delete(name);
+        }
+      }
+    }
+    found.sort(
+        Comparator.comparingLong(PostingFile::firstIndex).thenComparingLong(f -> -f.lastIndex()));
+    List<PostingFile> used = new ArrayList<>();
+    long next = 1;
+    for (PostingFile file : found) {
+      if (file.firstIndex() >= next && file.lastIndex() <= lastIndex) {
+        used.add(file);
+        next = file.lastIndex() + 1;
+      } else {
+        file.close();
+        file.delete();
+      }
+    }
+    return used;
+  }
+
+  /**
+   * Opens a file.
+   *
+   * @throws IOException if it is damaged, belongs to another data folder, or has keys of another
+   *     version
+   */
+  PostingFile(Folder folder, String name, long incarnation) throws IOException {
+    this.folder = folder;
+    this.name = name;
+    file = folder.openForReading(name);
+    try {
+      int blocks = Math.toIntExact(file.size() / BLOCK);
+      end = End.read(read(blocks - 1, ByteBuffer.allocate(BLOCK)));
+      if (end.keyRule() != PostingKeys.VERSION || end.incarnation() != incarnation) {
+        throw new IOException("its last block is not of this release and this data folder");
+      }
+      firstKeys = new long[end.listBlocks()];
+      firstIndexes = new long[end.listBlocks()];
+      ByteBuffer directory = ByteBuffer.allocate(BLOCK).limit(0);
+      int next = end.listBlocks() + end.filterBlocks();
+      for (int i = 0; i < end.listBlocks(); i++) {
+        if (directory.remaining() < 2 * Long.BYTES) {
+          read(next++, directory);
+        }
+        firstKeys[i] = directory.getLong();
+        firstIndexes[i] = directory.getLong();
+      }
+    } catch (IOException | RuntimeException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  /** Reads a block. The returned buffer begins after the checksum. */
+  private ByteBuffer read(int block, ByteBuffer bytes) throws IOException {
+    bytes.clear();
+    long at = (long) block * BLOCK;
+    while (bytes.hasRemaining()) {
+      if (at < 0 || file.read(bytes, at + bytes.position()) < 0) {
+        throw new IOException("it has lost its end");
+      }
+    }
+    bytes.flip();
+    if (bytes.getInt() != sum(bytes.array(), 0)) {
+      throw new IOException("it is damaged");
+    }
+    return bytes;
+  }
+
+  /** Returns the checksum of the block that begins here. */
+  static int sum(byte[] bytes, int at) {
+    CRC32C sum = new CRC32C();
+    sum.update(bytes, at + CHECKSUM, PAYLOAD);
+    return (int) sum.getValue();
+  }
+
+  private void readOrReport(int block, ByteBuffer bytes) {
+    try {
+      read(block, bytes);
+    } catch (IOException e) {
+      damaged = true;
+      throw new TimelineReads.Incomplete();
+    }
+  }
+
+  @Override
+  public boolean isWhole() {
+    return !damaged;
+  }
+
+  @Override
+  public long firstIndex() {
+    return end.firstIndex();
+  }
+
+  @Override
+  public long lastIndex() {
+    return end.lastIndex();
+  }
+
+  @Override
+  public long keysMax() {
+    return end.keys();
+  }
+
+  long postings() {
+    return end.postings();
+  }
+
+  long removals() {
+    return end.removals();
+  }
+
+  void delete() throws IOException {
+    folder.delete(name);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+
+  /**
+   * Returns a number by which keys are sorted for a search: by id, then by kind. All lists of one
+   * post then need one block of the filter. The posts of many users need each block once.
+   */
+  static long order(long key) {
+    return Long.rotateLeft(key, Byte.SIZE);
+  }
+
+  /** Returns the last block of lists that begins at or before this posting, or -1. */
+  private int blockOf(long key, long index) {
+    int low = 0;
+    int high = firstKeys.length;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      boolean isBehind =
+          firstKeys[middle] > key || firstKeys[middle] == key && firstIndexes[middle] > index;
+      if (isBehind) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low - 1;
+  }
+
+  private PostingBlock readLists(int block, ByteBuffer bytes) {
+    readOrReport(block, bytes);
+    return new PostingBlock(bytes.array(), CHECKSUM, end.firstIndex());
+  }
+
+  @Override
+  public Lists lists() {
+    return new FileLists();
+  }
+
+  @Override
+  public Cursor cursor() {
+    return new Cursor() {
+      private final ByteBuffer bytes = ByteBuffer.allocate(BLOCK);
+      private int next;
+      private PostingBlock block;
+
+      @Override
+      public boolean next() {
+        while (block == null || !block.nextIndex() && !(block.nextKey() && block.nextIndex())) {
+          if (next == end.listBlocks()) {
+            return false;
+          }
+          block = readLists(next++, bytes);
+        }
+        return true;
+      }
+
+      @Override
+      public long key() {
+        return block.key;
+      }
+
+      @Override
+      public long index() {
+        return block.index;
+      }
+    };
+  }
+
+  private final class FileLists implements Lists {
+    private final ByteBuffer filter = ByteBuffer.allocate(BLOCK);
+    private int filterNumber = -1;
+    private final ByteBuffer bytes = ByteBuffer.allocate(BLOCK);
+    private int blockNumber = -1;
+    private PostingBlock block;
+
+    /** The indexes of one list in this block, ascending. */
+    private long[] indexes;
+
+    private int count;
+
+    private boolean mayHold(long key) {
+      int number = PostingFilter.block(key, end.filterBlocks());
+      if (number != filterNumber) {
+        readOrReport(end.listBlocks() + number, filter);
+        filterNumber = number;
+      }
+      return PostingFilter.mayHold(filter.array(), CHECKSUM, key);
+    }
+
+    private void read(int number, long key) {
+      if (block == null) {
+        indexes = new long[PAYLOAD];
+      }
+      if (number != blockNumber || block.key >= key) {
+        block = readLists(number, bytes);
+        blockNumber = number;
+      }
+      count = 0;
+      boolean isThere = true;
+      while (block.key < key && isThere) {
+        isThere = block.nextKey();
+      }
+      while (block.key == key && block.nextIndex()) {
+        indexes[count++] = block.index;
+      }
+    }
+
+    @Override
+    public void offer(long key, long behindIndex, long upToIndex, TopIndexes into) {
+      if (!mayHold(key)) {
+        return;
+      }
+      boolean up = into.isLowest();
+      int number = Math.max(0, blockOf(key, up ? behindIndex + 1 : upToIndex));
+      boolean goesOn = true;
+      while (goesOn) {
+        read(number, key);
+        into.offer(indexes, count, behindIndex, upToIndex);
+        // A long list continues in the next block, or began in the one before.
+        int edge = up ? number + 1 : number;
+        goesOn =
+            edge > 0
+                && edge < firstKeys.length
+                && firstKeys[edge] == key
+                && (up ? firstIndexes[edge] <= upToIndex : firstIndexes[edge] > behindIndex + 1)
+                && into.wants(firstIndexes[edge]);
+        number += up ? 1 : -1;
+      }
+    }
+
+    @Override
+    public int count(long key, long upToIndex) {
+      int number = blockOf(key, upToIndex);
+      if (number < 0 || !mayHold(key)) {
+        return 0;
+      }
+      read(number, key);
+      int last = count;
+      while (last > 0 && indexes[last - 1] > upToIndex) {
+        last--;
+      }
+      return last + (firstKeys[number] == key ? block.before : 0);
+    }
+  }
+}

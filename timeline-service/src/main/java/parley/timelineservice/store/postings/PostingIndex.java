@@ -1,0 +1,433 @@
+package parley.timelineservice.store.postings;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.agrona.collections.Int2IntCounterMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.log.Command;
+import parley.log.PostingKeys;
+import parley.log.PostingKind;
+import parley.timelineservice.state.Removals;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.store.files.Folder;
+
+/**
+ * Answers questions about the timeline by lists of indexes. {@link PostingKind} names the
+ * questions. The newest part of the index is in memory, all others are in files. All of it can be
+ * derived from the log. So a lost or damaged file is rebuilt, and searches that need it fail until
+ * then.
+ *
+ * <p>Any thread may search. The replica's loop adds commands, and never waits for the disk. The
+ * thread {@code postings} of this class does everything else.
+ */
+public final class PostingIndex implements AutoCloseable {
+
+  /**
+   * The sizes and times of the index.
+   *
+   * @param postings a file is written as soon as memory holds so many
+   * @param commandsAtStart a start waits for missing parts if they have no more commands than this
+   * @param forgetMillis how often the files are searched for removed texts
+   */
+  public record Sizes(int postings, int commandsAtStart, int forgetMillis) {
+    public static final Sizes USUAL =
+        new Sizes(64 * 1024, 256 * 1024, (int) TimeUnit.DAYS.toMillis(1));
+  }
+
+  /** Reads some commands that took effect, from an index on. At least one comes. */
+  public interface Commands {
+    Stream<Command> from(long index);
+  }
+
+  /**
+   * A part that must be rebuilt.
+   *
+   * @param removed the texts that were removed before the replica started; null if the posts of
+   *     this part are counted already
+   */
+  private record Missing(long firstIndex, long lastIndex, BitSet removed) implements PostingPart {
+
+    @Override
+    public boolean isWhole() {
+      return false;
+    }
+
+    @Override
+    public long keysMax() {
+      throw new TimelineReads.Incomplete();
+    }
+
+    @Override
+    public Lists lists() {
+      throw new TimelineReads.Incomplete();
+    }
+
+    @Override
+    public Cursor cursor() {
+      throw new TimelineReads.Incomplete();
+    }
+  }
+
+  private static final Logger log = LoggerFactory.getLogger(PostingIndex.class);
+
+  /** How many neighbouring files of one size are merged into one. */
+  private static final int MERGED = 8;
+
+  /** How often a posting is merged. */
+  private static final int MERGES = 3;
+
+  /**
+   * The pause between two pieces of a merge. So the log has the disk for itself most of the time.
+   */
+  private static final int PAUSE_MILLIS = 50;
+
+  private final Folder folder;
+  private final long incarnation;
+  private final Sizes sizes;
+  private final StateMachine timeline;
+  private final Removals removals;
+  private final Commands commands;
+  private final Runnable onComplete;
+  private final Consumer<Throwable> onFailure;
+
+  private final PostingParts parts;
+  private final RemovedAuthors removedAuthors = new RemovedAuthors();
+
+  /** The last part, which still grows. */
+  private MemoryPostings newest;
+
+  private final Thread thread = new Thread(this::run, "postings");
+  private final Semaphore work = new Semaphore(0);
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private volatile long storedIndex;
+
+  /** When the last round of {@link #forget} ended, and how far the present one has come. */
+  private long forgotNanos;
+
+  private long forgotUpToIndex;
+
+  /**
+   * Opens the files, and counts the posts of all users. {@link #start} begins to write.
+   *
+   * @param timeline the state as stored
+   * @param onComplete called when no part is missing any more
+   * @param onFailure hears why no file can be written any more; the replica must halt
+   */
+  public PostingIndex(
+      Folder folder,
+      long incarnation,
+      Sizes sizes,
+      StateMachine timeline,
+      Commands commands,
+      Runnable onComplete,
+      Consumer<Throwable> onFailure)
+      throws IOException {
+    this.folder = folder;
+    this.incarnation = incarnation;
+    this.sizes = sizes;
+    this.timeline = timeline;
+    this.removals = timeline.removals();
+    this.commands = commands;
+    this.onComplete = onComplete;
+    this.onFailure = onFailure;
+    storedIndex = timeline.appliedIndex();
+    forgotNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(sizes.forgetMillis());
+    List<PostingPart> found = new ArrayList<>();
+    long next = 1;
+    for (PostingFile file : PostingFile.openAll(folder, incarnation, storedIndex)) {
+      try {
+        countPosts(file, removals.texts(file.firstIndex(), file.lastIndex()));
+        found.addAll(missing(next, file.firstIndex() - 1, false));
+        found.add(file);
+        next = file.lastIndex() + 1;
+      } catch (TimelineReads.Incomplete e) {
+        file.close();
+        file.delete();
+      }
+    }
+    found.addAll(missing(next, storedIndex, false));
+    newest = new MemoryPostings(storedIndex + 1);
+    found.add(newest);
+    parts = new PostingParts(found);
+    long missing = found.stream().filter(Missing.class::isInstance).count() * sizes.postings();
+    if (missing > sizes.commandsAtStart()) {
+      log.info("The posting index is made anew; other hosts answer some questions until then");
+    } else {
+      while (readMissing()) {}
+    }
+  }
+
+  public void start() {
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /** Returns the parts, for searches. */
+  public PostingParts parts() {
+    return parts;
+  }
+
+  /** Returns the posts of removed users, for lists that leave them out. */
+  public RemovedAuthors removedAuthors() {
+    return removedAuthors;
+  }
+
+  /** Adds the next commands, each with its keys. Only the replica's loop calls this. */
+  public void add(List<long[]> commandKeys) {
+    newest.add(commandKeys);
+    // Count commands, too, since some have no postings. A start reads all those again that are only
+    // in memory.
+    long commands = newest.lastIndex() - newest.firstIndex() + 1;
+    if (newest.size() >= sizes.postings() || commands >= 4L * sizes.postings()) {
+      newest = new MemoryPostings(newest.lastIndex() + 1);
+      parts.add(newest);
+      work.release();
+    }
+  }
+
+  /**
+   * Notes that the effects of all commands up to this index are stored. Files may contain them now.
+   */
+  public void stored(long appliedIndex) {
+    storedIndex = appliedIndex;
+    work.release();
+  }
+
+  private void run() {
+    try {
+      while (closing.getCount() > 0) {
+        if (!doNext()) {
+          work.tryAcquire(sizes.forgetMillis(), TimeUnit.MILLISECONDS);
+          work.drainPermits();
+        }
+      }
+    } catch (CancellationException e) {
+      log.debug("A merge was given up: the index is closed");
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("the thread of the posting index is never interrupted", e);
+    } catch (IOException | RuntimeException | Error e) {
+      onFailure.accept(e);
+    }
+  }
+
+  /** Does the most urgent work. Returns false if there is none. */
+  private boolean doNext() throws IOException, InterruptedException {
+    try {
+      return writeMemory() || dropDamaged() || merge() || makeAnew() || forget();
+    } catch (TimelineReads.Incomplete e) {
+      // A merge has met a damaged file, which is dropped next.
+      return true;
+    }
+  }
+
+  /** Writes the oldest part in memory that no longer grows. */
+  private boolean writeMemory() throws IOException, InterruptedException {
+    List<PostingPart> all = parts.all();
+    for (PostingPart part : all.subList(0, all.size() - 1)) {
+      if (part instanceof MemoryPostings && part.lastIndex() <= storedIndex) {
+        write(List.of(part));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean dropDamaged() throws IOException {
+    for (PostingPart part : parts.all()) {
+      if (part instanceof PostingFile file && !file.isWhole()) {
+        log.warn("{} is damaged, and is made anew", file);
+        parts.replace(List.of(file), missing(file.firstIndex(), file.lastIndex(), true));
+        file.delete();
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Merges neighbouring files, so that a search needs few of them. */
+  private boolean merge() throws IOException, InterruptedException {
+    List<PostingFile> equal = new ArrayList<>();
+    for (PostingPart part : parts.all()) {
+      if (!(part instanceof PostingFile file) || merges(file) == MERGES) {
+        equal.clear();
+        continue;
+      }
+      if (!equal.isEmpty() && merges(equal.get(0)) != merges(file)) {
+        equal.clear();
+      }
+      equal.add(file);
+      if (equal.size() == MERGED) {
+        write(equal);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns about how often the postings of a file were merged, judging by its size. */
+  private int merges(PostingFile file) {
+    int merges = 0;
+    long size = file.postings() / 3;
+    while (size >= sizes.postings() && merges < MERGES) {
+      size /= MERGED;
+      merges++;
+    }
+    return merges;
+  }
+
+  /**
+   * Rewrites a file that still has postings of removed texts. A round rewrites each file at most
+   * once.
+   */
+  private boolean forget() throws IOException, InterruptedException {
+    long sinceNanos = System.nanoTime() - forgotNanos;
+    if (sinceNanos < TimeUnit.MILLISECONDS.toNanos(sizes.forgetMillis())) {
+      return false;
+    }
+    for (PostingPart part : parts.all()) {
+      if (part instanceof PostingFile file
+          && file.firstIndex() > forgotUpToIndex
+          && file.removals() < removals.count(file.firstIndex(), file.lastIndex())) {
+        write(List.of(file));
+        forgotUpToIndex = file.lastIndex();
+        return true;
+      }
+    }
+    forgotUpToIndex = 0;
+    forgotNanos = System.nanoTime();
+    return false;
+  }
+
+  /** Writes one file in place of neighbouring parts. */
+  private void write(List<? extends PostingPart> old) throws IOException, InterruptedException {
+    long firstIndex = old.get(0).firstIndex();
+    long lastIndex = old.get(old.size() - 1).lastIndex();
+    long removed = removals.count(firstIndex, lastIndex);
+    long keysMax = old.stream().mapToLong(PostingPart::keysMax).sum();
+    PostingPart.Cursor postings = new PostingMerge(old, removals);
+    PostingFile written;
+    try (PostingWriter writer = new PostingWriter(folder, incarnation, firstIndex, keysMax)) {
+      while (postings.next()) {
+        boolean isPieceWritten = writer.add(postings.key(), postings.index());
+        if (isPieceWritten && old.get(0) instanceof PostingFile) {
+          pause();
+        }
+      }
+      written = writer.finish(lastIndex, removed);
+    }
+    parts.replace(old, List.of(written));
+    for (PostingPart part : old) {
+      // A file that was rewritten alone has kept its name.
+      if (part instanceof PostingFile file && old.size() > 1) {
+        file.delete();
+      }
+    }
+  }
+
+  /**
+   * Leaves the disk to the log for a while. Then writes the parts in memory that no longer grow.
+   */
+  private void pause() throws IOException, InterruptedException {
+    if (closing.await(parts.isComplete() ? PAUSE_MILLIS : 0, TimeUnit.MILLISECONDS)) {
+      throw new CancellationException("closed");
+    }
+    while (writeMemory()) {}
+  }
+
+  // ------------------------------------------------------------------ rebuilding
+
+  private List<Missing> missing(long firstIndex, long lastIndex, boolean isCounted) {
+    List<Missing> missing = new ArrayList<>();
+    for (long from = firstIndex; from <= lastIndex; from += sizes.postings()) {
+      long to = Math.min(lastIndex, from + sizes.postings() - 1);
+      missing.add(new Missing(from, to, isCounted ? null : removals.texts(from, to)));
+    }
+    return missing;
+  }
+
+  private boolean makeAnew() throws IOException {
+    boolean isMade = readMissing();
+    if (isMade && parts.isComplete()) {
+      log.info("The posting index is complete");
+      onComplete.run();
+    }
+    return isMade;
+  }
+
+  /** Rebuilds the oldest missing part. Returns false if there is none. */
+  private boolean readMissing() throws IOException {
+    for (PostingPart part : parts.all()) {
+      if (part instanceof Missing missing) {
+        MemoryPostings postings = read(missing.firstIndex(), missing.lastIndex());
+        if (missing.removed() != null) {
+          countPosts(postings, missing.removed());
+        }
+        parts.replace(List.of(missing), List.of(postings));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private MemoryPostings read(long firstIndex, long lastIndex) {
+    MemoryPostings postings = new MemoryPostings(firstIndex);
+    while (postings.lastIndex() < lastIndex) {
+      postings.add(
+          commands
+              .from(postings.lastIndex() + 1)
+              .limit(lastIndex - postings.lastIndex())
+              .map(command -> PostingKeys.of(command, timeline.graph()::idEver))
+              .toList());
+    }
+    return postings;
+  }
+
+  /**
+   * Counts the posts of each author, and notes the posts of removed users.
+   *
+   * @param removed the removed texts, by position in the part
+   */
+  private void countPosts(PostingPart part, BitSet removed) {
+    Int2IntCounterMap counts = new Int2IntCounterMap(0);
+    int author = SocialGraph.UNKNOWN;
+    boolean isAuthorRemoved = false;
+    PostingPart.Cursor postings = part.cursor();
+    while (postings.next() && PostingKind.POSTS.has(postings.key())) {
+      if (author != (int) postings.key()) {
+        author = (int) postings.key();
+        isAuthorRemoved = removals.hasUser(author);
+      }
+      if (!removed.get((int) (postings.index() - part.firstIndex()))) {
+        counts.incrementAndGet(author);
+      }
+      if (isAuthorRemoved) {
+        removedAuthors.addPost(postings.index());
+      }
+    }
+    counts.forEach(timeline::restorePosts);
+  }
+
+  /** Waits for running searches, then closes the files. */
+  @Override
+  public void close() throws IOException {
+    closing.countDown();
+    work.release();
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("closing the posting index is never interrupted", e);
+    }
+    parts.close();
+  }
+}

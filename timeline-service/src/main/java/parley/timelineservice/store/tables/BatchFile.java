@@ -1,0 +1,211 @@
+package parley.timelineservice.store.tables;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.zip.CRC32C;
+import parley.log.EntryCodec;
+import parley.timelineservice.store.files.Folder;
+import parley.timelineservice.store.files.StorageFailure;
+
+/**
+ * Holds the batches of table {@code log}, one after another. They have a file of their own, because
+ * the database never overwrites what it has written. A removed text could stay in the database's
+ * file for ever.
+ *
+ * <p>Only the thread that writes the tables appends and erases. Any thread may read, unless it is
+ * interrupted.
+ */
+final class BatchFile implements AutoCloseable {
+
+  /**
+   * The place of a slot's batch: a checksum, then the entries.
+   *
+   * @param length of the entries, without the checksum
+   */
+  record Extent(long at, int length) {}
+
+  static final String NAME = "timeline.entries";
+
+  private static final int SUM = Integer.BYTES;
+  private static final int AHEAD_BYTES = 64 << 10;
+
+  private final FileChannel file;
+
+  /** Keeps readers away from an extent while it is overwritten. */
+  private final ReadWriteLock lock = new ReentrantReadWriteLock();
+
+  private final ByteArrayOutputStream appended = new ByteArrayOutputStream();
+  private long end;
+
+  private BatchFile(FileChannel file) {
+    this.file = file;
+  }
+
+  /**
+   * Opens the file for writing. Cuts off what a crash has left after its end.
+   *
+   * @param end the value of {@link #end} when the tables were written last
+   * @throws StorageFailure if the file is shorter
+   */
+  static BatchFile open(Folder folder, long end) throws IOException {
+    BatchFile opened = new BatchFile(folder.open(NAME));
+    if (opened.file.size() < end) {
+      opened.close();
+      throw lostEnd();
+    }
+    if (opened.file.size() > end) {
+      opened.file.truncate(end);
+    }
+    opened.end = end;
+    return opened;
+  }
+
+  static BatchFile openForReading(Folder folder) throws IOException {
+    return new BatchFile(folder.openForReading(NAME));
+  }
+
+  /** Appends a slot's entries. They can be read after the next {@link #sync}. */
+  Extent append(byte[] entries) {
+    Extent extent = new Extent(end(), entries.length);
+    appended.writeBytes(summed(entries).array());
+    return extent;
+  }
+
+  /** Returns where the next extent begins. */
+  long end() {
+    return end + appended.size();
+  }
+
+  /** Makes the appended extents durable. */
+  void sync() throws IOException {
+    if (appended.size() > 0) {
+      Folder.writeAll(file, ByteBuffer.wrap(appended.toByteArray()), end);
+      end = end();
+      appended.reset();
+      force();
+    }
+  }
+
+  byte[] read(Extent extent) {
+    return new Reader().read(extent);
+  }
+
+  /**
+   * Reads extents for one thread. If they stand one after another, it reads many at a time. They
+   * must have been written before the reader was created.
+   */
+  final class Reader {
+    private ByteBuffer bytes = ByteBuffer.allocate(0);
+
+    /** Where in the file the buffered bytes begin. */
+    private long from;
+
+    /** Where the last extent ended. */
+    private long next = -1;
+
+    byte[] read(Extent extent) {
+      int length = SUM + extent.length();
+      if (extent.at() < from || extent.at() + length > from + bytes.limit()) {
+        bytes = load(extent, extent.at() == next ? AHEAD_BYTES : 0);
+        from = extent.at();
+      }
+      next = extent.at() + length;
+      bytes.position((int) (extent.at() - from));
+      int sum = bytes.getInt();
+      byte[] entries = new byte[extent.length()];
+      bytes.get(entries);
+      if (sum != sum(entries)) {
+        throw damaged(extent);
+      }
+      return entries;
+    }
+
+    private ByteBuffer load(Extent extent, int ahead) {
+      lock.readLock().lock();
+      try {
+        return readAll(extent, ahead);
+      } catch (IOException e) {
+        throw new StorageFailure(NAME + " cannot be read: " + e.getMessage(), e);
+      } finally {
+        lock.readLock().unlock();
+      }
+    }
+  }
+
+  /**
+   * Overwrites the texts of some posts. This is durable after the next {@link #force}. A crash
+   * before that may leave the extent half written. It must then be erased again, with the same
+   * posts, before anybody reads it.
+   *
+   * @param sum the checksum of the entries that will be left
+   */
+  void erase(Extent extent, EntryCodec.TextChoice posts, int sum) throws IOException {
+    lock.writeLock().lock();
+    try {
+      byte[] entries = new byte[extent.length()];
+      readAll(extent, 0).position(SUM).get(entries);
+      byte[] left = EntryCodec.withoutTexts(entries, posts);
+      if (sum(left) != sum) {
+        throw damaged(extent);
+      }
+      Folder.writeAll(file, summed(left), extent.at());
+    } finally {
+      lock.writeLock().unlock();
+    }
+  }
+
+  /** Overwrites a whole extent, which nobody will read again. */
+  void erase(Extent extent) throws IOException {
+    Folder.writeAll(file, ByteBuffer.allocate(SUM + extent.length()), extent.at());
+  }
+
+  void force() throws IOException {
+    file.force(false);
+  }
+
+  /**
+   * @param ahead how many bytes to read at once, if the file has so many
+   */
+  private ByteBuffer readAll(Extent extent, int ahead) throws IOException {
+    int length = SUM + extent.length();
+    ByteBuffer bytes = ByteBuffer.allocate(Math.max(length, ahead));
+    while (bytes.position() < length) {
+      if (file.read(bytes, extent.at() + bytes.position()) < 0) {
+        throw lostEnd();
+      }
+    }
+    return bytes.flip();
+  }
+
+  private static StorageFailure lostEnd() {
+    return new StorageFailure(NAME + " has lost its end: " + StorageFailure.REMEDY);
+  }
+
+  private static StorageFailure damaged(Extent extent) {
+    return new StorageFailure(
+        "%s is damaged at byte %d: %s".formatted(NAME, extent.at(), StorageFailure.REMEDY));
+  }
+
+  private static ByteBuffer summed(byte[] entries) {
+    return ByteBuffer.allocate(SUM + entries.length).putInt(sum(entries)).put(entries).flip();
+  }
+
+  static int sum(byte[] entries) {
+    CRC32C sum = new CRC32C();
+    sum.update(entries);
+    return (int) sum.getValue();
+  }
+
+  @Override
+  public void close() {
+    try {
+      file.close();
+    } catch (IOException e) {
+      throw new StorageFailure(NAME + " cannot be closed: " + e.getMessage(), e);
+    }
+  }
+}

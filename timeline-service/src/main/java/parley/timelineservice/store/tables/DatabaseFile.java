@@ -1,0 +1,310 @@
+package parley.timelineservice.store.tables;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.h2.Driver;
+import org.h2.api.ErrorCode;
+import parley.timelineservice.store.files.Folder;
+import parley.timelineservice.store.files.LocalFolder;
+import parley.timelineservice.store.files.StorageFailure;
+import parley.timelineservice.store.h2.H2ChecksumPath;
+import parley.timelineservice.store.wal.RollbackGuard;
+import parley.timelineservice.store.wal.WriteAheadLog;
+
+/**
+ * Opens the replica's database file, {@code timeline.mv.db}, and explains to people why it cannot
+ * be opened.
+ */
+public final class DatabaseFile {
+
+  /** Fills a new file. */
+  public interface Contents {
+    void writeTo(Connection connection) throws SQLException, IOException;
+  }
+
+  /** The advice for an undamaged file of another format. */
+  static final String OTHER_RELEASE = "nothing was changed; start the release that wrote it";
+
+  private static final String NO_SPACE = "No space left on device";
+  private static final String NAME = "timeline";
+  private static final String SUFFIX = ".mv.db";
+  private static final List<String> OTHER_FILES =
+      Stream.concat(Stream.of(BatchFile.NAME), WriteAheadLog.FILES.stream()).toList();
+  private static final String GUARD_FILE = "timeline.acknowledged";
+  private static final String NAME_UNFINISHED = "timeline-unfinished";
+
+  /**
+   * The options of H2's database.
+   *
+   * <p>WRITE_DELAY=0: only the thread that commits writes. Otherwise a thread of H2 writes, too,
+   * and a sync may return before it has written.
+   *
+   * <p>RETENTION_TIME=0: H2 uses free space again at once, whatever the clock says. This is safe,
+   * because freed space belonged to versions before the last synced one. {@code H2FileHeader}
+   * always leads to that one.
+   */
+  public static final String OPTIONS =
+      ";WRITE_DELAY=0;RETENTION_TIME=0;DB_CLOSE_ON_EXIT=FALSE;CACHE_SIZE=16384;TRACE_LEVEL_FILE=0";
+
+  private final Path folder;
+  private final Folder files;
+  private final Folder guardFolder;
+  private final String guardName;
+  private final String fileSystem;
+  private final String options;
+
+  /**
+   * @param folder the folder of the file; it need not exist yet
+   */
+  public DatabaseFile(Path folder) {
+    this(folder, folder.resolve(GUARD_FILE));
+  }
+
+  /**
+   * @param guardFile the file of the {@link RollbackGuard}; it is outside the folder, so that
+   *     people do not restore both from one old copy
+   */
+  public DatabaseFile(Path folder, Path guardFile) {
+    this(
+        absolute(folder),
+        new LocalFolder(absolute(folder)),
+        new LocalFolder(absolute(guardFile).getParent()),
+        absolute(guardFile).getFileName().toString(),
+        H2ChecksumPath.PREFIX + "file:",
+        OPTIONS);
+  }
+
+  /**
+   * Puts all files on another disk.
+   *
+   * @param fileSystem the prefixes by which H2 finds the same files in the folder
+   * @param options as they stand in the database's URL
+   */
+  public DatabaseFile(Path folder, Folder files, String fileSystem, String options) {
+    this(folder, files, files, GUARD_FILE, fileSystem, options);
+  }
+
+  private DatabaseFile(
+      Path folder,
+      Folder files,
+      Folder guardFolder,
+      String guardName,
+      String fileSystem,
+      String options) {
+    H2ChecksumPath.register();
+    this.folder = folder;
+    this.files = files;
+    this.guardFolder = guardFolder;
+    this.guardName = guardName;
+    this.fileSystem = fileSystem;
+    this.options = options;
+  }
+
+  /** Reads a backslash as a slash, as H2 does. Otherwise the files would stand in two folders. */
+  private static Path absolute(Path path) {
+    return Path.of(path.toAbsolutePath().normalize().toString().replace('\\', '/'));
+  }
+
+  public Path path() {
+    return folder.resolve(NAME + SUFFIX);
+  }
+
+  /**
+   * Opens a connection to the file, which must exist.
+   *
+   * @throws StorageFailure with one line for people
+   */
+  public Connection open() {
+    try {
+      return connect();
+    } catch (SQLException e) {
+      throw failure(e);
+    }
+  }
+
+  /**
+   * Opens a connection to the file, and creates the file if there is none. A new file has another
+   * name until it is complete and durable. So a crash leaves nothing that looks like a damaged
+   * file.
+   *
+   * @throws StorageFailure with one line for people
+   */
+  public Connection openOrCreate(Contents initial) {
+    if (folder.toString().contains(";")) {
+      throw new StorageFailure("the path of a data folder must not contain ';': " + folder);
+    }
+    try {
+      Files.createDirectories(folder);
+      if (!files.names().contains(NAME + SUFFIX)) {
+        create(initial);
+      }
+      for (String name : OTHER_FILES) {
+        files.open(name).close();
+      }
+      syncName();
+    } catch (IOException e) {
+      throw new StorageFailure("the data folder " + folder + " cannot be created: " + e, e);
+    } catch (SQLException e) {
+      throw failure(e);
+    }
+    return open();
+  }
+
+  private void create(Contents initial) throws SQLException, IOException {
+    files.delete(NAME_UNFINISHED + SUFFIX);
+    Connection connection = connect(NAME_UNFINISHED, options);
+    initial.writeTo(connection);
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("CHECKPOINT SYNC");
+    }
+    shutDown(connection);
+    files.rename(NAME_UNFINISHED + SUFFIX, NAME + SUFFIX);
+  }
+
+  /**
+   * Closes the database and all its connections, and leaves the file as it is. An ordinary end
+   * would move chunks, and mark the file as cleanly closed. H2 would trust such a file at the next
+   * start, although it needs the same checks as after a crash. An error of the disk closes the
+   * database, too.
+   */
+  public static void shutDown(Connection connection) throws SQLException {
+    if (connection.isClosed()) {
+      return;
+    }
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SHUTDOWN IMMEDIATELY");
+    }
+  }
+
+  /** Opens the file of the {@link RollbackGuard}. */
+  public RollbackGuard rollbackGuard() throws IOException {
+    return new RollbackGuard(guardFolder, guardName);
+  }
+
+  /** Returns the folder, for the files beside the database's own. */
+  public Folder files() {
+    return files;
+  }
+
+  /** Returns the same folder for a caller that has only a connection to the database. */
+  static Folder files(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet path = statement.executeQuery("CALL DATABASE_PATH()")) {
+      path.next();
+      return new LocalFolder(
+          Path.of(path.getString(1).replace(H2ChecksumPath.PREFIX, "")).getParent());
+    }
+  }
+
+  /** Returns all files whose data cannot be derived from other files. */
+  public List<Path> all() {
+    return Stream.concat(Stream.of(path()), OTHER_FILES.stream().map(folder::resolve)).toList();
+  }
+
+  /** Returns whether this host has ever been part of a cluster, even if its data is gone. */
+  boolean heldData() throws IOException {
+    try (RollbackGuard known = rollbackGuard()) {
+      return !known.isEmpty();
+    }
+  }
+
+  Connection connect() throws SQLException {
+    return connect(NAME, options + ";IFEXISTS=TRUE");
+  }
+
+  private Connection connect(String name, String settings) throws SQLException {
+    Properties user = new Properties();
+    user.setProperty("user", "sa");
+    user.setProperty("password", "");
+    return new Driver().connect("jdbc:h2:" + fileSystem + folder.resolve(name) + settings, user);
+  }
+
+  /**
+   * Makes the file's own name durable. The database syncs the content of the file, but not its
+   * name. Two parents of the folder may be as new as the folder itself.
+   */
+  private void syncName() {
+    Path directory = folder;
+    for (int level = 0; level < 3 && directory != null; level++) {
+      try {
+        (level == 0 ? files : new LocalFolder(directory)).sync();
+      } catch (IOException e) {
+        throw new StorageFailure("the folder " + directory + " cannot be synced: " + e, e);
+      }
+      directory = directory.getParent();
+    }
+  }
+
+  /** Turns an error of the database into one line for people. */
+  public StorageFailure failure(Exception e) {
+    return new StorageFailure(explanation(e), e);
+  }
+
+  /** Does the same for an error while writing. The file is then most likely undamaged. */
+  public StorageFailure writeFailure(Throwable e) {
+    return new StorageFailure(
+        mentions(e, NO_SPACE)
+            ? noSpace()
+            : "%s could not be written: %s".formatted(path(), firstLine(e)),
+        e);
+  }
+
+  private String noSpace() {
+    return "no space is left on the disk of " + path() + ": free some and start again";
+  }
+
+  private String explanation(Exception e) {
+    if (e instanceof StorageFailure) {
+      return "the data in " + folder + " cannot be used: " + e.getMessage();
+    }
+    String why = firstLine(e);
+    if (mentions(e, NO_SPACE)) {
+      return noSpace();
+    }
+    int code = e instanceof SQLException sql ? sql.getErrorCode() : 0;
+    return switch (code) {
+      case ErrorCode.DATABASE_ALREADY_OPEN_1 ->
+          "the database file "
+              + path()
+              + " is locked: another timeline service runs on this data folder; stop it first";
+      case ErrorCode.FILE_VERSION_ERROR_1 ->
+          "the database file " + path() + " is of another format: " + OTHER_RELEASE;
+      case ErrorCode.GENERAL_ERROR_1, ErrorCode.IO_EXCEPTION_1, ErrorCode.IO_EXCEPTION_2 ->
+          mentions(e, "AccessDenied") || mentions(e, "Permission denied")
+              ? "the database file " + path() + " cannot be opened: permission denied"
+              : damaged(why);
+      default -> damaged(why);
+    };
+  }
+
+  private String damaged(String why) {
+    return "the database file "
+        + path()
+        + " is damaged or cannot be read: "
+        + StorageFailure.REMEDY
+        + " ("
+        + why
+        + ")";
+  }
+
+  private static boolean mentions(Throwable e, String text) {
+    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+      if (String.valueOf(cause).contains(text)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static String firstLine(Throwable e) {
+    return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+  }
+}

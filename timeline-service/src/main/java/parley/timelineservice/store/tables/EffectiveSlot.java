@@ -1,0 +1,38 @@
+package parley.timelineservice.store.tables;
+
+import java.util.List;
+import parley.log.Entry;
+import parley.log.EntryCodec;
+
+/**
+ * The commands of one slot that took effect (R13), at least one. {@code entries} is an encoded
+ * Entries of {@code count} commands. Their indexes begin with {@code firstIndex}.
+ */
+public record EffectiveSlot(long slot, long firstIndex, int count, byte[] entries) {
+
+  /** Creates the slot from its whole batch, without the entries that have no index. */
+  public static EffectiveSlot of(
+      long slot, long firstIndex, int count, byte[] batch, List<Integer> ineffective) {
+    return new EffectiveSlot(slot, firstIndex, count, EntryCodec.without(batch, ineffective));
+  }
+
+  public long lastIndex() {
+    return firstIndex + count - 1;
+  }
+
+  /** Returns the entry with an index from {@code firstIndex} to {@code lastIndex()}. */
+  public Entry entryAt(long index) {
+    return EntryCodec.decodeAt(entries, Math.toIntExact(index - firstIndex));
+  }
+
+  /** Returns the same slot without the texts of one command. */
+  public EffectiveSlot withoutTexts(long index) {
+    byte[] left = EntryCodec.withoutTexts(entries, (at, user) -> firstIndex + at == index);
+    return new EffectiveSlot(slot, firstIndex, count, left);
+  }
+
+  /** Returns all entries, in order of their indexes. */
+  public List<Entry> decoded() {
+    return EntryCodec.decode(entries);
+  }
+}

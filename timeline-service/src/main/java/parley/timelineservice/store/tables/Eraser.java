@@ -1,0 +1,193 @@
+package parley.timelineservice.store.tables;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import parley.log.PostingKind;
+import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.Change;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.store.postings.PostingParts;
+
+/**
+ * Erases texts in the log: those of removed posts, those that accounts no longer have, and those of
+ * commands without effect. A command without effect may be a copy of one with effect. When that
+ * one's text is removed, no copy may be left. When the last text that shows a picture is erased,
+ * all descriptions of the picture go, too. This class also writes the tables {@code removed_texts}
+ * and {@code removed_users}.
+ *
+ * <p>The thread that writes the tables uses it in its transactions. A removed user may have many
+ * posts and pictures. So each transaction erases only some of them.
+ */
+final class Eraser {
+
+  private static final int OF_USERS_AT_ONCE = 1_000;
+
+  /** A removed user whose texts below this index are still in the log. */
+  private record Unfinished(int user, long postsBelow) {}
+
+  private final Connection connection;
+  private final LogTable log;
+  private final PostingParts postings;
+  private final UnusedPictures pictures;
+  private final PreparedStatement putText;
+  private final PreparedStatement putUser;
+  private final Deque<Unfinished> unfinished = new ArrayDeque<>();
+
+  Eraser(Connection connection, LogTable log, PostingParts postings, UnusedPictures pictures)
+      throws SQLException {
+    this.connection = connection;
+    this.log = log;
+    this.postings = postings;
+    this.pictures = pictures;
+    putText = connection.prepareStatement("INSERT INTO removed_texts VALUES(?)");
+    putUser = connection.prepareStatement("MERGE INTO removed_users KEY(id) VALUES(?, ?)");
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery("SELECT * FROM removed_users WHERE posts_below > 0")) {
+      while (rows.next()) {
+        unfinished.add(new Unfinished(rows.getInt(1), rows.getLong(2)));
+      }
+    }
+  }
+
+  /** Returns the stored removals. */
+  static List<Change> read(Connection connection) throws SQLException {
+    List<Change> removals = new ArrayList<>();
+    try (Statement statement = connection.createStatement()) {
+      try (ResultSet rows = statement.executeQuery("SELECT idx FROM removed_texts")) {
+        while (rows.next()) {
+          removals.add(new Change.TextRemoved(rows.getLong(1)));
+        }
+      }
+      try (ResultSet rows = statement.executeQuery("SELECT id FROM removed_users")) {
+        while (rows.next()) {
+          removals.add(new Change.UserRemoved(rows.getInt(1)));
+        }
+      }
+    }
+    return removals;
+  }
+
+  /** Returns the names of removed users whose texts may still be in the log. */
+  static Set<String> unfinishedUsers(Connection connection) throws SQLException {
+    Set<String> names = new HashSet<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                """
+                SELECT name FROM removed_users JOIN users ON users.id = removed_users.id
+                WHERE posts_below > 0\
+                """)) {
+      while (rows.next()) {
+        names.add(rows.getString(1));
+      }
+    }
+    return names;
+  }
+
+  /** Returns whether the log has texts that can be erased now. */
+  boolean isUnfinished() {
+    return (!unfinished.isEmpty() || pictures.isAsked()) && postings.isComplete();
+  }
+
+  /**
+   * Erases the texts that these slots remove. All other effects of the slots are in the tables
+   * already.
+   *
+   * @param appliedIndex the applied index after these slots
+   */
+  void erase(List<AppliedSlot> applied, long appliedIndex) throws SQLException {
+    Map<Long, Set<Integer>> positions = new TreeMap<>();
+    Set<Long> removed = new HashSet<>();
+    for (AppliedSlot slot : applied) {
+      if (!slot.ineffective().isEmpty()) {
+        positions.computeIfAbsent(slot.slot(), s -> new HashSet<>()).addAll(slot.ineffective());
+      }
+      for (Change change : slot.changes()) {
+        if (change instanceof Change.TextRemoved text) {
+          putText.setLong(1, text.index());
+          putText.addBatch();
+          addPosition(text.index(), positions);
+          removed.add(text.index());
+        } else if (change instanceof Change.UserRemoved user) {
+          unfinished.add(new Unfinished(user.id(), slot.lastIndex()));
+          put(unfinished.getLast());
+        }
+      }
+      for (Change change : slot.changes()) {
+        if (change instanceof Change.PicturesHidden hidden) {
+          pictures.addHidden(hidden.index(), slot.lastIndex(), removed);
+        }
+      }
+    }
+    putText.executeBatch();
+    if (isUnfinished()) {
+      try {
+        addSomeOfUsers(positions);
+        pictures.addAsked(appliedIndex, removed);
+      } catch (TimelineReads.Incomplete e) {
+        // A file of the posting index is damaged. These texts are erased once it is rebuilt.
+      }
+    }
+    for (long upload : pictures.gone().uploads()) {
+      addPosition(upload, positions);
+    }
+    for (Map.Entry<Long, Set<Integer>> slot : positions.entrySet()) {
+      log.erase(slot.getKey(), slot.getValue());
+    }
+  }
+
+  private void addSomeOfUsers(Map<Long, Set<Integer>> positions) throws SQLException {
+    int more = OF_USERS_AT_ONCE;
+    while (more > 0 && !unfinished.isEmpty()) {
+      Unfinished user = unfinished.element();
+      List<Long> indexes = newestBelow(user, more, PostingKind.POSTS, PostingKind.UPLOADS);
+      List<Long> uploads = new ArrayList<>(newestBelow(user, more, PostingKind.UPLOADS));
+      uploads.retainAll(indexes);
+      pictures.addUploads(uploads);
+      unfinished.remove();
+      for (long index : indexes) {
+        addPosition(index, positions);
+      }
+      Unfinished left = new Unfinished(user.user(), indexes.size() < more ? 0 : indexes.get(0));
+      put(left);
+      if (left.postsBelow() > 0) {
+        unfinished.addFirst(left);
+      }
+      more -= indexes.size();
+    }
+  }
+
+  private List<Long> newestBelow(Unfinished user, int limit, PostingKind... kinds) {
+    TopIndexes newest = TopIndexes.highest(limit, index -> false);
+    long[] keys = Arrays.stream(kinds).mapToLong(kind -> kind.key(user.user())).toArray();
+    postings.search(keys, new long[keys.length], user.postsBelow() - 1, position -> newest);
+    return newest.ascending();
+  }
+
+  private void put(Unfinished user) throws SQLException {
+    putUser.setInt(1, user.user());
+    putUser.setLong(2, user.postsBelow());
+    putUser.executeUpdate();
+  }
+
+  private void addPosition(long index, Map<Long, Set<Integer>> positions) throws SQLException {
+    SlotsTable.EntryPosition entryPosition = SlotsTable.find(connection, index);
+    positions
+        .computeIfAbsent(entryPosition.slot(), slot -> new HashSet<>())
+        .add(entryPosition.position());
+  }
+}

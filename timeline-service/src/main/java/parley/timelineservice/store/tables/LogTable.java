@@ -1,0 +1,230 @@
+package parley.timelineservice.store.tables;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import parley.log.EntryCodec;
+import parley.timelineservice.paxos.AcceptedBatch;
+import parley.timelineservice.paxos.Batch;
+import parley.timelineservice.paxos.Epoch;
+
+/**
+ * Table {@code log}, one row per slot, with the {@link BatchFile} to which its rows point.
+ *
+ * <p>Table {@code erasures} names each extent of that file before it is overwritten. The same
+ * transaction makes the old content needless. After a crash, the next start overwrites it again, so
+ * nothing stays half done.
+ *
+ * <p>The caller makes its changes, then calls {@link #beforeCommit}, commits, and calls {@link
+ * #afterCommit}.
+ */
+final class LogTable {
+
+  private static final int PAGE_ROWS_MAX = 1024;
+
+  /**
+   * An extent to overwrite.
+   *
+   * @param posts positions of the posts that lose their texts; null to overwrite everything
+   * @param sum the checksum of the entries that are left
+   */
+  private record Erasure(BatchFile.Extent extent, Set<Integer> posts, int sum) {}
+
+  private final Connection connection;
+  private final BatchFile file;
+  private final PreparedStatement put;
+  private final PreparedStatement putErasure;
+
+  /** The batches of this transaction. Only the last batch of each slot is stored. */
+  private final Map<Long, AcceptedBatch> added = new TreeMap<>();
+
+  private final List<Erasure> erasures = new ArrayList<>();
+  private boolean erased;
+  private long lastSlot;
+
+  /** Opens the table, and finishes the erasures that were under way when the process ended. */
+  LogTable(Connection connection, BatchFile file) throws SQLException, IOException {
+    this.connection = connection;
+    this.file = file;
+    put = connection.prepareStatement("MERGE INTO log KEY(slot) VALUES(?, ?, ?, ?, ?, ?, ?)");
+    putErasure = connection.prepareStatement("INSERT INTO erasures VALUES(?, ?, ?, ?)");
+    try (Statement statement = connection.createStatement()) {
+      try (ResultSet row = statement.executeQuery("SELECT MAX(slot) FROM log")) {
+        row.next();
+        lastSlot = row.getLong(1);
+      }
+      try (ResultSet rows = statement.executeQuery("SELECT * FROM erasures")) {
+        while (rows.next()) {
+          Set<Integer> posts =
+              rows.getArray(3) == null ? null : Set.copyOf(SlotsTable.positions(rows.getArray(3)));
+          BatchFile.Extent extent = new BatchFile.Extent(rows.getLong(1), rows.getInt(2));
+          erasures.add(new Erasure(extent, posts, rows.getInt(4)));
+        }
+      }
+    }
+    afterCommit();
+  }
+
+  /** Collects a batch for its slot. {@link #flush} stores it. */
+  void add(AcceptedBatch row) {
+    added.put(row.slot(), row);
+  }
+
+  /** Stores the collected batches. Plans to overwrite the batches that their slots held before. */
+  void flush() throws SQLException, IOException {
+    for (AcceptedBatch row : added.values()) {
+      if (row.slot() <= lastSlot) {
+        BatchFile.Extent before = find(row.slot());
+        if (before != null) {
+          plan(new Erasure(before, null, 0));
+        }
+      }
+      lastSlot = Math.max(lastSlot, row.slot());
+      put(row, file.append(row.batch().bytes()));
+    }
+    added.clear();
+    put.executeBatch();
+    file.sync();
+  }
+
+  private void put(AcceptedBatch row, BatchFile.Extent extent) throws SQLException {
+    put.setLong(1, row.slot());
+    put.setLong(2, row.epoch().number());
+    put.setInt(3, row.epoch().host());
+    put.setLong(4, row.epoch().incarnation());
+    put.setInt(5, row.batch().count());
+    put.setLong(6, extent.at());
+    put.setInt(7, extent.length());
+    put.addBatch();
+  }
+
+  /**
+   * Plans to erase the texts of these posts, if they are there. Called at most once per slot and
+   * transaction.
+   */
+  void erase(long slot, Set<Integer> positions) throws SQLException {
+    BatchFile.Extent extent = find(slot);
+    byte[] entries = file.read(extent);
+    byte[] left = EntryCodec.withoutTexts(entries, (at, author) -> positions.contains(at));
+    if (BatchFile.sum(left) != BatchFile.sum(entries)) {
+      plan(new Erasure(extent, positions, BatchFile.sum(left)));
+    }
+  }
+
+  private void plan(Erasure erasure) throws SQLException {
+    erasures.add(erasure);
+    putErasure.setLong(1, erasure.extent().at());
+    putErasure.setInt(2, erasure.extent().length());
+    putErasure.setObject(
+        3, erasure.posts() == null ? null : erasure.posts().toArray(Integer[]::new));
+    putErasure.setInt(4, erasure.sum());
+    putErasure.addBatch();
+  }
+
+  private BatchFile.Extent find(long slot) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement("SELECT entries_at, entries_length FROM log WHERE slot = ?")) {
+      select.setLong(1, slot);
+      try (ResultSet row = select.executeQuery()) {
+        return row.next() ? new BatchFile.Extent(row.getLong(1), row.getInt(2)) : null;
+      }
+    }
+  }
+
+  /** Writes the planned erasures into their table, and deletes those that are done. */
+  void beforeCommit() throws SQLException {
+    if (erased) {
+      try (Statement delete = connection.createStatement()) {
+        delete.executeUpdate("DELETE FROM erasures");
+      }
+      erased = false;
+    }
+    putErasure.executeBatch();
+  }
+
+  /** Carries out the planned erasures. */
+  void afterCommit() throws IOException {
+    if (erasures.isEmpty()) {
+      return;
+    }
+    for (Erasure erasure : erasures) {
+      if (erasure.posts() == null) {
+        file.erase(erasure.extent());
+      } else {
+        file.erase(erasure.extent(), (at, author) -> erasure.posts().contains(at), erasure.sum());
+      }
+    }
+    file.force();
+    erasures.clear();
+    erased = true;
+  }
+
+  /**
+   * Returns the rows of a range of slots, in order, until {@code maxBytes} are reached. The first
+   * row always comes. Any thread may call this, with a connection of its own.
+   */
+  static List<AcceptedBatch> read(
+      Connection connection, BatchFile file, long fromSlot, long upToSlot, long maxBytes)
+      throws SQLException {
+    List<AcceptedBatch> rows = new ArrayList<>();
+    long bytes = 0;
+    long from = fromSlot;
+    int page = 4;
+    while (from <= upToSlot) {
+      List<AcceptedBatch> more = page(connection, file, from, upToSlot, page);
+      for (AcceptedBatch row : more) {
+        bytes += row.batch().bytes().length;
+        if (!rows.isEmpty() && bytes > maxBytes) {
+          return rows;
+        }
+        rows.add(row);
+      }
+      if (more.size() < page || bytes >= maxBytes) {
+        break;
+      }
+      from = more.get(more.size() - 1).slot() + 1;
+      page = nextPage(page, rows.size(), bytes, maxBytes);
+    }
+    return rows;
+  }
+
+  /** Returns how many rows should fit, by the size of those read so far. */
+  static int nextPage(int page, int rows, long bytes, long maxBytes) {
+    long fitting = (maxBytes - bytes) * rows / Math.max(1, bytes) + 1;
+    return (int) Math.max(1, Math.min(Math.min(fitting, 4L * page), PAGE_ROWS_MAX));
+  }
+
+  private static List<AcceptedBatch> page(
+      Connection connection, BatchFile file, long fromSlot, long upToSlot, int limit)
+      throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            """
+            SELECT slot, epoch_number, epoch_host, epoch_incarnation, entry_count, entries_at,
+              entries_length
+            FROM log WHERE slot BETWEEN ? AND ? ORDER BY slot LIMIT ?\
+            """)) {
+      select.setLong(1, fromSlot);
+      select.setLong(2, upToSlot);
+      select.setInt(3, limit);
+      List<AcceptedBatch> page = new ArrayList<>();
+      try (ResultSet rows = select.executeQuery()) {
+        BatchFile.Reader reader = file.new Reader();
+        while (rows.next()) {
+          Epoch epoch = new Epoch(rows.getLong(2), rows.getInt(3), rows.getLong(4));
+          byte[] entries = reader.read(new BatchFile.Extent(rows.getLong(6), rows.getInt(7)));
+          page.add(new AcceptedBatch(rows.getLong(1), epoch, new Batch(rows.getInt(5), entries)));
+        }
+      }
+      return page;
+    }
+  }
+}

@@ -1,0 +1,330 @@
+package parley.timelineservice.store.tables;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import parley.log.Command;
+import parley.log.Entry;
+import parley.timelineservice.paxos.AcceptedBatch;
+import parley.timelineservice.paxos.Write;
+import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.store.h2.H2Compactor;
+import parley.timelineservice.store.postings.PostingIndex;
+
+/**
+ * A replica's data in one database file: the log, the hard state, and the state tables. Records of
+ * the {@code WriteAheadLog} are flushed to it a moment later, many at a time.
+ *
+ * <p>One thread at a time calls {@link #write} and {@link #close}, and nobody interrupts it. When
+ * {@code write} returns, its data is synced. If it throws, nothing more can be written, because
+ * only a restart finds out what the disk holds. Any thread may read meanwhile.
+ *
+ * <p>Invariant: {@code appliedSlot <= committedSlot}, and both only grow. The effects of a slot are
+ * stored in one transaction with {@code appliedSlot} (R9).
+ */
+public final class ReplicaDatabase implements AutoCloseable {
+
+  /** Hears of the pictures that a transaction has removed, in the thread that writes. */
+  public interface PictureListener {
+    /**
+     * @param uploads the indexes of the commands whose texts were erased with them
+     */
+    void removed(Set<String> names, Set<Long> uploads);
+  }
+
+  private static final long REBUILD_BYTES = 4L << 20;
+
+  private final DatabaseFile file;
+  private final Connection connection;
+  private final ReplicaTable replicaTable;
+  private final BatchFile entries;
+  private final LogTable logTable;
+  private final StateTables stateTables;
+  private final PreparedStatement sync;
+  private final PostingIndex postings;
+  private final UnusedPictures unusedPictures;
+  private final Eraser eraser;
+  private final H2Compactor h2Compactor;
+  private final ReadConnections readConnections;
+
+  private final StateMachine timeline;
+
+  /** The slots that were written and are not flushed yet. */
+  private final UnflushedSlots unflushedSlots = new UnflushedSlots();
+
+  private final PictureListener onPicturesRemoved;
+
+  /** The stored row of table {@code replica}, replaced after each transaction. */
+  private volatile ReplicaRow stored;
+
+  private ReplicaDatabase(
+      DatabaseFile file,
+      Connection connection,
+      PictureListener onPicturesRemoved,
+      PostingIndex.Sizes postingSizes,
+      Runnable onPostingsComplete,
+      Consumer<Throwable> onFailure)
+      throws SQLException, IOException {
+    this.file = file;
+    this.onPicturesRemoved = onPicturesRemoved;
+    this.connection = connection;
+    connection.setAutoCommit(false);
+    ReplicaTable.requireFormat(connection);
+    Schema.complete(connection);
+    sync = connection.prepareStatement("CHECKPOINT SYNC");
+    h2Compactor = new H2Compactor(connection);
+    replicaTable = new ReplicaTable(connection);
+    stored = replicaTable.read();
+    entries = BatchFile.open(file.files(), stored.entriesEnd());
+    logTable = new LogTable(connection, entries);
+    stateTables = new StateTables(connection);
+    commit();
+
+    AppliedState progress = stored.progress();
+    timeline =
+        new StateMachine(
+            progress.appliedSlot(),
+            progress.appliedIndex(),
+            progress.posts(),
+            progress.digest(),
+            progress.logFormat());
+    readConnections = new ReadConnections(file::connect);
+    StateTables.read(connection, readConnections, entries, timeline);
+    Eraser.read(connection).forEach(timeline::restore);
+    postings =
+        new PostingIndex(
+            file.files(),
+            stored.incarnation(),
+            postingSizes,
+            timeline,
+            this::commandsFrom,
+            onPostingsComplete,
+            onFailure);
+
+    unusedPictures = new UnusedPictures(connection, entries, postings.parts());
+    eraser = new Eraser(connection, logTable, postings.parts(), unusedPictures);
+    postings.start();
+  }
+
+  /**
+   * Opens the file, and creates the files that are missing.
+   *
+   * @param incarnations draws a new data folder's incarnation at random; not 0
+   * @param onPostingsComplete called when {@link #isErasing} may have changed by itself
+   * @param onFailure hears why the posting index can no longer be written; the process must halt
+   * @throws StorageFailure with one line for people: damaged, locked, disk full, ...
+   */
+  public static ReplicaDatabase open(
+      DatabaseFile file,
+      PictureListener onPicturesRemoved,
+      LongSupplier incarnations,
+      PostingIndex.Sizes postingSizes,
+      Runnable onPostingsComplete,
+      Consumer<Throwable> onFailure) {
+    Connection connection =
+        file.openOrCreate(empty -> Schema.create(empty, incarnations, file.heldData(), 0));
+    try {
+      return new ReplicaDatabase(
+          file, connection, onPicturesRemoved, postingSizes, onPostingsComplete, onFailure);
+    } catch (SQLException | IOException | RuntimeException e) {
+      try {
+        DatabaseFile.shutDown(connection);
+      } catch (SQLException alsoFailed) {
+        e.addSuppressed(alsoFailed);
+      }
+      throw file.failure(e);
+    }
+  }
+
+  /** Creates the files of a replica whose log will be restored from the backup with this number. */
+  public static void create(DatabaseFile file, LongSupplier incarnations, long backup) {
+    try {
+      DatabaseFile.shutDown(
+          file.openOrCreate(empty -> Schema.create(empty, incarnations, false, backup)));
+    } catch (SQLException e) {
+      throw file.failure(e);
+    }
+  }
+
+  /** Returns the stored row of table {@code replica}. Any thread may call this. */
+  public ReplicaRow stored() {
+    return stored;
+  }
+
+  public Map<Integer, Long> founders() throws SQLException {
+    return replicaTable.readFounders();
+  }
+
+  /**
+   * Returns the batches of slots that are not committed. There may be gaps, and batches that were
+   * never chosen.
+   */
+  public List<AcceptedBatch> uncommitted() throws SQLException {
+    return LogTable.read(
+        connection,
+        entries,
+        stored.hardState().committedSlot() + 1,
+        Long.MAX_VALUE,
+        Long.MAX_VALUE);
+  }
+
+  /** Returns the state as it was stored when the file was opened. The replica's loop owns it. */
+  public StateMachine timeline() {
+    return timeline;
+  }
+
+  /** Returns the posting index. The caller adds the commands of further slots. */
+  public PostingIndex postings() {
+    return postings;
+  }
+
+  /** Lets {@link #slots} return the batch of a durable write, until {@link #write} stores it. */
+  public void hold(Write write) {
+    unflushedSlots.add(write);
+  }
+
+  /**
+   * Stores the writes in one transaction, with the effects of the slots applied since the last
+   * call.
+   *
+   * @param lastRecord the newest record of the {@code WriteAheadLog} from which they come
+   */
+  public void write(List<Write> writes, List<AppliedSlot> applied, long lastRecord) {
+    try {
+      ReplicaRow row =
+          new ReplicaRow(
+              stored.incarnation(),
+              stored.lostData(),
+              stored.backup(),
+              putWrites(writes),
+              putEffects(applied),
+              lastRecord,
+              entries.end());
+      replicaTable.write(row);
+      logTable.beforeCommit();
+      commit();
+      logTable.afterCommit();
+      stored = row;
+      writes.forEach(unflushedSlots::flushed);
+      tellOfPictures();
+      postings.stored(row.progress().appliedIndex());
+      h2Compactor.afterWrite();
+    } catch (SQLException | IOException | RuntimeException e) {
+      throw file.writeFailure(e);
+    }
+  }
+
+  private void tellOfPictures() {
+    UnusedPictures.Gone gone = unusedPictures.gone();
+    if (!gone.names().isEmpty()) {
+      onPicturesRemoved.removed(gone.names(), gone.uploads());
+    }
+    unusedPictures.afterCommit();
+  }
+
+  /**
+   * Asks to remove these pictures in further calls of {@link #write}, unless something shows them
+   * then.
+   */
+  public void removePictures(Collection<String> names) {
+    unusedPictures.ask(names);
+  }
+
+  /** Returns whether further calls of {@link #write} have more to erase. */
+  public boolean isErasing() {
+    return eraser.isUnfinished();
+  }
+
+  private HardState putWrites(List<Write> writes) throws SQLException, IOException {
+    HardState hardState = stored.hardState();
+    for (Write write : writes) {
+      hardState = hardState.after(write);
+      AcceptedBatch held = UnflushedSlots.held(write);
+      if (held != null) {
+        logTable.add(held);
+      } else if (write instanceof Write.Formed formed) {
+        replicaTable.writeFounders(formed.founders());
+      } else if (write instanceof Write.BecameVoter voter) {
+        replicaTable.writeFounders(voter.founders());
+      }
+    }
+    logTable.flush();
+    return hardState;
+  }
+
+  private AppliedState putEffects(List<AppliedSlot> applied) throws SQLException {
+    AppliedState progress = stored.progress();
+    for (AppliedSlot slot : applied) {
+      progress = progress.after(slot);
+    }
+    stateTables.write(applied);
+    eraser.erase(applied, progress.appliedIndex());
+    return progress;
+  }
+
+  private void commit() throws SQLException {
+    connection.commit();
+    sync.execute();
+  }
+
+  /**
+   * Returns the batches of committed slots, in order, until {@code maxBytes} are reached. The first
+   * one always comes. Returns none if the first slot is not there.
+   */
+  public List<AcceptedBatch> slots(long fromSlot, long upToSlot, long maxBytes) {
+    // Ask memory first. A slot that is not there, or no longer, is in the file by then.
+    List<AcceptedBatch> newest = unflushedSlots.read(fromSlot, upToSlot, maxBytes);
+    if (!newest.isEmpty()) {
+      return newest;
+    }
+    long lastStored = Math.min(upToSlot, unflushedSlots.firstBehind(fromSlot) - 1);
+    return readConnections.read(c -> LogTable.read(c, entries, fromSlot, lastStored, maxBytes));
+  }
+
+  /**
+   * Returns stored slots until {@code maxBytes} are reached, beginning with the one that holds this
+   * index. That one always comes.
+   *
+   * @param up whether newer slots follow, not older ones
+   */
+  public List<EffectiveSlot> effectiveSlots(long index, boolean up, long maxBytes) {
+    return readConnections.read(c -> SlotsTable.read(c, entries, index, up, maxBytes));
+  }
+
+  private Stream<Command> commandsFrom(long index) {
+    List<EffectiveSlot> slots = effectiveSlots(index, true, REBUILD_BYTES);
+    return slots.stream()
+        .flatMap(slot -> slot.decoded().stream())
+        .skip(index - slots.get(0).firstIndex())
+        .map(Entry::command);
+  }
+
+  /** Returns the running hash after the slot that ends at this index; empty if none does. */
+  public OptionalLong digest(long index) {
+    return readConnections.read(c -> SlotsTable.digest(c, index));
+  }
+
+  /**
+   * Waits for running queries, then closes the file. Data that was not written is lost, as in a
+   * crash.
+   */
+  @Override
+  public void close() throws SQLException, IOException {
+    try (entries) {
+      postings.close();
+      readConnections.close();
+    } finally {
+      DatabaseFile.shutDown(connection);
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package parley.timelineservice.store.tables;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Reads the commands that took effect by their indexes, from tables {@code slots} and {@code log}.
+ */
+final class SlotsTable {
+
+  private SlotsTable() {}
+
+  /**
+   * Returns stored slots until {@code maxBytes} are reached, beginning with the one that holds this
+   * index. The first one always comes. Returns none if nothing is stored at this index or later.
+   *
+   * @param fromIndex at least 1
+   */
+  static List<EffectiveSlot> read(
+      Connection connection, BatchFile file, long fromIndex, long maxBytes) throws SQLException {
+    return read(connection, file, fromIndex, true, maxBytes);
+  }
+
+  /**
+   * @param up whether newer slots follow, not older ones
+   */
+  static List<EffectiveSlot> read(
+      Connection connection, BatchFile file, long fromIndex, boolean up, long maxBytes)
+      throws SQLException {
+    List<EffectiveSlot> slots = new ArrayList<>();
+    long bytes = 0;
+    long from = up ? firstIndexAtOrBelow(connection, fromIndex) : fromIndex;
+    int page = maxBytes > 0 ? 4 : 1;
+    while (true) {
+      List<EffectiveSlot> more = page(connection, file, from, up, page);
+      for (EffectiveSlot slot : more) {
+        if (up && slot.lastIndex() < fromIndex) {
+          continue;
+        }
+        bytes += slot.entries().length;
+        if (!slots.isEmpty() && bytes > maxBytes) {
+          return slots;
+        }
+        slots.add(slot);
+      }
+      if (more.size() < page || !slots.isEmpty() && bytes >= maxBytes) {
+        return slots;
+      }
+      EffectiveSlot last = more.get(more.size() - 1);
+      from = up ? last.lastIndex() + 1 : last.firstIndex() - 1;
+      page = LogTable.nextPage(page, slots.size(), bytes, maxBytes);
+    }
+  }
+
+  /** The place of an entry in the log. */
+  record EntryPosition(long slot, int position) {}
+
+  /** Returns the place of the command with this index. */
+  static EntryPosition find(Connection connection, long index) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement("SELECT slot, ineffective FROM slots WHERE first_index = ?")) {
+      long firstIndex = firstIndexAtOrBelow(connection, index);
+      select.setLong(1, firstIndex);
+      try (ResultSet row = select.executeQuery()) {
+        row.next();
+        int position = Math.toIntExact(index - firstIndex);
+        for (int ineffective : positions(row.getArray(2))) {
+          position += ineffective <= position ? 1 : 0;
+        }
+        return new EntryPosition(row.getLong(1), position);
+      }
+    }
+  }
+
+  /** Returns the running hash after the slot that ends at this index; empty if none does. */
+  static OptionalLong digest(Connection connection, long index) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            "SELECT digest FROM slots WHERE first_index = ? AND first_index + effective_count ="
+                + " ?")) {
+      select.setLong(1, firstIndexAtOrBelow(connection, index));
+      select.setLong(2, index + 1);
+      try (ResultSet row = select.executeQuery()) {
+        return row.next() ? OptionalLong.of(row.getLong(1)) : OptionalLong.empty();
+      }
+    }
+  }
+
+  private static long firstIndexAtOrBelow(Connection connection, long index) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            """
+            SELECT first_index FROM slots WHERE first_index <= ?
+            ORDER BY first_index DESC LIMIT 1\
+            """)) {
+      select.setLong(1, index);
+      try (ResultSet row = select.executeQuery()) {
+        return row.next() ? row.getLong(1) : index;
+      }
+    }
+  }
+
+  private static List<EffectiveSlot> page(
+      Connection connection, BatchFile file, long fromIndex, boolean up, int limit)
+      throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            """
+            SELECT s.slot, s.first_index, s.effective_count, s.ineffective, l.entries_at,
+              l.entries_length
+            FROM slots s LEFT JOIN log l ON l.slot = s.slot
+            WHERE s.first_index %s ? ORDER BY s.first_index %s LIMIT ?\
+            """
+                .formatted(up ? ">=" : "<=", up ? "" : "DESC"))) {
+      select.setLong(1, fromIndex);
+      select.setInt(2, limit);
+      List<EffectiveSlot> page = new ArrayList<>();
+      try (ResultSet rows = select.executeQuery()) {
+        BatchFile.Reader reader = file.new Reader();
+        while (rows.next()) {
+          page.add(
+              EffectiveSlot.of(
+                  rows.getLong(1),
+                  rows.getLong(2),
+                  rows.getInt(3),
+                  reader.read(new BatchFile.Extent(rows.getLong(5), rows.getInt(6))),
+                  positions(rows.getArray(4))));
+        }
+      }
+      return page;
+    }
+  }
+
+  static List<Integer> positions(Array array) throws SQLException {
+    return array == null
+        ? List.of()
+        : Arrays.stream((Object[]) array.getArray()).map(Integer.class::cast).toList();
+  }
+}

@@ -1,0 +1,335 @@
+package parley.timelineservice.store.tables;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import parley.log.Outcome;
+import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.Change;
+import parley.timelineservice.state.StateMachine;
+
+/**
+ * The tables that follow from applied slots (R9): users, accounts, follows, mutes, producers,
+ * outcomes, writers, keys of reactions, and slots. A row that changes several times in one
+ * transaction is written once.
+ */
+final class StateTables {
+
+  /** So few that their rows need little memory. */
+  static final int USERS_AT_ONCE = 1_000;
+
+  private record Writer(int author, long id) {}
+
+  private final PreparedStatement putUser;
+  private final AccountsTable accounts;
+  private final FolloweesTable followees;
+  private final MutesTable mutes;
+  private final PreparedStatement putProducer;
+  private final PreparedStatement fenceProducer;
+  private final PreparedStatement putOutcome;
+  private final PreparedStatement deleteOutcome;
+  private final PreparedStatement deleteOutcomes;
+  private final PreparedStatement putWriter;
+  private final PreparedStatement deleteWriter;
+  private final PreparedStatement putReaction;
+  private final PreparedStatement deleteReaction;
+  private final PreparedStatement putSlot;
+  private final Rows rows = new Rows();
+
+  StateTables(Connection connection) throws SQLException {
+    putUser = connection.prepareStatement("INSERT INTO users VALUES(?, ?, ?, ?)");
+    accounts = new AccountsTable(connection);
+    followees = new FolloweesTable(connection);
+    mutes = new MutesTable(connection);
+    putProducer =
+        connection.prepareStatement("MERGE INTO clients KEY(incarnation) VALUES(?, ?, FALSE, ?)");
+    fenceProducer =
+        connection.prepareStatement("UPDATE clients SET superseded = TRUE WHERE incarnation = ?");
+    putOutcome = connection.prepareStatement("INSERT INTO outcomes VALUES(?, ?, ?)");
+    deleteOutcome =
+        connection.prepareStatement("DELETE FROM outcomes WHERE client = ? AND number = ?");
+    deleteOutcomes = connection.prepareStatement("DELETE FROM outcomes WHERE client = ?");
+    putWriter =
+        connection.prepareStatement("MERGE INTO writers KEY(author, writer) VALUES(?, ?, ?, ?)");
+    deleteWriter =
+        connection.prepareStatement("DELETE FROM writers WHERE author = ? AND writer = ?");
+    putReaction = connection.prepareStatement("INSERT INTO reaction_keys VALUES(?, ?, ?)");
+    deleteReaction = connection.prepareStatement("DELETE FROM reaction_keys WHERE idx = ?");
+    putSlot = connection.prepareStatement("INSERT INTO slots VALUES(?, ?, ?, ?, ?)");
+  }
+
+  void write(List<AppliedSlot> applied) throws SQLException {
+    Map<Object, Change> lastOfRow = new LinkedHashMap<>();
+    for (AppliedSlot slot : applied) {
+      addSlot(slot);
+      for (Change change : slot.changes()) {
+        Object row = changingRow(change);
+        if (row == null) {
+          change.passTo(rows);
+        } else {
+          lastOfRow.put(row, change);
+        }
+      }
+    }
+    for (Change last : lastOfRow.values()) {
+      last.passTo(rows);
+    }
+    flush();
+  }
+
+  /** Identifies a row that changes often, so that only its last change is written; else null. */
+  private static Object changingRow(Change change) {
+    if (change instanceof Change.AccountStands account) {
+      return account.user();
+    } else if (change instanceof Change.ProducerAdvanced producer) {
+      return producer.producerId();
+    } else if (change instanceof Change.WriterAdvanced writer) {
+      return new Writer(writer.author(), writer.writer());
+    } else if (change instanceof Change.WriterForgotten writer) {
+      return new Writer(writer.author(), writer.writer());
+    }
+    return null;
+  }
+
+  private void addSlot(AppliedSlot slot) throws SQLException {
+    if (slot.count() == 0) {
+      return;
+    }
+    putSlot.setLong(1, slot.firstIndex());
+    putSlot.setLong(2, slot.slot());
+    putSlot.setInt(3, slot.count());
+    putSlot.setObject(
+        4, slot.ineffective().isEmpty() ? null : slot.ineffective().toArray(Integer[]::new));
+    putSlot.setLong(5, slot.digest());
+    putSlot.addBatch();
+  }
+
+  /**
+   * Writes the collected changes. Deletions come after insertions, since they may delete what was
+   * just inserted. No deleted row comes back: an outcome does not return under its sequence, nor a
+   * reaction under its index. A writer is either inserted or deleted.
+   */
+  private void flush() throws SQLException {
+    putSlot.executeBatch();
+    putUser.executeBatch();
+    accounts.flush();
+    followees.flush();
+    mutes.flush();
+    putProducer.executeBatch();
+    fenceProducer.executeBatch();
+    putOutcome.executeBatch();
+    deleteOutcome.executeBatch();
+    deleteOutcomes.executeBatch();
+    putWriter.executeBatch();
+    deleteWriter.executeBatch();
+    putReaction.executeBatch();
+    deleteReaction.executeBatch();
+  }
+
+  /**
+   * Restores the state from the tables.
+   *
+   * @param entries the batches of the log, which have the texts
+   */
+  static void read(
+      Connection connection, ReadConnections others, BatchFile entries, StateMachine timeline)
+      throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      int users;
+      try (ResultSet row = statement.executeQuery("SELECT COUNT(*) FROM users")) {
+        row.next();
+        users = row.getInt(1);
+      }
+      byUsers(others, users, StateTables::users)
+          .forEachOrdered(some -> some.forEach(timeline::restore));
+      byUsers(others, users, (c, first) -> AccountsTable.read(c, entries, first))
+          .forEachOrdered(some -> some.forEach(timeline::restore));
+      byUsers(others, users, (c, first) -> FolloweesTable.read(c, first, timeline))
+          .forEach(done -> {});
+      MutesTable.read(connection, timeline);
+      try (ResultSet rows = statement.executeQuery("SELECT * FROM clients")) {
+        while (rows.next()) {
+          long producerId = rows.getLong(1);
+          timeline.restore(
+              rows.getBoolean(3)
+                  ? new Change.ProducerFenced(producerId)
+                  : new Change.ProducerAdvanced(producerId, rows.getInt(2), rows.getLong(4)));
+        }
+      }
+      try (ResultSet rows = statement.executeQuery("SELECT * FROM outcomes")) {
+        while (rows.next()) {
+          Outcome outcome = Outcome.valueOf(rows.getString(3));
+          timeline.restore(new Change.OutcomeKept(rows.getLong(1), rows.getLong(2), outcome));
+        }
+      }
+      try (ResultSet rows = statement.executeQuery("SELECT * FROM writers ORDER BY idx")) {
+        while (rows.next()) {
+          timeline.restore(
+              new Change.WriterAdvanced(
+                  rows.getInt(1), rows.getLong(2), rows.getLong(3), rows.getLong(4)));
+        }
+      }
+      try (ResultSet rows = statement.executeQuery("SELECT * FROM reaction_keys ORDER BY idx")) {
+        while (rows.next()) {
+          timeline.restore(
+              new Change.ReactionBegun(rows.getInt(2), rows.getLong(3), rows.getLong(1)));
+        }
+      }
+    }
+  }
+
+  /** Reads the rows of {@link #USERS_AT_ONCE} users, from this id on. */
+  private interface UsersQuery<T> {
+    T read(Connection connection, int firstUser) throws SQLException;
+  }
+
+  /**
+   * Runs a query for all users, some at a time. It uses all processors: there may be millions of
+   * users, and a hundred million follows.
+   */
+  private static <T> Stream<T> byUsers(
+      ReadConnections connections, int users, UsersQuery<T> query) {
+    return IntStream.rangeClosed(0, users / USERS_AT_ONCE)
+        .parallel()
+        .mapToObj(part -> connections.read(c -> query.read(c, part * USERS_AT_ONCE)));
+  }
+
+  private static List<Change.UserCreated> users(Connection connection, int first)
+      throws SQLException {
+    try (PreparedStatement query =
+        connection.prepareStatement("SELECT * FROM users WHERE id BETWEEN ? AND ? ORDER BY id")) {
+      query.setInt(1, first);
+      query.setInt(2, first + USERS_AT_ONCE - 1);
+      List<Change.UserCreated> users = new ArrayList<>();
+      try (ResultSet rows = query.executeQuery()) {
+        while (rows.next()) {
+          users.add(
+              new Change.UserCreated(
+                  rows.getInt(1), rows.getString(2), rows.getLong(3), rows.getInt(4)));
+        }
+      }
+      return users;
+    }
+  }
+
+  /** Collects the rows of each kind of change. */
+  private final class Rows implements Change.Handler<SQLException> {
+    @Override
+    public void on(Change.UserCreated user) throws SQLException {
+      putUser.setInt(1, user.id());
+      putUser.setString(2, user.name());
+      putUser.setLong(3, user.index());
+      putUser.setInt(4, user.createdSeconds());
+      putUser.addBatch();
+    }
+
+    @Override
+    public void on(Change.AccountStands account) throws SQLException {
+      accounts.add(account);
+    }
+
+    @Override
+    public void on(Change.Followed follow) throws SQLException {
+      followees.add(follow);
+    }
+
+    @Override
+    public void on(Change.Unfollowed end) throws SQLException {
+      followees.remove(end);
+    }
+
+    @Override
+    public void on(Change.Muted mute) throws SQLException {
+      mutes.add(mute);
+    }
+
+    @Override
+    public void on(Change.Unmuted end) throws SQLException {
+      mutes.remove(end);
+    }
+
+    @Override
+    public void on(Change.TextRemoved text) {
+      // The eraser stores it.
+    }
+
+    @Override
+    public void on(Change.PicturesHidden pictures) {
+      // The eraser stores it.
+    }
+
+    @Override
+    public void on(Change.UserRemoved user) {
+      // The eraser stores it.
+    }
+
+    @Override
+    public void on(Change.ProducerAdvanced producer) throws SQLException {
+      putProducer.setLong(1, producer.producerId());
+      putProducer.setInt(2, producer.host());
+      putProducer.setLong(3, producer.lastSequence());
+      putProducer.addBatch();
+    }
+
+    @Override
+    public void on(Change.ProducerFenced producer) throws SQLException {
+      fenceProducer.setLong(1, producer.producerId());
+      fenceProducer.addBatch();
+      deleteOutcomes.setLong(1, producer.producerId());
+      deleteOutcomes.addBatch();
+    }
+
+    @Override
+    public void on(Change.OutcomeKept outcome) throws SQLException {
+      putOutcome.setLong(1, outcome.producerId());
+      putOutcome.setLong(2, outcome.sequence());
+      putOutcome.setString(3, outcome.outcome().name());
+      putOutcome.addBatch();
+    }
+
+    @Override
+    public void on(Change.OutcomeForgotten outcome) throws SQLException {
+      deleteOutcome.setLong(1, outcome.producerId());
+      deleteOutcome.setLong(2, outcome.sequence());
+      deleteOutcome.addBatch();
+    }
+
+    @Override
+    public void on(Change.WriterAdvanced writer) throws SQLException {
+      putWriter.setInt(1, writer.author());
+      putWriter.setLong(2, writer.writer());
+      putWriter.setLong(3, writer.sequence());
+      putWriter.setLong(4, writer.index());
+      putWriter.addBatch();
+    }
+
+    @Override
+    public void on(Change.WriterForgotten writer) throws SQLException {
+      deleteWriter.setInt(1, writer.author());
+      deleteWriter.setLong(2, writer.writer());
+      deleteWriter.addBatch();
+    }
+
+    @Override
+    public void on(Change.ReactionBegun reaction) throws SQLException {
+      putReaction.setLong(1, reaction.index());
+      putReaction.setInt(2, reaction.user());
+      putReaction.setLong(3, reaction.key());
+      putReaction.addBatch();
+    }
+
+    @Override
+    public void on(Change.ReactionForgotten reaction) throws SQLException {
+      deleteReaction.setLong(1, reaction.index());
+      deleteReaction.addBatch();
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package parley.timelineservice.store.tables;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import parley.log.Command;
+import parley.log.Picture;
+import parley.log.PostingKind;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.store.postings.PostingParts;
+
+/**
+ * Finds the pictures that nothing shows any more. The descriptions in their uploads are erased in
+ * the same transaction as the last text that showed them. The files may be deleted only after that.
+ * If a crash comes between, the next start finds them by the log.
+ *
+ * <p>Only the thread that writes the tables uses it, except for {@link #ask}.
+ */
+final class UnusedPictures {
+
+  /**
+   * The pictures that one transaction removes.
+   *
+   * @param uploads the indexes of all {@link Command.AddPicture}s of these files
+   */
+  record Gone(Set<String> names, Set<Long> uploads) {
+    Gone() {
+      this(new HashSet<>(), new HashSet<>());
+    }
+  }
+
+  private static final int READ_AT_ONCE = 100;
+  private static final int ASKED_AT_ONCE = 100;
+
+  private final Connection connection;
+  private final BatchFile entries;
+  private final PostingParts postings;
+
+  /** The pictures to look at in the next transactions. */
+  private final Queue<String> asked = new ConcurrentLinkedQueue<>();
+
+  private Gone gone = new Gone();
+
+  UnusedPictures(Connection connection, BatchFile entries, PostingParts postings) {
+    this.connection = connection;
+    this.entries = entries;
+    this.postings = postings;
+  }
+
+  /**
+   * Asks to remove these pictures in one of the next transactions, unless something shows them
+   * then.
+   */
+  void ask(Collection<String> names) {
+    asked.addAll(names);
+  }
+
+  boolean isAsked() {
+    return !asked.isEmpty();
+  }
+
+  /** Removes some of the pictures that {@link #ask} named, unless something shows them. */
+  void addAsked(long upToIndex, Set<Long> removed) throws SQLException {
+    for (int i = 0; i < ASKED_AT_ONCE && isAsked(); i++) {
+      addUnlessShown(asked.peek(), upToIndex, removed);
+      asked.remove();
+    }
+  }
+
+  /**
+   * Removes the pictures of a command that no longer shows them, unless something else does.
+   *
+   * @param upToIndex later commands do not count, so that all replicas decide alike
+   * @param removed the indexes whose texts this transaction removes
+   */
+  void addHidden(long index, long upToIndex, Set<Long> removed) throws SQLException {
+    for (String name : names(read(List.of(index)).next().entry().command())) {
+      try {
+        addUnlessShown(name, upToIndex, removed);
+      } catch (TimelineReads.Incomplete e) {
+        asked.add(name);
+      }
+    }
+  }
+
+  private void addUnlessShown(String name, long upToIndex, Set<Long> removed) throws SQLException {
+    long[] key = {PostingKind.picture(name)};
+    Set<Long> uploads = new HashSet<>();
+    long upTo = upToIndex;
+    List<Long> page;
+    do {
+      TopIndexes newest = TopIndexes.highest(READ_AT_ONCE, removed::contains);
+      postings.search(key, new long[1], upTo, position -> newest);
+      page = newest.ascending();
+      EntryCursor cursor = read(page);
+      for (EntryCursor.IndexedEntry indexed = cursor.next();
+          indexed != null;
+          indexed = cursor.next()) {
+        if (names(indexed.entry().command()).contains(name)) {
+          if (!(indexed.entry().command() instanceof Command.AddPicture)) {
+            return;
+          }
+          uploads.add(indexed.index());
+        }
+      }
+      upTo = page.isEmpty() ? 0 : page.get(0) - 1;
+    } while (page.size() == READ_AT_ONCE);
+    gone.names().add(name);
+    gone.uploads().addAll(uploads);
+  }
+
+  /** Removes some uploads of a removed user. Nobody else can show their pictures. */
+  void addUploads(List<Long> indexes) throws SQLException {
+    EntryCursor cursor = read(indexes);
+    for (EntryCursor.IndexedEntry indexed = cursor.next();
+        indexed != null;
+        indexed = cursor.next()) {
+      gone.names().addAll(names(indexed.entry().command()));
+      gone.uploads().add(indexed.index());
+    }
+  }
+
+  /** Returns the pictures that the present transaction removes. */
+  Gone gone() {
+    return gone;
+  }
+
+  /** Begins the next transaction. */
+  void afterCommit() {
+    gone = new Gone();
+  }
+
+  private EntryCursor read(List<Long> indexes) {
+    return EntryCursor.at(connection, entries, indexes);
+  }
+
+  private static List<String> names(Command command) {
+    List<Picture> pictures = new ArrayList<>(Picture.shownBy(command));
+    if (command instanceof Command.AddPicture add) {
+      pictures.add(add.picture());
+    }
+    return pictures.stream().map(Picture::name).toList();
+  }
+}

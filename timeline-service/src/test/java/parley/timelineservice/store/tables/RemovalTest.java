@@ -1,0 +1,336 @@
+package parley.timelineservice.store.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static parley.timelineservice.testing.Patience.soon;
+
+import com.google.protobuf.ByteString;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.log.Command;
+import parley.log.More;
+import parley.log.Picture;
+import parley.timelineservice.state.Account;
+import parley.timelineservice.state.PictureUse;
+import parley.timelineservice.state.Script;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.SocialGraph.Followees;
+import parley.timelineservice.state.TimelineReads.IndexedPost;
+import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.state.TimelineReads.Slot;
+import parley.timelineservice.store.TestReplica;
+import parley.timelineservice.store.postings.PostingIndex;
+
+/** What is removed is gone from all that a replica tells, and from its disk. */
+class RemovalTest {
+
+  /** More than are erased at once. */
+  private static final int POSTS = 2_500;
+
+  private static final Command.Profile PROFILE = new Command.Profile("new name", "new text");
+
+  @TempDir Path folder;
+
+  private TestReplica replica;
+
+  @BeforeEach
+  void start() {
+    replica = new TestReplica(folder, 400);
+    replica.commit(new Command.CreateUser("ann"), new Command.CreateUser("bob"));
+  }
+
+  @AfterEach
+  void stop() {
+    replica.close();
+  }
+
+  private void restart() {
+    replica.close();
+    replica = new TestReplica(folder, 400);
+  }
+
+  private static Command.Post post(String author, String text) {
+    return new Command.Post(author, text, 1, 0, true);
+  }
+
+  private List<String> shown(String author) {
+    int id = replica.reads.graph().id(author);
+    if (id == SocialGraph.UNKNOWN) {
+      return List.of();
+    }
+    Followees wanted = Followees.only(id);
+    return texts(Optional.of(wanted));
+  }
+
+  /** The newest of some authors, or of everybody. */
+  private List<String> texts(Optional<Followees> authors) {
+    long upTo = replica.reads.appliedIndex();
+    return replica
+        .reads
+        .posts(new Selection(authors, 0, upTo, 3, false, false, Optional.empty()))
+        .posts()
+        .stream()
+        .map(IndexedPost::post)
+        .map(Command.Post::text)
+        .toList();
+  }
+
+  private String log() {
+    StringBuilder log = new StringBuilder();
+    long next = 1;
+    for (List<Slot> slots = replica.reads.slots(next, 1 << 20);
+        !slots.isEmpty();
+        slots = replica.reads.slots(next, 1 << 20)) {
+      for (Slot slot : slots) {
+        log.append(new String(slot.entries(), StandardCharsets.ISO_8859_1));
+      }
+      next = slots.get(slots.size() - 1).slot() + 1;
+    }
+    return log.toString();
+  }
+
+  /** Searches all files, and once more if one of them was renamed meanwhile. */
+  private boolean isAnywhereOnDisk(String text) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(text)) {
+          return true;
+        }
+      }
+    } catch (NoSuchFileException e) {
+      return isAnywhereOnDisk(text);
+    }
+    return false;
+  }
+
+  @Test
+  void newcomerThatStartsAgainInTheMiddleOfCopyingCountsAsAllOthersDo() {
+    // The others' logs have lost this post's text; its removal comes in a later slot.
+    replica.commit(new Command.RemovedPost("ann", Command.PostKey.NONE), post("ann", "there"));
+    assertThat(replica.reads.graph().posts(0)).isEqualTo(2);
+    replica.store();
+    restart();
+    assertThat(replica.reads.graph().posts(0)).isEqualTo(2);
+    assertThat(shown("ann")).containsExactly("there");
+    replica.commit(new Command.RemovePost("ann", 3));
+    assertThat(replica.reads.graph().posts(0)).isEqualTo(1);
+  }
+
+  @Test
+  void removedPostIsGoneWithAllItsCopies() throws IOException {
+    replica.commit(
+        post("ann", "first"), post("ann", "second"), post("ann", "secret"), post("ann", "last"));
+    // A frontend sends again what was not answered, and it gets into another slot.
+    replica.commit(Script.of(TestReplica.PRODUCER, 5).post("ann", "secret").entries());
+    replica.commit(Script.of(0xF2, 1).post("ann", "secret").entries());
+    assertThat(shown("ann")).containsExactly("second", "secret", "last");
+    assertThat(texts(Optional.empty())).containsExactly("second", "secret", "last");
+    replica.commit(new Command.RemovePost("ann", 5));
+    assertThat(shown("ann")).containsExactly("first", "second", "last");
+    assertThat(texts(Optional.empty())).containsExactly("first", "second", "last");
+    replica.store();
+    assertThat(log()).doesNotContain("secret").contains("first", "second", "last");
+    soon().until(() -> !isAnywhereOnDisk("secret"));
+    assertThat(isAnywhereOnDisk("second")).isTrue();
+    restart();
+    assertThat(shown("ann")).containsExactly("first", "second", "last");
+  }
+
+  @Test
+  void whatAccountsHoldIsOnTheDiskOnlyWhileTheyHaveIt() throws IOException {
+    Command.Token token = new Command.Token(ByteString.copyFrom(new byte[32]), "my phone", 1, 9);
+    replica.commit(
+        new Command.CreateUser("cy", new Command.Profile("old name", "old text"), "old hash", 1));
+    replica.commit(new Command.SetPassword("cy", "unproven hash"));
+    replica.commitProven(
+        new Command.SetPassword("cy", "new hash"),
+        new Command.AddToken("cy", token),
+        new Command.SetProfile("cy", PROFILE));
+    replica.store();
+    soon().until(() -> !isAnywhereOnDisk("old ") && !isAnywhereOnDisk("unproven"));
+    restart();
+    Account account = replica.reads.graph().account(2);
+    assertThat(account.profile()).isEqualTo(PROFILE);
+    assertThat(account.password()).isEqualTo("new hash");
+    assertThat(account.tokens()).extracting(given -> given.token()).containsExactly(token);
+
+    assertThat(isAnywhereOnDisk("my phone")).isTrue();
+    replica.commitProven(new Command.RemoveUser("cy"));
+    replica.write();
+    for (String text : List.of("new name", "new text", "new hash", "my phone")) {
+      soon().until(() -> !isAnywhereOnDisk(text));
+    }
+  }
+
+  private static Picture picture(int file, String about) {
+    byte[] name = new byte[32];
+    name[1] = (byte) file;
+    return new Picture(0, ByteString.copyFrom(name), 640, 480, about, 9);
+  }
+
+  private static Command showing(Picture... pictures) {
+    return post("ann", "look").with(More.NONE.withPictures(List.of(pictures)));
+  }
+
+  private PictureUse use(Picture picture) {
+    return PictureUse.of(replica.reads, picture.name());
+  }
+
+  private boolean isRemoved(long upload) {
+    return replica.reads.commands(new TreeSet<>(Set.of(upload))).get(0).entry().command()
+            instanceof Command.AddPicture add
+        && add.removed();
+  }
+
+  private Set<String> heardOfPictures() {
+    Set<String> gone = ConcurrentHashMap.newKeySet();
+    replica.storage.onPicturesRemoved(gone::addAll);
+    return gone;
+  }
+
+  @Test
+  void pictureGoesWithTheLastThatShowsIt() throws IOException {
+    Picture cat = picture(1, "a cat");
+    Picture dog = picture(2, "a dog");
+    Set<String> gone = heardOfPictures();
+    replica.commit(
+        new Command.AddPicture("ann", cat, 0).at(5), new Command.AddPicture("ann", dog, 0));
+    replica.commit(new Command.AddPicture("ann", cat.withAbout("our cat"), 3).at(7));
+    assertThat(use(cat)).isEqualTo(new PictureUse(false, false, 7));
+    replica.commit(showing(cat, dog), showing(cat));
+    replica.commit(new Command.SetProfile("ann", new Command.Profile("Ann", "", dog)));
+    assertThat(use(cat)).isEqualTo(new PictureUse(true, false, 0));
+
+    replica.commit(new Command.RemovePost("ann", 6));
+    replica.store();
+    assertThat(gone).isEmpty();
+    replica.commit(new Command.RemovePost("ann", 7));
+    replica.write();
+    soon().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
+    assertThat(isRemoved(3)).isTrue();
+    assertThat(isRemoved(5)).isTrue();
+    assertThat(isRemoved(4)).isFalse();
+    soon().until(() -> !isAnywhereOnDisk("a cat") && !isAnywhereOnDisk("our cat"));
+
+    replica.commit(new Command.SetProfile("ann", PROFILE));
+    replica.write();
+    soon().untilAsserted(() -> assertThat(gone).containsOnly(cat.name(), dog.name()));
+    // Whoever has not deleted the files before a crash finds out now.
+    restart();
+    assertThat(use(cat).isRemoved()).isTrue();
+    assertThat(use(dog).isRemoved()).isTrue();
+    assertThat(use(picture(3, ""))).isEqualTo(new PictureUse(false, false, 0));
+  }
+
+  @Test
+  void pictureThatItsAuthorKeepsGoesOnRequest() {
+    Picture cat = picture(1, "a cat");
+    Picture dog = picture(2, "a dog");
+    Set<String> gone = heardOfPictures();
+    replica.commit(new Command.AddPicture("ann", cat, 0), new Command.AddPicture("ann", dog, 0));
+    replica.commit(showing(cat, dog), showing(dog));
+    replica.commit(new Command.RemovePost("ann", 5, true));
+    replica.store();
+    assertThat(gone).isEmpty();
+    assertThat(use(cat)).isEqualTo(new PictureUse(false, false, 0));
+    replica.storage.removePictures(List.of(dog.name(), cat.name()));
+    soon().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
+    assertThat(isRemoved(3)).isTrue();
+    assertThat(isRemoved(4)).isFalse();
+  }
+
+  @Test
+  void picturesOfARemovedUserGoHoweverMany() throws IOException {
+    Set<String> gone = heardOfPictures();
+    replica.commit(new Command.AddPicture("bob", picture(-1, "open"), 0));
+    for (int i = 0; i < 30; i++) {
+      Picture mine = picture(i, "secret");
+      replica.commit(new Command.AddPicture("ann", mine, 0), showing(mine));
+      replica.commit(Collections.nCopies(50, post("ann", "secret")).toArray(Command[]::new));
+    }
+    replica.commit(
+        new Command.AddPicture("ann", picture(100, "secret"), 0), new Command.RemoveUser("ann"));
+    assertThat(use(picture(100, "")).isRemoved()).isTrue();
+    replica.write();
+    soon().untilAsserted(() -> assertThat(gone).hasSize(31).contains(picture(100, "").name()));
+    soon().until(() -> !isAnywhereOnDisk("secret"));
+    assertThat(isAnywhereOnDisk("open")).isTrue();
+  }
+
+  /** It has no text: to overwrite its slot would be in vain, and cost a sync. */
+  @Test
+  void reactionThatEndsLeavesTheLogAsItIs() throws Exception {
+    replica.commit(post("ann", "liked"));
+    replica.commit(new Command.React("bob", "ann", 3, Command.React.Kind.LIKE, 0, 7, 0));
+    replica.commit(new Command.React("bob", "ann", 3, Command.React.Kind.LIKE, 4, 0, 0));
+    replica.store();
+    assertThat(replica.timeline.removals().hasText(4)).isTrue();
+    replica.close();
+    DatabaseFile database = new DatabaseFile(folder);
+    try (Connection connection = database.open()) {
+      long end = new ReplicaTable(connection).read().entriesEnd();
+      try (BatchFile file = BatchFile.open(database.files(), end)) {
+        LogTable log = new LogTable(connection, file);
+        log.erase(4, Set.of(0));
+        assertThat(overwrites(connection, log)).isZero();
+        log.erase(3, Set.of(0));
+        assertThat(overwrites(connection, log)).isEqualTo(1);
+      }
+      DatabaseFile.shutDown(connection);
+    }
+  }
+
+  /** How many slots are to be overwritten. */
+  private static int overwrites(Connection connection, LogTable log) throws SQLException {
+    log.beforeCommit();
+    try (ResultSet row =
+        connection.createStatement().executeQuery("SELECT COUNT(*) FROM erasures")) {
+      row.next();
+      return row.getInt(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void removedUserIsGoneWithAllPostsHoweverManyAlsoIfTheirListWasLost(boolean lost)
+      throws IOException {
+    for (int i = 0; i < POSTS; i += 50) {
+      replica.commit(Collections.nCopies(49, post("ann", "secret " + i)).toArray(Command[]::new));
+      replica.commit(post("bob", "open"));
+    }
+    replica.commit(new Command.RemoveUser("ann"));
+    assertThat(shown("ann")).isEmpty();
+    replica.write();
+    replica.close();
+    if (lost) {
+      for (File file : folder.toFile().listFiles((dir, name) -> name.startsWith("index."))) {
+        Files.delete(file.toPath());
+      }
+    }
+    replica = new TestReplica(folder, new PostingIndex.Sizes(400, lost ? 0 : POSTS, 100));
+    soon().until(() -> !isAnywhereOnDisk("secret"));
+    assertThat(shown("ann")).isEmpty();
+    assertThat(shown("bob")).containsExactly("open", "open", "open");
+    assertThat(texts(Optional.empty())).containsExactly("open", "open", "open");
+    assertThat(log()).doesNotContain("secret").contains("open");
+  }
+}
