@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import parley.client.cli.shared.ClusterOption;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
-import parley.client.cli.shared.Json.PictureFields;
 import parley.client.cli.shared.OperatorOption;
 import parley.client.cli.shared.Progress;
 import parley.client.cli.shared.TokenFile;
@@ -119,13 +118,12 @@ final class AccountCommand implements Callable<Integer> {
     private boolean remove;
   }
 
-  /**
-   * The fields of an account.
-   *
-   * @param picture null if there is none
-   */
   private record AccountFields(
-      String name, String displayName, String about, boolean hasPassword, PictureFields picture) {}
+      String name,
+      String displayName,
+      String about,
+      boolean hasPassword,
+      Optional<Picture> picture) {}
 
   private record TokenFields(
       String id, String device, String created, String expires, boolean current) {}
@@ -152,7 +150,7 @@ final class AccountCommand implements Callable<Integer> {
               account.displayName(),
               account.about(),
               account.hasPassword(),
-              account.picture().map(PictureFields::of).orElse(null)));
+              account.picture()));
     }
     return ExitCode.OK;
   }

@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import parley.client.cli.shared.ClusterOption;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
-import parley.client.cli.shared.Json.PictureFields;
 import parley.client.cli.shared.LineQueue;
 import parley.client.cli.shared.PostIndex;
 import parley.client.cli.shared.Progress;
@@ -129,7 +128,7 @@ final class PostCommand implements Callable<Integer> {
    *
    * @param pictures null if there are none
    */
-  private record Posted(String author, String text, long index, List<PictureFields> pictures) {}
+  private record Posted(String author, String text, long index, List<Picture> pictures) {}
 
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
@@ -239,7 +238,7 @@ final class PostCommand implements Callable<Integer> {
         .getOut()
         .println(
             json
-                ? Json.of(new Posted(author, text, index, PictureFields.of(uploaded)))
+                ? Json.of(new Posted(author, text, index, uploaded.isEmpty() ? null : uploaded))
                 : Long.toString(index));
   }
 }

@@ -77,16 +77,7 @@ record GrpcPictures(GrpcParleyClient client, String user) implements Pictures {
   @Override
   public CompletableFuture<Long> post(NewPost post, List<Picture> pictures) {
     CreatePostRequest.Builder request =
-        CreatePostRequest.newBuilder()
-            .setAuthor(user)
-            .setText(post.text())
-            .setAuthorTime(Messages.timestamp(post.time()))
-            .setRequestId(UUID.randomUUID().toString())
-            .setReplyTo(post.replyTo())
-            .setWarning(post.warning())
-            .setSensitive(post.isSensitive())
-            .setUnlisted(post.isUnlisted())
-            .setLanguage(post.language());
+        post.single().setAuthor(user).setRequestId(UUID.randomUUID().toString());
     pictures.forEach(
         picture ->
             request.addPictures(

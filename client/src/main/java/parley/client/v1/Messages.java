@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import parley.client.v1.Conversations.Notification;
 import parley.proto.v1.ListHomeTimelineResponse;
-import parley.proto.v1.StreamPostsRequest;
 import parley.proto.v1.User;
 
 /** Converts between the messages of {@code parley.v1} and the records of this library. */
@@ -121,20 +120,6 @@ final class Messages {
         picture.getDescription());
   }
 
-  static StreamPostsRequest newPost(long sequence, NewPost post) {
-    return StreamPostsRequest.newBuilder()
-        .setPost(
-            StreamPostsRequest.NewPost.newBuilder()
-                .setSequence(sequence)
-                .setText(post.text())
-                .setAuthorTime(timestamp(post.time()))
-                .setReplyTo(post.replyTo())
-                .setWarning(post.warning())
-                .setUnlisted(post.isUnlisted())
-                .setLanguage(post.language()))
-        .build();
-  }
-
   static parley.proto.v1.Reaction reaction(Reaction reaction) {
     return parley.proto.v1.Reaction.valueOf(reaction.name());
   }
@@ -188,7 +173,7 @@ final class Messages {
   }
 
   // Clients may send any number as a time.
-  private static Optional<Instant> instant(Timestamp time) {
+  static Optional<Instant> instant(Timestamp time) {
     try {
       return Optional.of(Instant.ofEpochSecond(time.getSeconds(), time.getNanos()));
     } catch (DateTimeException | ArithmeticException noTime) {

@@ -282,7 +282,7 @@ final class StreamOutbox extends ResumableCall implements Outbox {
           && call.isReady()
           && (suspects == 0 || queue.underWay() == 0)) {
         long sequence = queue.nextSequence();
-        call.onNext(Messages.newPost(sequence, queue.send().content()));
+        call.onNext(queue.send().content().streamed(sequence));
       }
     }
 

@@ -1,0 +1,128 @@
+package parley.client.v1;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import parley.client.cli.shared.Json;
+import parley.proto.v1.CreatePostRequest;
+import parley.proto.v1.StreamPostsRequest;
+
+/** No field of a post gets lost, neither on its way into a request nor on its way to JSON. */
+class PostFieldsTest {
+  private static final Instant TIME = Instant.ofEpochSecond(-7, 5);
+  private static final NewPost FULL =
+      NewPost.of("Look")
+          .asSensitive()
+          .at(TIME)
+          .inReplyTo(9)
+          .withWarning("pets")
+          .asUnlisted()
+          .inLanguage("en");
+
+  @Test
+  void newPostKeepsWhatItWasGiven() {
+    assertThat(FULL)
+        .returns("Look", NewPost::text)
+        .returns(TIME, NewPost::time)
+        .returns(9L, NewPost::replyTo)
+        .returns("pets", NewPost::warning)
+        .returns(true, NewPost::isSensitive)
+        .returns(true, NewPost::isUnlisted)
+        .returns("en", NewPost::language);
+    assertThat(FULL.at(Instant.MAX).time()).isEqualTo(Instant.MAX);
+  }
+
+  @Test
+  void newPostCanFillEveryFieldOfBothRequests() {
+    StreamPostsRequest.NewPost streamed = FULL.streamed(3).getPost();
+    CreatePostRequest single = FULL.single().build();
+    assertThat(unset(streamed)).isEmpty();
+    assertThat(unset(single)).containsExactlyInAnyOrder("author", "request_id", "pictures");
+    assertThat(single)
+        .returns("Look", CreatePostRequest::getText)
+        .returns(streamed.getAuthorTime(), CreatePostRequest::getAuthorTime)
+        .returns(9L, CreatePostRequest::getReplyTo)
+        .returns("pets", CreatePostRequest::getWarning)
+        .returns("en", CreatePostRequest::getLanguage);
+  }
+
+  @Test
+  void everyFieldOfAReceivedPostShowsInItsJson() {
+    String empty = json(parley.proto.v1.Post.newBuilder());
+    assertThat(empty).isEqualTo("{\"author\":\"\",\"text\":\"\",\"index\":0}");
+    for (FieldDescriptor field : parley.proto.v1.Post.getDescriptor().getFields()) {
+      assertThat(json(fill(parley.proto.v1.Post.newBuilder(), field)))
+          .as("%s needs a method in PostDetails and in Messages.Received", field.getName())
+          .isNotEqualTo(empty);
+    }
+  }
+
+  @Test
+  void releasedFieldsKeepTheirNamesAndTheirOrder() {
+    parley.proto.v1.Post.Builder post = parley.proto.v1.Post.newBuilder();
+    post.getDescriptorForType().getFields().forEach(field -> fill(post, field));
+    post.getPicturesBuilder(0).setName("x");
+    assertThat(json(post))
+        .startsWith(
+            """
+            {"author":"x","text":"x","time":"1970-01-01T00:00:00Z","index":1,"replyTo":1,\
+            "replyToAuthor":"x","replyCount":1,"likeCount":1,"boostCount":1,\
+            "viewerReactions":["LIKE"],"mentions":["x"],"tags":["x"],"warning":"x",\
+            "sensitive":true,"unlisted":true,"language":"x",\
+            "pictures":[{"id":0,"name":"x","width":0,"height":0}],\
+            "boost":{"user":"","index":0,"time":"1970-01-01T00:00:00Z"}\
+            """);
+  }
+
+  @Test
+  void timeBeyondTheCalendarIsLeftOut() {
+    parley.proto.v1.Post.Builder post = parley.proto.v1.Post.newBuilder();
+    post.getBoostBuilder()
+        .setUser("ann")
+        .setTime(Timestamp.newBuilder().setSeconds(Long.MAX_VALUE));
+    assertThat(json(post)).endsWith("\"boost\":{\"user\":\"ann\",\"index\":0}}");
+    assertThat(
+            Json.of(
+                new Conversations.Notification(
+                    4,
+                    Conversations.Notification.Kind.FOLLOWED,
+                    "ann",
+                    Optional.empty(),
+                    Optional.empty())))
+        .isEqualTo("{\"index\":4,\"kind\":\"FOLLOWED\",\"user\":\"ann\"}");
+  }
+
+  private static List<String> unset(Message message) {
+    return message.getDescriptorForType().getFields().stream()
+        .filter(field -> !message.getAllFields().containsKey(field))
+        .map(FieldDescriptor::getName)
+        .toList();
+  }
+
+  private static parley.proto.v1.Post.Builder fill(
+      parley.proto.v1.Post.Builder post, FieldDescriptor field) {
+    Object value =
+        switch (field.getJavaType()) {
+          case INT -> Integer.valueOf(1);
+          case LONG -> Long.valueOf(1);
+          case BOOLEAN -> true;
+          case STRING -> "x";
+          case ENUM -> field.getEnumType().findValueByNumber(1);
+          default -> post.newBuilderForField(field).build();
+        };
+    return field.isRepeated() ? post.addRepeatedField(field, value) : post.setField(field, value);
+  }
+
+  private static String json(parley.proto.v1.Post.Builder post) {
+    List<String> lines = new ArrayList<>();
+    Json.writingTo(lines::add).onPost(new Messages.Received(post.build()));
+    return lines.get(0);
+  }
+}
