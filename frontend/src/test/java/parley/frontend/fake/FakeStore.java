@@ -3,7 +3,14 @@ package parley.frontend.fake;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.protobuf.ByteString;
+import io.grpc.ForwardingServerCall;
+import io.grpc.ForwardingServerCallListener;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -12,9 +19,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,36 +33,28 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import parley.common.PictureFolder;
 import parley.frontend.call.AccessToken;
 import parley.log.Command;
-import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
-import parley.proto.store.AccountReply;
-import parley.proto.store.AccountRequest;
 import parley.proto.store.Applied;
 import parley.proto.store.Claim;
 import parley.proto.store.Claimed;
 import parley.proto.store.FollowRequest;
-import parley.proto.store.FolloweesReply;
-import parley.proto.store.FolloweesRequest;
 import parley.proto.store.FrontendHello;
 import parley.proto.store.FrontendMessage;
 import parley.proto.store.GetPictureRequest;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.IsHeld;
-import parley.proto.store.LookupReply;
-import parley.proto.store.LookupRequest;
 import parley.proto.store.PicturePiece;
 import parley.proto.store.PrimaryMessage;
+import parley.proto.store.Profile;
 import parley.proto.store.ProfilesReply;
-import parley.proto.store.ProfilesRequest;
 import parley.proto.store.PutPictureReply;
 import parley.proto.store.ReadConfirmed;
 import parley.proto.store.Registered;
@@ -64,13 +65,20 @@ import parley.proto.store.StatusUpdate;
 import parley.proto.store.StoreGrpc;
 import parley.proto.store.Submit;
 import parley.proto.store.Submitted;
-import parley.proto.store.UsersReply;
-import parley.proto.store.UsersRequest;
 import parley.proto.store.WatchRequest;
+import parley.timelineservice.rpc.FakeHost;
+import parley.timelineservice.rpc.MemoryTimeline;
+import parley.timelineservice.state.Result;
+import parley.timelineservice.state.Script;
+import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.TimelineReads;
 
 /**
  * Three timeline services on the loopback address that share one log in memory, and whose failures
  * a test directs: changes of primary, lost replies, void commands, hosts that fall silent.
+ *
+ * <p>It knows no rule of the timeline. The real state machine applies the commands, and the real
+ * service answers each call that is not among {@link #PLAYED}.
  */
 public final class FakeStore implements AutoCloseable {
   /** The password of all users that {@link #signUp} creates. */
@@ -80,13 +88,14 @@ public final class FakeStore implements AutoCloseable {
   private static final String PASSWORD_HASH =
       "$2a$04$CqvKlU.y1JUqSwMJQZnE6ueBbEkR0DQOXwWq0blv4oLPsGXEfT.HS";
 
-  private static final int RUN_MAX = 200;
-  private static final int HISTORY_MAX = 1_024;
+  /** The calls that depend on roles or files, and so are played here. */
+  private static final Set<String> PLAYED =
+      Set.of("Connect", "Follow", "Watch", "Status", "PutPicture", "GetPicture");
 
-  /** The producer of all commands that a test commits itself. */
-  private static final long OTHER_FRONTEND = 77;
+  private static final int RUN_BYTES = 16 << 10;
 
-  private final FakeLog log = new FakeLog();
+  private final MemoryTimeline timeline = new MemoryTimeline();
+  private final StateMachine state = timeline.state();
   private final Map<Integer, Host> hosts = new LinkedHashMap<>();
   private final Set<FrontendStream> streams = new LinkedHashSet<>();
   private final Map<String, FrontendStream> holders = new HashMap<>();
@@ -102,16 +111,15 @@ public final class FakeStore implements AutoCloseable {
   private int repliesToLose;
   private int submitsToVoid;
   private int refusing;
-  private int historyCut = HISTORY_MAX;
-  private int lookedAtMax = Integer.MAX_VALUE;
-  private String untold = "";
+  private int historyCut = Integer.MAX_VALUE;
+  private boolean countsPosts = true;
+  private final Set<String> untold = new HashSet<>();
   private boolean full;
   private long timeMs;
   private int format = EntryCodec.FORMAT;
 
   /** Starts all hosts; host 1 is primary. */
   public FakeStore() {
-    log.register(OTHER_FRONTEND, 99, 0);
     for (int host = 1; host <= 3; host++) {
       hosts.put(host, new Host(host));
     }
@@ -256,7 +264,7 @@ public final class FakeStore implements AutoCloseable {
 
   /** The host's replica applies nothing more, and hears of no primary. */
   public synchronized void cutOff(int host) {
-    hosts.get(host).cutOffAt = log.index();
+    hosts.get(host).cutOffAt = index();
     hosts.get(host).cutOffNanos = System.nanoTime();
   }
 
@@ -267,17 +275,23 @@ public final class FakeStore implements AutoCloseable {
 
   /** A frontend of the same host registers in the place of the present one. */
   public synchronized void replaceFrontend(int host, long producer) {
-    log.register(producer, host, log.register(producer, host, 0));
+    register(producer, host, register(producer, host, 0));
+  }
+
+  /** Returns the host's current producer after the attempt. */
+  private long register(long producer, int host, long replaces) {
+    Result result = timeline.apply(Script.register(producer, host, replaces)).results().get(0);
+    return ((Result.Registered) result).current();
   }
 
   /** The last index of the timeline. */
   public synchronized long index() {
-    return log.index();
+    return state.appliedIndex();
   }
 
-  /** The command at this index. */
+  /** The command at this index, even if it was removed since. */
   public synchronized Command command(long index) {
-    return log.command(index);
+    return timeline.command(index);
   }
 
   public synchronized boolean isHeld(String name) {
@@ -291,8 +305,8 @@ public final class FakeStore implements AutoCloseable {
 
   /** All texts posted by a user, in the order of the timeline. */
   public synchronized List<String> posts(String author) {
-    return LongStream.rangeClosed(1, log.index())
-        .mapToObj(log::command)
+    return LongStream.rangeClosed(1, index())
+        .mapToObj(timeline::command)
         .filter(command -> command instanceof Command.Post post && post.author().equals(author))
         .map(post -> ((Command.Post) post).text())
         .toList();
@@ -300,7 +314,7 @@ public final class FakeStore implements AutoCloseable {
 
   /** As if so many others had posted since that no writer is remembered. */
   public synchronized void forgetWriters() {
-    log.forgetWriters();
+    timeline.forgetWriters();
   }
 
   /** From now on no more than so many posts fit into one reply. */
@@ -310,17 +324,17 @@ public final class FakeStore implements AutoCloseable {
 
   /** From now on no reply has looked at more entries than this. */
   public synchronized void lookAtMost(int entries) {
-    lookedAtMax = entries;
+    timeline.lookAtMost(entries);
   }
 
   /** From now on profiles are those of an older release, which has no numbers of posts. */
   public synchronized void countNoPosts() {
-    log.countsPosts = false;
+    countsPosts = false;
   }
 
-  /** From now on no history with posts of this author is told. */
-  public synchronized void withholdHistoryOf(String author) {
-    untold = author;
+  /** From now on no replica tells this reader's home timeline. */
+  public synchronized void withholdHistoryOf(String reader) {
+    untold.add(reader);
   }
 
   /** From now on the replicas have no room for further users and follows. */
@@ -358,12 +372,11 @@ public final class FakeStore implements AutoCloseable {
 
   /** Commits a command of its user, as if another frontend had sent it, and returns its index. */
   public synchronized long commit(Command command) {
-    Outcome outcome =
-        log.apply(new Entry(OTHER_FRONTEND, log.last(OTHER_FRONTEND) + 1, true, command));
+    Outcome outcome = ((Result.Executed) timeline.commit(command).results().get(0)).outcome();
     if (outcome != Outcome.DONE) {
       throw new AssertionError(command + ": " + outcome);
     }
-    return log.index();
+    return index();
   }
 
   public void createUsers(String... names) {
@@ -403,12 +416,12 @@ public final class FakeStore implements AutoCloseable {
 
   /** Commits the beginning of a reaction, and returns its index. */
   public synchronized long react(String user, Command.React.Kind kind, long post) {
-    return commit(new Command.React(user, authorOf(post), post, kind, 0, log.index() + 1, timeMs));
+    return commit(new Command.React(user, authorOf(post), post, kind, 0, index() + 1, timeMs));
   }
 
   /** Commits the end of the reaction that began at this index. */
   public synchronized void endReaction(long index) {
-    Command.React begun = (Command.React) log.command(index);
+    Command.React begun = (Command.React) timeline.command(index);
     commit(
         new Command.React(
             begun.name(), begun.author(), begun.index(), begun.kind(), index, 0, timeMs));
@@ -417,13 +430,13 @@ public final class FakeStore implements AutoCloseable {
   /** Commits an upload, and returns its index, by which clients know the picture. */
   public synchronized long addPicture(String user, String about) {
     byte[] file = new byte[32];
-    file[7] = (byte) (log.index() + 1);
+    file[7] = (byte) (index() + 1);
     Picture picture = new Picture(0, ByteString.copyFrom(file), 640, 480, about, 1_000);
     return commit(new Command.AddPicture(user, picture, 0, false, timeMs));
   }
 
   private String authorOf(long post) {
-    return post == 0 ? "" : log.command(post).users().get(0);
+    return post == 0 ? "" : timeline.command(post).users().get(0);
   }
 
   @Override
@@ -431,6 +444,7 @@ public final class FakeStore implements AutoCloseable {
     boolean pumpedToTheEnd = !pumping.isDone();
     pump.shutdownNow();
     hosts.values().forEach(host -> host.server.shutdownNow());
+    hosts.values().forEach(host -> host.real.close());
     if (!pumpedToTheEnd) {
       throw new AssertionError("status and timelines stopped before the test's end: " + pumping);
     }
@@ -462,6 +476,8 @@ public final class FakeStore implements AutoCloseable {
   /** One timeline service. */
   private final class Host extends StoreGrpc.StoreImplBase {
     final int id;
+    final TimelineReads reads = timeline.reads(this::applied);
+    final FakeHost real;
     final Server server;
     final List<Tail> tails = new ArrayList<>();
     final Map<String, ByteString> pictures = new HashMap<>();
@@ -476,12 +492,13 @@ public final class FakeStore implements AutoCloseable {
 
     Host(int id) {
       this.id = id;
+      real = new FakeHost(id, Path.of("none"), reads);
       try {
         this.server =
             NettyServerBuilder.forAddress(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .directExecutor()
-                .addService(this)
+                .addService(service())
                 .build()
                 .start();
       } catch (IOException e) {
@@ -489,8 +506,22 @@ public final class FakeStore implements AutoCloseable {
       }
     }
 
+    private ServerServiceDefinition service() {
+      ServerServiceDefinition.Builder service =
+          ServerServiceDefinition.builder(StoreGrpc.getServiceDescriptor());
+      ServerServiceDefinition played = bindService();
+      for (ServerMethodDefinition<?, ?> method : real.store().bindService().getMethods()) {
+        if (PLAYED.contains(method.getMethodDescriptor().getBareMethodName())) {
+          service.addMethod(played.getMethod(method.getMethodDescriptor().getFullMethodName()));
+        } else {
+          service.addMethod(directed(method));
+        }
+      }
+      return service.build();
+    }
+
     long applied() {
-      return Math.min(log.index(), cutOffAt);
+      return Math.min(state.appliedIndex(), cutOffAt);
     }
 
     StatusUpdate status() {
@@ -520,40 +551,25 @@ public final class FakeStore implements AutoCloseable {
       }
       tails.removeIf(tail -> tail.out.isCancelled());
       if (!isStuck) {
-        tails.forEach(tail -> tail.pump(applied()));
-      }
-    }
-
-    /** Answers once this host's replica has applied the index, and else refuses. */
-    private <T> void answer(String call, long index, StreamObserver<T> out, Supplier<T> reply) {
-      synchronized (FakeStore.this) {
-        calls.add(call);
-        if (index > applied()) {
-          out.onError(Status.FAILED_PRECONDITION.asRuntimeException());
-        } else {
-          out.onNext(reply.get());
-          out.onCompleted();
-        }
+        tails.forEach(tail -> tail.pump(reads));
       }
     }
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusReply> out) {
-      StatusReply.Builder reply =
-          StatusReply.newBuilder()
-              .setUsers(2)
-              .setPosts(5)
-              .setMemoryPercent(7)
-              .setPicturesToCopy(12);
-      answer(
-          "Status",
-          0,
-          out,
-          () ->
-              reply
-                  .setStatus(status())
-                  .setRole(status().getServing() ? "primary" : "standby")
-                  .build());
+      synchronized (FakeStore.this) {
+        calls.add("Status");
+        out.onNext(
+            StatusReply.newBuilder()
+                .setStatus(status())
+                .setRole(status().getServing() ? "primary" : "standby")
+                .setUsers(2)
+                .setPosts(5)
+                .setMemoryPercent(7)
+                .setPicturesToCopy(12)
+                .build());
+        out.onCompleted();
+      }
     }
 
     @Override
@@ -569,58 +585,6 @@ public final class FakeStore implements AutoCloseable {
       synchronized (FakeStore.this) {
         calls.add("Follow");
         tails.add(new Tail(request.getFromIndex(), lenient(out)));
-      }
-    }
-
-    @Override
-    public void users(UsersRequest request, StreamObserver<UsersReply> out) {
-      answer("Users", request.getAppliedIndex(), out, () -> log.users(request));
-    }
-
-    @Override
-    public void profiles(ProfilesRequest request, StreamObserver<ProfilesReply> out) {
-      answer("Profiles", request.getAppliedIndex(), out, () -> log.profiles(request));
-    }
-
-    @Override
-    public void account(AccountRequest request, StreamObserver<AccountReply> out) {
-      answer("Account", request.getAppliedIndex(), out, () -> log.account(request.getName()));
-    }
-
-    @Override
-    public void followees(FolloweesRequest request, StreamObserver<FolloweesReply> out) {
-      answer("Followees", request.getAppliedIndex(), out, () -> log.followees(request));
-    }
-
-    @Override
-    public void lookup(LookupRequest request, StreamObserver<LookupReply> out) {
-      long index = Math.max(request.getAppliedIndex(), request.getUpToIndex());
-      answer("Lookup", index, out, () -> log.lookup(request));
-    }
-
-    @Override
-    public void history(HistoryRequest request, StreamObserver<HistoryReply> out) {
-      synchronized (FakeStore.this) {
-        if (request.getLimit() < 1 || request.getLimit() > HISTORY_MAX) {
-          throw new AssertionError("a limit of " + request.getLimit());
-        }
-        if (!request.getEverybody()
-            && !log.exists(request.hasReader() ? request.getReader() : request.getAuthor())) {
-          answer("History", 0, out, HistoryReply.newBuilder().setUnknownUser(true)::build);
-          return;
-        }
-        boolean isUntold = log.authors(request).containsKey(untold);
-        answer(
-            "History",
-            isUntold ? Long.MAX_VALUE : request.getUpToIndex(),
-            out,
-            () -> {
-              HistoryReply.Builder reply = log.history(request, lookedAtMax);
-              while (reply.getPostsCount() > historyCut) {
-                reply.removePosts(request.getOldest() ? reply.getPostsCount() - 1 : 0).setCut(true);
-              }
-              return reply.build();
-            });
       }
     }
 
@@ -691,8 +655,67 @@ public final class FakeStore implements AutoCloseable {
     }
   }
 
+  private <Q, A> ServerMethodDefinition<Q, A> directed(ServerMethodDefinition<Q, A> real) {
+    return real.withServerCallHandler(
+        (call, headers) -> new Question<>(call).passTo(real.getServerCallHandler(), headers));
+  }
+
+  /** One call of the real service. It runs under the store's lock, with the faults of the test. */
+  private final class Question<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
+    private Q request;
+
+    Question(ServerCall<Q, A> call) {
+      super(call);
+    }
+
+    ServerCall.Listener<Q> passTo(ServerCallHandler<Q, A> real, Metadata headers) {
+      return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(
+          real.startCall(this, headers)) {
+        @Override
+        public void onMessage(Q message) {
+          request = message;
+          super.onMessage(message);
+        }
+
+        @Override
+        public void onHalfClose() {
+          synchronized (FakeStore.this) {
+            calls.add(getMethodDescriptor().getBareMethodName());
+            if (request instanceof HistoryRequest history && untold.contains(history.getReader())) {
+              Question.this.close(Status.FAILED_PRECONDITION, new Metadata());
+            } else {
+              super.onHalfClose();
+            }
+          }
+        }
+      };
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // An altered reply keeps its type.
+    public void sendMessage(A reply) {
+      super.sendMessage((A) altered(reply));
+    }
+
+    private Object altered(A reply) {
+      if (request instanceof HistoryRequest asked && reply instanceof HistoryReply whole) {
+        HistoryReply.Builder cut = whole.toBuilder();
+        while (cut.getPostsCount() > historyCut) {
+          cut.removePosts(asked.getOldest() ? cut.getPostsCount() - 1 : 0).setCut(true);
+        }
+        return cut.build();
+      }
+      if (reply instanceof ProfilesReply counted && !countsPosts) {
+        ProfilesReply.Builder older = counted.toBuilder();
+        older.getProfilesBuilderList().forEach(Profile.Builder::clearPosts);
+        return older.build();
+      }
+      return reply;
+    }
+  }
+
   /** One Follow stream, paced by flow control. */
-  private final class Tail {
+  private static final class Tail {
     final ServerCallStreamObserver<Applied> out;
     private long next;
 
@@ -701,13 +724,17 @@ public final class FakeStore implements AutoCloseable {
       this.out = out;
     }
 
-    void pump(long last) {
-      while (next <= last && out.isReady()) {
-        List<Entry> run = log.entries(next, Math.min(last, next + RUN_MAX - 1));
-        Applied.Builder message = Applied.newBuilder().setFirstIndex(next).setCount(run.size());
-        run.forEach(entry -> entry.command().users().forEach(n -> message.addUsers(log.id(n))));
-        out.onNext(message.setEntries(ByteString.copyFrom(EntryCodec.encode(run))).build());
-        next += run.size();
+    void pump(TimelineReads reads) {
+      while (next <= reads.appliedIndex() && out.isReady()) {
+        TimelineReads.Run run = reads.run(next, RUN_BYTES);
+        out.onNext(
+            Applied.newBuilder()
+                .setFirstIndex(next)
+                .setCount(run.count())
+                .setEntries(ByteString.copyFrom(run.entries()))
+                .addAllUsers(run.users())
+                .build());
+        next += run.count();
       }
     }
   }
@@ -783,7 +810,7 @@ public final class FakeStore implements AutoCloseable {
       hello.getNamesList().forEach(name -> holders.put(name, this));
       isComplete = hello.getComplete();
       if (isComplete && hello.getRegister()) {
-        long current = log.register(hello.getProducerId(), hello.getHost(), hello.getReplaces());
+        long current = register(hello.getProducerId(), hello.getHost(), hello.getReplaces());
         send(
             PrimaryMessage.newBuilder()
                 .setRegistered(Registered.newBuilder().setProducerId(current)));
@@ -802,7 +829,7 @@ public final class FakeStore implements AutoCloseable {
                 answer.setReadConfirmed(
                     ReadConfirmed.newBuilder()
                         .setId(message.getConfirmRead().getId())
-                        .setIndex(log.index())));
+                        .setIndex(index())));
         case CLAIM -> onClaim(message.getClaim());
         case RELEASE -> {
           holders.remove(message.getRelease().getName(), this);
@@ -817,24 +844,24 @@ public final class FakeStore implements AutoCloseable {
       Submitted.Builder answer =
           Submitted.newBuilder().setFirstSequence(submit.getFirstSequence()).setTimeMs(timeMs);
       long producer = submit.getProducerId();
-      if (!log.isKnown(producer)) {
+      if (!state.knows(producer)) {
         answer.setProducerFenced(true);
-      } else if (submitsToVoid > 0 || submit.getFirstSequence() > log.last(producer) + 1) {
+      } else if (submitsToVoid > 0 || submit.getFirstSequence() > state.nextSequence(producer)) {
         submitsToVoid = Math.max(0, submitsToVoid - 1);
-        answer.setResendFromSequence(log.last(producer) + 1);
+        answer.setResendFromSequence(state.nextSequence(producer));
       } else {
         byte[] entries = submit.getEntries().toByteArray();
         EntryCodec.check(entries, producer, submit.getFirstSequence(), submit.getCount());
         EntryCodec.writeTimes(entries, timeMs);
-        boolean isFirst = true;
-        for (Entry entry : EntryCodec.decode(entries)) {
-          long before = log.index();
-          Outcome outcome = log.apply(entry);
-          if (outcome == Outcome.DONE && isFirst) {
-            isFirst = false;
-            answer.setFirstIndex(log.index() > before ? log.index() : 0);
+        for (Result result : timeline.apply(EntryCodec.decode(entries)).results()) {
+          Result.Executed executed =
+              result instanceof Result.Duplicate again
+                  ? new Result.Executed(again.outcome(), 0)
+                  : (Result.Executed) result;
+          if (!answer.getOutcomesValueList().contains(Outcome.DONE.number())) {
+            answer.setFirstIndex(executed.index());
           }
-          answer.addOutcomesValue(outcome.ordinal() + 1);
+          answer.addOutcomesValue(executed.outcome().number());
         }
       }
       if (repliesToLose > 0) {

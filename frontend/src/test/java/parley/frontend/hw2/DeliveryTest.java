@@ -110,7 +110,7 @@ class DeliveryTest {
     client.login("unlucky");
     client.join("unlucky", "reader");
     store.post("author", "hello");
-    store.withholdHistoryOf("reader");
+    store.withholdHistoryOf("unlucky");
     int asked = store.calls("History");
     IntStream.range(0, 100).forEach(i -> client.chat("unlucky"));
     await().until(() -> store.calls("History") > asked + 100);

@@ -3,6 +3,7 @@ package parley.timelineservice.store;
 import java.util.List;
 import parley.log.Command;
 import parley.log.Entry;
+import parley.timelineservice.state.LastingCommands;
 import parley.timelineservice.state.Removals;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.store.tables.EffectiveSlot;
@@ -20,16 +21,14 @@ final class CommandReader {
   }
 
   private final Slots slots;
-  private final SocialGraph graph;
-  private final Removals removals;
+  private final LastingCommands lasting;
 
   /** The slot that was read last, since neighbouring commands are often wanted together. */
   private EffectiveSlot slot;
 
   CommandReader(Slots slots, SocialGraph graph, Removals removals) {
     this.slots = slots;
-    this.graph = graph;
-    this.removals = removals;
+    lasting = new LastingCommands(graph, removals);
   }
 
   /** Returns the command at an applied index, or null if it was removed. */
@@ -47,26 +46,7 @@ final class CommandReader {
     return isThere(index, entry.command()) ? entry : null;
   }
 
-  /**
-   * Returns whether neither the command nor its user was removed. A reaction also needs its post
-   * and the author. A follow must still last.
-   */
   boolean isThere(long index, Command command) {
-    if (command instanceof Command.RemovedPost
-        || removals.hasText(index)
-        || !isUser(command.users().get(0))) {
-      return false;
-    }
-    if (command instanceof Command.React react) {
-      return !removals.hasText(react.index()) && isUser(react.author());
-    }
-    return !(command instanceof Command.Follow follow)
-        || isUser(follow.followee())
-            && graph.followsSince(graph.id(follow.follower()), graph.id(follow.followee()))
-                == index;
-  }
-
-  private boolean isUser(String name) {
-    return graph.id(name) != SocialGraph.UNKNOWN;
+    return lasting.has(index, command);
   }
 }

@@ -1,5 +1,6 @@
 package parley.timelineservice.rpc;
 
+import io.grpc.BindableService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -15,13 +16,14 @@ import java.util.concurrent.TimeUnit;
 import parley.common.PictureFolder;
 import parley.proto.store.StoreGrpc;
 import parley.timelineservice.pictures.PictureStore;
+import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.testing.Patience;
 
 /**
  * A host's endpoints with fakes behind them, and channels to any endpoints. A test changes what it
  * needs before the host serves; closing ends everything.
  */
-final class FakeHost implements AutoCloseable {
+public final class FakeHost implements AutoCloseable {
 
   static final Access EVERYBODY = Access.byAddress(from -> true);
 
@@ -31,7 +33,7 @@ final class FakeHost implements AutoCloseable {
   private static final int MAX_MESSAGE = 4 << 20;
 
   final FakeReplica replica;
-  final FakeReads reads = new FakeReads();
+  private final TimelineReads reads;
   final RpcThreads threads = new RpcThreads();
   final Map<Integer, String> addresses = new TreeMap<>();
   int keepAliveMillis = RpcSettings.KEEP_ALIVE_MILLIS;
@@ -44,6 +46,14 @@ final class FakeHost implements AutoCloseable {
   private final List<Runnable> open = new ArrayList<>();
 
   FakeHost(int host, Path data) {
+    this(host, data, new MemoryTimeline().reads());
+  }
+
+  /**
+   * @param data the host's folder; only pictures are written there
+   */
+  public FakeHost(int host, Path data, TimelineReads reads) {
+    this.reads = reads;
     this.data = data;
     replica = new FakeReplica(host);
     clock = clock(host);
@@ -55,24 +65,35 @@ final class FakeHost implements AutoCloseable {
     return new ClusterClock(host, Set.of(1, 2), () -> CLOCK_MS + host, () -> 0);
   }
 
+  private RpcSettings settings() {
+    return new RpcSettings(
+        replica.status().host(),
+        addresses,
+        MAX_MESSAGE,
+        200,
+        1 << 20,
+        keepAliveMillis,
+        data,
+        data.resolve("timeline"),
+        "operator"::equals);
+  }
+
+  /** Returns the real service for a server of the caller. It answers on the thread that asks. */
+  public BindableService store() {
+    StoreService store =
+        new StoreService(
+            threads, settings(), replica, reads, pictures, Runnable::run, clock, access);
+    open.add(store::close);
+    return store;
+  }
+
   /** Begins to listen; port 0 is any. Returns where. */
   String serve(String address, int port) throws IOException {
-    RpcSettings settings =
-        new RpcSettings(
-            replica.status().host(),
-            addresses,
-            MAX_MESSAGE,
-            200,
-            1 << 20,
-            keepAliveMillis,
-            data,
-            data.resolve("timeline"),
-            "operator"::equals);
     RpcServer server =
         RpcServer.start(
             threads,
             new InetSocketAddress(address, port),
-            settings,
+            settings(),
             replica,
             reads,
             pictures,

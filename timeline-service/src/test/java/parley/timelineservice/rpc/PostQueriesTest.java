@@ -206,12 +206,12 @@ class PostQueriesTest {
   /** The threads that read are needed for posts on their way. */
   @Test
   void searchesForWordsAreRefusedWhileThereIsAnother() {
-    FakeReads reads = new FakeReads();
-    TimelineQueries searched = new TimelineQueries(1, reads);
+    MemoryTimeline timeline = new MemoryTimeline();
+    TimelineQueries searched = new TimelineQueries(1, timeline.reads());
     HistoryRequest search =
         HistoryRequest.newBuilder().setEverybody(true).setLimit(1).setWords("x").build();
     List<Throwable> refusals = new ArrayList<>();
-    reads.onPosts = () -> refusals.add(catchThrowable(() -> searched.history(search)));
+    timeline.onRead = () -> refusals.add(catchThrowable(() -> searched.history(search)));
     searched.history(search);
     searched.history(search);
     assertThat(refusals)

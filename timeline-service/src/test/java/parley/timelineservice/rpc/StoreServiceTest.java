@@ -21,12 +21,16 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.log.Command;
+import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.proto.store.Applied;
 import parley.proto.store.CopyLogRequest;
 import parley.proto.store.FollowRequest;
@@ -43,6 +47,7 @@ import parley.proto.store.WatchRequest;
 import parley.timelineservice.primary.FromFrontend;
 import parley.timelineservice.primary.FrontendStream;
 import parley.timelineservice.primary.ToFrontend;
+import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.testing.Patience;
 
@@ -55,23 +60,27 @@ class StoreServiceTest {
 
   private static final String HELLO = "hello { host: 1 producer_id: 7 complete: true }";
 
+  private static final int POST_BYTES = 1_000;
+
   @TempDir private Path data;
   private final List<ScriptedClient<?, ?>> clients = new ArrayList<>();
+  private final MemoryTimeline timeline = new MemoryTimeline();
+  private final TimelineReads reads = timeline.reads();
+  private final AtomicInteger runsRead = new AtomicInteger();
   private FakeHost firstHost;
   private FakeHost secondHost;
   private FakeReplica first;
   private FakeReplica second;
-  private FakeReads reads;
   private StoreGrpc.StoreStub toFirst;
   private StoreGrpc.StoreStub toSecond;
 
   @BeforeEach
   void start() throws IOException {
-    firstHost = new FakeHost(1, data);
+    firstHost = new FakeHost(1, data, reads);
     secondHost = new FakeHost(2, data);
     first = firstHost.replica;
     second = secondHost.replica;
-    reads = firstHost.reads;
+    timeline.onRead = runsRead::incrementAndGet;
     firstHost.addresses.putAll(Map.of(1, "127.31.0.1:1", 3, "127.31.0.3:1"));
     secondHost.addresses.putAll(firstHost.addresses);
     String address = secondHost.serve("127.31.0.2", 0);
@@ -279,9 +288,22 @@ class StoreServiceTest {
     return follow(fromIndex, ScriptedClient.EVERYTHING);
   }
 
+  /** Returns the command for an index: the first creates ann, and all others are her posts. */
+  private static Command command(long index) {
+    return index == 1
+        ? new Command.CreateUser("ann")
+        : new Command.Post("ann", index + "x".repeat(POST_BYTES), 0, 0, false);
+  }
+
+  /** Applies a slot with so many commands. */
   private void apply(int count) {
-    reads.apply(count);
-    first.applied(reads.appliedIndex(), first.status().appliedSlot() + 1);
+    long last = reads.appliedIndex();
+    AppliedSlot slot =
+        timeline.commit(
+            LongStream.rangeClosed(last + 1, last + count)
+                .mapToObj(StoreServiceTest::command)
+                .toArray(Command[]::new));
+    first.applied(slot.lastIndex(), slot.slot());
   }
 
   private void awaitAll(ScriptedClient<?, Applied> client) {
@@ -292,11 +314,13 @@ class StoreServiceTest {
     long next = fromIndex;
     for (Applied run : runs) {
       assertThat(run.getFirstIndex()).isEqualTo(next);
-      assertThat(run.getEntries().size()).isEqualTo(run.getCount());
-      for (int i = 0; i < run.getCount(); i++, next++) {
-        if (run.getEntries().byteAt(i) != next % 100) {
+      List<Entry> entries = EntryCodec.decode(run.getEntries().toByteArray());
+      assertThat(entries).hasSize(run.getCount());
+      for (Entry entry : entries) {
+        if (!entry.command().equals(command(next))) {
           throw new AssertionError("another command at index " + next);
         }
+        next++;
       }
     }
     assertThat(next).isEqualTo(upToIndex + 1);
@@ -338,7 +362,7 @@ class StoreServiceTest {
   @Test
   void slowReaderIsPacedAndMissesNothing() {
     for (int slot = 0; slot < 200; slot++) {
-      apply(100_000);
+      apply(100_000 / POST_BYTES);
     }
     var slow = follow(1, 1);
     soon().until(() -> slow.received.size() == 1);
@@ -346,7 +370,7 @@ class StoreServiceTest {
     awaitAll(fast);
     int readForFast = fast.received.size();
     assertThat(slow.received).hasSize(1);
-    assertThat(reads.runsRead.get() - readForFast)
+    assertThat(runsRead.get() - readForFast)
         .as("runs of 100 kB read for a follower that takes none")
         .isLessThan(60);
     slow.take(ScriptedClient.EVERYTHING);
@@ -363,7 +387,7 @@ class StoreServiceTest {
       followers.forEach(this::awaitAll);
     }
     // Two reader threads may read the same run at the same time.
-    assertThat(reads.runsRead.get()).isLessThanOrEqualTo(100);
+    assertThat(runsRead.get()).isLessThanOrEqualTo(100);
   }
 
   @Test
@@ -372,24 +396,27 @@ class StoreServiceTest {
     int once = runsReadByOneMoreFollower();
     assertThat(once).isPositive();
     assertThat(runsReadByOneMoreFollower()).isZero();
-    reads.removals = 1;
-    assertThat(runsReadByOneMoreFollower()).isEqualTo(once);
+    timeline.commit(new Command.RemovePost("ann", 2));
+    assertThat(runsReadByOneMoreFollower()).as("with the removal's own run").isEqualTo(once + 1);
   }
 
   private int runsReadByOneMoreFollower() {
-    int before = reads.runsRead.get();
+    int before = runsRead.get();
     awaitAll(follow(1));
-    return reads.runsRead.get() - before;
+    return runsRead.get() - before;
   }
 
   @Test
   void failureOfTheStorageEndsTheCallWithATextForPeople() {
     apply(1);
-    reads.failure = new IllegalStateException("secret detail of the disk");
+    timeline.onRead =
+        () -> {
+          throw new IllegalStateException("secret detail of the disk");
+        };
     var client = follow(1);
     assertEnded(client, Status.Code.INTERNAL, "its log says why");
     assertThat(client.awaitEnd().getDescription()).doesNotContain("secret");
-    reads.onPosts =
+    timeline.onRead =
         () -> {
           throw new TimelineReads.Incomplete();
         };
@@ -463,10 +490,10 @@ class StoreServiceTest {
 
   @Test
   void copyOfTheLogEndsAtTheSlotThatWasAppliedWhenItBegan() {
-    for (int slot = 0; slot < 30; slot++) {
-      apply(1);
+    while (first.status().appliedSlot() < 30) {
+      apply(50);
     }
-    reads.apply(1);
+    timeline.commit(new Command.CreateUser("late"));
     List<LogSlots> chunks = copyLog(2, "operator");
     assertThat(chunks).allSatisfy(chunk -> assertThat(chunk.getUpToSlot()).isEqualTo(30));
     assertThat(chunks.stream().flatMap(chunk -> chunk.getSlotsList().stream()))

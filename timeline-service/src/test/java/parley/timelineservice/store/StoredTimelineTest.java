@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.timelineservice.rpc.MemoryTimeline;
 import parley.timelineservice.state.Graphs;
 import parley.timelineservice.state.RandomEntries;
 import parley.timelineservice.state.SocialGraph;
@@ -36,7 +38,7 @@ class StoredTimelineTest {
 
   @TempDir Path folder;
 
-  private final DumbTimeline model = new DumbTimeline();
+  private final MemoryTimeline model = new MemoryTimeline();
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
@@ -47,7 +49,8 @@ class StoredTimelineTest {
     try {
       for (int step = 0; step < 250; step++) {
         List<Entry> batch = entries.batch(replica.timeline);
-        model.applied(replica.commit(batch), batch);
+        replica.commit(batch);
+        model.apply(batch);
         if (random.nextInt(60) == 0) {
           replica.close();
           replica = new TestReplica(folder, 20);
@@ -69,7 +72,7 @@ class StoredTimelineTest {
 
   private void compareHistory(TestReplica replica, Random random) {
     long applied = replica.reads.appliedIndex();
-    assertThat(applied).isEqualTo(model.commands.size());
+    assertThat(applied).isEqualTo(model.reads().appliedIndex());
     Map<String, Long> authors = new LinkedHashMap<>();
     int count = random.nextInt(5);
     for (int i = 0; i < count; i++) {
@@ -91,21 +94,17 @@ class StoredTimelineTest {
     boolean withBoosts = random.nextBoolean();
     for (boolean oldest : List.of(false, true)) {
       compare(
-          replica,
-          new Selection(Optional.of(followees), 0, upTo, limit, oldest, withBoosts, text),
-          Optional.of(authors));
+          replica, new Selection(Optional.of(followees), 0, upTo, limit, oldest, withBoosts, text));
       long behind = random.nextInt((int) applied + 1);
       compare(
-          replica,
-          new Selection(Optional.empty(), behind, upTo, limit, oldest, withBoosts, text),
-          Optional.empty());
+          replica, new Selection(Optional.empty(), behind, upTo, limit, oldest, withBoosts, text));
     }
   }
 
-  private void compare(TestReplica replica, Selection wanted, Optional<Map<String, Long>> authors) {
+  private void compare(TestReplica replica, Selection wanted) {
     assertThat(replica.reads.posts(wanted))
         .as(wanted.toString())
-        .isEqualTo(new Found(model.posts(wanted, authors), 0));
+        .isEqualTo(model.reads().posts(wanted));
   }
 
   private void compareRun(TestReplica replica, Random random) {
@@ -117,12 +116,24 @@ class StoredTimelineTest {
     Run run = replica.reads.run(from, random.nextInt(2000));
     assertThat(run.firstIndex()).isEqualTo(from);
     assertThat(run.count()).isPositive();
-    assertThat(entries(run))
-        .isEqualTo(model.commands.subList((int) from - 1, (int) from - 1 + run.count()));
+    assertThat(entries(run)).isEqualTo(modelEntries(from, from + run.count() - 1));
   }
 
   private static List<Entry> entries(Run run) {
-    return EntryCodec.decode(run.entries()).stream().map(DumbTimeline::settled).toList();
+    return EntryCodec.decode(run.entries()).stream().map(StoredTimelineTest::settled).toList();
+  }
+
+  private List<Entry> modelEntries(long firstIndex, long lastIndex) {
+    return LongStream.rangeClosed(firstIndex, lastIndex)
+        .mapToObj(index -> settled(model.entry(index)))
+        .toList();
+  }
+
+  /** Leaves out the description of an upload, which stays until the replica's disk comes to it. */
+  private static Entry settled(Entry entry) {
+    return entry.command() instanceof Command.AddPicture
+        ? MemoryTimeline.withoutTexts(entry)
+        : entry;
   }
 
   private void compareAll(TestReplica replica) {
@@ -131,9 +142,12 @@ class StoredTimelineTest {
       Run run = replica.reads.run(followed.size() + 1, 1 << 20);
       followed.addAll(entries(run));
     }
-    assertThat(followed).isEqualTo(model.commands);
-    assertThat(replica.timeline.posts()).isEqualTo(model.posts());
-    compareGraph(model, replica.reads.graph());
+    assertThat(followed).isEqualTo(modelEntries(1, model.reads().appliedIndex()));
+    assertThat(followed)
+        .extracting(Entry::command)
+        .filteredOn(each -> each instanceof Command.Post || each instanceof Command.RemovedPost)
+        .hasSize((int) replica.timeline.posts());
+    compareGraph(followed, replica.reads.graph());
     compareNewcomer(replica);
   }
 
@@ -151,8 +165,8 @@ class StoredTimelineTest {
         .isEqualTo(Graphs.accounts(replica.timeline.graph()));
   }
 
-  private static void compareGraph(DumbTimeline model, SocialGraph graph) {
-    Map<String, Map<String, Long>> lists = Graphs.read(model.commands);
+  private static void compareGraph(List<Entry> entries, SocialGraph graph) {
+    Map<String, Map<String, Long>> lists = Graphs.read(entries);
     assertThat(Graphs.users(graph)).containsExactlyElementsOf(lists.keySet());
     lists.forEach(
         (user, followees) -> {

@@ -1,0 +1,40 @@
+package parley.timelineservice.state;
+
+import parley.log.Command;
+
+/**
+ * Decides which commands of the timeline still count for readers. Later commands remove or end
+ * earlier ones, which keep their indexes. Any thread may call it.
+ */
+public final class LastingCommands {
+  private final SocialGraph graph;
+  private final Removals removals;
+
+  public LastingCommands(SocialGraph graph, Removals removals) {
+    this.graph = graph;
+    this.removals = removals;
+  }
+
+  /**
+   * Returns whether neither the command nor its user was removed. A reaction also needs its post
+   * and the author. A follow must still last.
+   */
+  public boolean has(long index, Command command) {
+    if (command instanceof Command.RemovedPost
+        || removals.hasText(index)
+        || !isUser(command.users().get(0))) {
+      return false;
+    }
+    if (command instanceof Command.React react) {
+      return !removals.hasText(react.index()) && isUser(react.author());
+    }
+    return !(command instanceof Command.Follow follow)
+        || isUser(follow.followee())
+            && graph.followsSince(graph.id(follow.follower()), graph.id(follow.followee()))
+                == index;
+  }
+
+  private boolean isUser(String name) {
+    return graph.id(name) != SocialGraph.UNKNOWN;
+  }
+}

@@ -1,0 +1,321 @@
+package parley.timelineservice.rpc;
+
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import parley.log.Command;
+import parley.log.Entry;
+import parley.log.EntryCodec;
+import parley.log.PostingKind;
+import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.Change;
+import parley.timelineservice.state.LastingCommands;
+import parley.timelineservice.state.Script;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.TimelineReads;
+
+/**
+ * Runs the real state machine, and keeps its timeline in one list in place of the disk. It finds
+ * posts by looking at every index. So it is also the model that the real storage is compared with.
+ * Any thread may call it.
+ */
+public final class MemoryTimeline {
+
+  /** The producer of {@link #commit}, and its host, which no cluster has. */
+  private static final long PRODUCER = 77;
+
+  private static final int HOST = 99;
+
+  private final StateMachine state = new StateMachine();
+  private final LastingCommands lasting = new LastingCommands(state.graph(), state.removals());
+  private final List<List<Entry>> batches = new ArrayList<>();
+
+  /** At position i: the entry with index i + 1, with all its texts. */
+  private final List<Entry> entries = new ArrayList<>();
+
+  private final NavigableSet<Long> slotEnds = new TreeSet<>();
+  private final Map<Long, List<Long>> postings = new HashMap<>();
+  private int lookedAtMax = Integer.MAX_VALUE;
+  private long strangeWriters;
+
+  /** Runs before each read of a run or of posts, and may throw as a disk does. */
+  volatile Runnable onRead = () -> {};
+
+  /** Applies a batch as the next slot. */
+  public synchronized AppliedSlot apply(List<Entry> batch) {
+    AppliedSlot slot = state.apply(state.appliedSlot() + 1, batch);
+    batches.add(batch);
+    List<Entry> effective =
+        EntryCodec.decode(EntryCodec.without(EntryCodec.encode(batch), slot.ineffective()));
+    for (int i = 0; i < effective.size(); i++) {
+      entries.add(effective.get(i));
+      for (long key : slot.keys().get(i)) {
+        postings.computeIfAbsent(key, unused -> new ArrayList<>()).add(slot.firstIndex() + i);
+      }
+    }
+    slotEnds.add(slot.lastIndex());
+    return slot;
+  }
+
+  /** Applies commands of signed-in users as the next slot, by a producer of its own. */
+  public synchronized AppliedSlot commit(Command... commands) {
+    if (!state.knows(PRODUCER)) {
+      apply(Script.register(PRODUCER, HOST, 0));
+    }
+    List<Entry> batch = new ArrayList<>();
+    for (Command command : commands) {
+      batch.add(new Entry(PRODUCER, state.nextSequence(PRODUCER) + batch.size(), true, command));
+    }
+    return apply(batch);
+  }
+
+  /** Returns the state machine. The caller must not use it while another thread applies a slot. */
+  public StateMachine state() {
+    return state;
+  }
+
+  /** Returns the command at an index as it was applied, even if it was removed since. */
+  public synchronized Command command(long index) {
+    return entries.get((int) index - 1).command();
+  }
+
+  /** Returns the entry at an index without its removed texts. */
+  public synchronized Entry entry(long index) {
+    Entry entry = entries.get((int) index - 1);
+    boolean isRemoved =
+        state.removals().hasText(index)
+            || state.graph().id(entry.command().users().get(0)) == SocialGraph.UNKNOWN;
+    return isRemoved ? withoutTexts(entry) : entry;
+  }
+
+  /** Returns what is left of an entry after its removal. */
+  public static Entry withoutTexts(Entry entry) {
+    byte[] left = EntryCodec.withoutTexts(EntryCodec.encode(List.of(entry)), (at, user) -> true);
+    return EntryCodec.decode(left).get(0);
+  }
+
+  /** Lets each search for posts stop after so many indexes from now on. */
+  public synchronized void lookAtMost(int indexes) {
+    lookedAtMax = indexes;
+  }
+
+  /** Adds writers of no user, until the state machine has forgotten all present ones. */
+  public synchronized void forgetWriters() {
+    int nobody = Integer.MAX_VALUE;
+    Change last = new Change.WriterForgotten(nobody, strangeWriters + 1);
+    do {
+      for (int i = 0; i < 10_000; i++) {
+        state.restore(new Change.WriterAdvanced(nobody, ++strangeWriters, 1, 0));
+      }
+    } while (!apply(List.of()).changes().contains(last));
+  }
+
+  /** Returns the reads of a replica that has applied everything. */
+  public TimelineReads reads() {
+    return reads(state::appliedIndex);
+  }
+
+  /**
+   * Returns the reads of a replica that may lag. Its users and follows are the newest ones.
+   *
+   * @param appliedIndex the last index of any applied slot
+   */
+  public TimelineReads reads(LongSupplier appliedIndex) {
+    return new Reads(appliedIndex);
+  }
+
+  private synchronized TimelineReads.Run run(long firstIndex, long upToIndex, int maxBytes) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    List<Entry> run = new ArrayList<>();
+    for (long end : slotEnds.subSet(firstIndex, true, upToIndex, true)) {
+      List<Entry> slot =
+          LongStream.rangeClosed(firstIndex + run.size(), end).mapToObj(this::entry).toList();
+      byte[] encoded = EntryCodec.encode(slot);
+      if (!run.isEmpty() && bytes.size() + encoded.length > maxBytes) {
+        break;
+      }
+      run.addAll(slot);
+      bytes.writeBytes(encoded);
+    }
+    List<Integer> users =
+        run.stream()
+            .flatMap(entry -> entry.command().users().stream())
+            .map(state.graph()::idEver)
+            .toList();
+    return new TimelineReads.Run(firstIndex, run.size(), bytes.toByteArray(), users);
+  }
+
+  private synchronized TimelineReads.Found posts(TimelineReads.Selection wanted) {
+    Optional<Map<String, Long>> since = wanted.authors().map(this::byName);
+    List<TimelineReads.IndexedPost> found = new ArrayList<>();
+    long goOnAt = 0;
+    long indexes = wanted.upToIndex() - wanted.behindIndex();
+    for (long looked = 0; looked < indexes && found.size() < wanted.limit(); looked++) {
+      long index =
+          wanted.oldest() ? wanted.behindIndex() + 1 + looked : wanted.upToIndex() - looked;
+      if (looked == lookedAtMax) {
+        goOnAt = wanted.oldest() ? index - 1 : index;
+        break;
+      }
+      if (since.isEmpty() || since.get().getOrDefault(actor(index), index) < index) {
+        post(index, wanted.withBoosts())
+            .filter(wanted.filter().orElse(any -> true))
+            .ifPresent(found::add);
+      }
+    }
+    if (!wanted.oldest()) {
+      Collections.reverse(found);
+    }
+    return new TimelineReads.Found(found, goOnAt);
+  }
+
+  private Map<String, Long> byName(SocialGraph.Followees authors) {
+    Map<String, Long> since = new HashMap<>();
+    for (int i = 0; i < authors.ids().length; i++) {
+      since.put(state.graph().name(authors.ids()[i]), authors.since()[i]);
+    }
+    return since;
+  }
+
+  private String actor(long index) {
+    return command(index).users().get(0);
+  }
+
+  /**
+   * Returns the post at an index, or the one that is boosted there. It does not ask {@link
+   * LastingCommands}, so that a comparison with the real storage checks that rule.
+   */
+  private Optional<TimelineReads.IndexedPost> post(long index, boolean withBoosts) {
+    if (entry(index).command() instanceof Command.Post post) {
+      return Optional.of(new TimelineReads.IndexedPost(index, post));
+    }
+    return withBoosts
+            && command(index) instanceof Command.React boost
+            && boost.kind() == Command.React.Kind.BOOST
+            && !boost.isEnd()
+            && !state.removals().hasText(index)
+            && Stream.of(boost.name(), boost.author())
+                .allMatch(name -> state.graph().id(name) != SocialGraph.UNKNOWN)
+            && entry(boost.index()).command() instanceof Command.Post post
+        ? Optional.of(new TimelineReads.IndexedPost(index, post, Optional.of(boost)))
+        : Optional.empty();
+  }
+
+  private synchronized List<Long> list(long key, TimelineReads.Lists wanted) {
+    List<Long> all = new ArrayList<>(postings.getOrDefault(key, List.of()));
+    if (!wanted.oldest()) {
+      Collections.reverse(all);
+    }
+    return all.stream()
+        .filter(index -> index > wanted.behindIndex() && index <= wanted.upToIndex())
+        .filter(index -> PostingKind.REPLIES.has(key) ? lasts(index) : !isRemovedAlone(index))
+        .limit(wanted.limit())
+        .toList();
+  }
+
+  private synchronized int length(long key, long upToIndex) {
+    boolean areReplies = PostingKind.REPLIES.has(key);
+    return (int)
+        postings.getOrDefault(key, List.of()).stream()
+            .filter(index -> index <= upToIndex && (!areReplies || lasts(index)))
+            .limit(areReplies ? TimelineReads.REPLIES_COUNTED_MAX : Long.MAX_VALUE)
+            .count();
+  }
+
+  private boolean lasts(long index) {
+    return lasting.has(index, command(index));
+  }
+
+  private boolean isRemovedAlone(long index) {
+    return state.removals().hasText(index);
+  }
+
+  private synchronized List<TimelineReads.Slot> slots(long fromSlot, int maxBytes) {
+    List<TimelineReads.Slot> found = new ArrayList<>();
+    int bytes = 0;
+    for (long slot = fromSlot; slot <= batches.size() && bytes <= maxBytes; slot++) {
+      List<Entry> batch = batches.get((int) slot - 1);
+      byte[] encoded = EntryCodec.encode(batch);
+      bytes += encoded.length;
+      found.add(new TimelineReads.Slot(slot, "1@1", batch.size(), encoded));
+    }
+    return found;
+  }
+
+  /** What one replica reads. */
+  private final class Reads implements TimelineReads {
+    private final LongSupplier appliedIndex;
+
+    Reads(LongSupplier appliedIndex) {
+      this.appliedIndex = appliedIndex;
+    }
+
+    @Override
+    public long appliedIndex() {
+      synchronized (MemoryTimeline.this) {
+        return appliedIndex.getAsLong();
+      }
+    }
+
+    @Override
+    public long removals() {
+      return state.removals().count();
+    }
+
+    @Override
+    public Run run(long fromIndex, int maxBytes) {
+      onRead.run();
+      if (fromIndex < 1 || fromIndex > appliedIndex()) {
+        throw new AssertionError("Not applied: " + fromIndex + " of " + appliedIndex());
+      }
+      return MemoryTimeline.this.run(fromIndex, appliedIndex(), maxBytes);
+    }
+
+    @Override
+    public Found posts(Selection wanted) {
+      onRead.run();
+      return MemoryTimeline.this.posts(wanted);
+    }
+
+    @Override
+    public List<List<Long>> lists(Lists wanted) {
+      return Arrays.stream(wanted.keys()).mapToObj(key -> list(key, wanted)).toList();
+    }
+
+    @Override
+    public int[] lengths(long[] keys, long upToIndex) {
+      return Arrays.stream(keys).mapToInt(key -> length(key, upToIndex)).toArray();
+    }
+
+    @Override
+    public List<IndexedEntry> commands(SortedSet<Long> indexes) {
+      long last = appliedIndex();
+      return indexes.stream()
+          .filter(index -> index >= 1 && index <= last && lasts(index))
+          .map(index -> new IndexedEntry(index, entry(index)))
+          .toList();
+    }
+
+    @Override
+    public SocialGraph graph() {
+      return state.graph();
+    }
+
+    @Override
+    public List<Slot> slots(long fromSlot, int maxBytes) {
+      return MemoryTimeline.this.slots(fromSlot, maxBytes);
+    }
+  }
+}
