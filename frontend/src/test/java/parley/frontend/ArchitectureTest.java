@@ -66,7 +66,7 @@ class ArchitectureTest {
           .because("the arrows point inwards: let the outer package hand in what is needed");
 
   @ArchTest
-  static final ArchRule storeDoesNotKnowItsUsers =
+  static final ArchRule linksToReplicasDoNotKnowTheirUsers =
       noClasses()
           .that()
           .resideInAPackage("parley.frontend.replicas..")
@@ -117,7 +117,7 @@ class ArchitectureTest {
           .because("each can be changed by itself; what they share belongs in .call");
 
   @ArchTest
-  static final ArchRule interfacesDoNotSpeakTheStoresProtocol =
+  static final ArchRule interfacesDoNotSpeakTheProtocolOfReplicas =
       noClasses()
           .that()
           .resideInAnyPackage(

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.HostFolder;
 import parley.frontend.replicas.OwnHost;
 
+/** A host reports the free space of the disk that really holds its timeline. */
 class HostViewTest {
   private static final File OTHER_DISK = new File("/dev/shm");
   private static final InetSocketAddress NO_PEER = new InetSocketAddress("127.0.0.1", 1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+/** One caller may have all places, until others want their share. */
 class FairQuotaTest {
   private final FairQuota<String, Integer> fairQuota = new FairQuota<>(10);
 

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import parley.frontend.call.OpenCalls.OpenCall;
 
+/** Open calls are bounded in number and age, and addresses share the places. */
 class OpenCallsTest {
   private static final long WAIT_MS = 60_000;
 

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/** The loop runs tasks and timers in order, bounds its queue, and ends at a failure. */
 class FrontendLoopTest {
   private final List<Throwable> broken = new CopyOnWriteArrayList<>();
   private final FrontendLoop loop = new FrontendLoop(10, broken::add);

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** An app's id carries its whole registration, and nobody can forge one. */
 class AppTest {
   private static final List<String> REDIRECTS =
       List.of("https://app.example/?a=b", "org.app://login", App.BY_HAND);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+/** A user's text becomes HTML with links, and never any other markup. */
 class HtmlTest {
   private static final String LINK =
       "<a href=\"%s\" rel=\"nofollow noopener noreferrer\" target=\"_blank\""

@@ -19,6 +19,7 @@ import parley.common.PictureFolder;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.replicas.ReplicaChannels;
 
+/** A picture's file comes from this host's disk, or else from any other host. */
 class HostPicturesTest {
   private static final byte[] CAT = "a cat".getBytes(UTF_8);
   private static final String NAME = PictureFolder.nameOf(CAT);

@@ -33,11 +33,12 @@ class PresenceRulesTest {
   }
 
   private void login(long connection, String name) {
-    presence.login(connection, name, stay -> told.add(name + (stay == null ? " refused" : " in")));
+    presence.login(
+        connection, name, granted -> told.add(name + (granted == null ? " refused" : " in")));
   }
 
   @Test
-  void whatWasNotAnsweredIsAskedAgainInOrderOnTheNextLine() {
+  void whatWasNotAnsweredIsAskedAgainInOrderOnTheNextStream() {
     login(1, "a");
     presence.onPrimaryConnected(stream);
     login(1, "b");
@@ -98,18 +99,18 @@ class PresenceRulesTest {
 
   @Test
   void aLoginThatNobodyWaitsForIsForgottenWhileThereIsNoPrimary() {
-    LocalPresence.PendingLogin pending = presence.login(1, "n", stay -> told.add("answered"));
+    LocalPresence.PendingLogin pending = presence.login(1, "n", granted -> told.add("answered"));
     presence.forget(pending);
     presence.onPrimaryConnected(stream);
     assertThat(asked).isEmpty();
   }
 
   @Test
-  void theNameIsReleasedWithItsLastStayAndTheConfirmationIsPassedOn() {
+  void theNameIsReleasedWithItsLastPresenceAndTheConfirmationIsPassedOn() {
     presence.onPrimaryConnected(stream);
-    UserPresence first = presence.enterChat(1, "n", stay -> told.add("first counts"));
+    UserPresence first = presence.enterChat(1, "n", granted -> told.add("first counts"));
     presence.onClaimed(1, true);
-    UserPresence second = presence.enterChat(2, "n", stay -> told.add("second counts"));
+    UserPresence second = presence.enterChat(2, "n", granted -> told.add("second counts"));
     presence.leave(first, () -> told.add("first left"));
     presence.leave(second, () -> told.add("second left"));
     assertThat(told).containsExactly("first counts", "second counts", "first left");
@@ -122,7 +123,7 @@ class PresenceRulesTest {
   void noReleaseCrossesAClaimOfTheSameName() {
     presence.onPrimaryConnected(stream);
     login(1, "n");
-    UserPresence chat = presence.enterChat(2, "n", stay -> told.add("chat counts"));
+    UserPresence chat = presence.enterChat(2, "n", granted -> told.add("chat counts"));
     presence.onClaimed(2, true);
     presence.leave(chat, () -> told.add("chat left"));
     assertThat(asked).containsExactly("claim 1 n", "join 2 n");
@@ -136,7 +137,7 @@ class PresenceRulesTest {
   void theReleaseFollowsWhenTheClaimIsRefused() {
     presence.onPrimaryConnected(stream);
     login(1, "n");
-    UserPresence chat = presence.enterChat(2, "n", stay -> told.add("chat counts"));
+    UserPresence chat = presence.enterChat(2, "n", granted -> told.add("chat counts"));
     presence.onClaimed(2, true);
     presence.leave(chat, () -> told.add("chat left"));
     presence.onClaimed(1, false);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/** The cluster's time goes on between the primary's messages. */
 class ClusterTimeTest {
   private long nanos = -5_000_000;
 

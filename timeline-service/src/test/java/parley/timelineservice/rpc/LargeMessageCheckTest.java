@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.timelineservice.testing.Patience;
 
+/** A host notices the peers that only small messages reach. */
 class LargeMessageCheckTest {
 
   private final Set<String> behindVpn = new HashSet<>(Set.of("two:1"));

@@ -22,6 +22,7 @@ import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Message;
 import parley.timelineservice.primary.ToFrontend;
 
+/** Each kind of message has a wire form, from which it comes back unchanged. */
 class MessageCodecTest {
 
   // Above 2^63: incarnations are random, so half of them are negative.

@@ -22,6 +22,7 @@ import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Message;
 import parley.timelineservice.testing.OwnAddress;
 
+/** Links between replicas carry messages in order, bound what waits, and reconnect. */
 class PeerLinksTest {
 
   private static final int MAX_MESSAGE = 1 << 20;

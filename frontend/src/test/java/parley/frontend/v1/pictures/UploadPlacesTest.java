@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/** Uploads take turns fairly, and a slow one gives way to those that wait. */
 class UploadPlacesTest {
   private final UploadPlaces places = new UploadPlaces();
   private final List<String> events = new ArrayList<>();
