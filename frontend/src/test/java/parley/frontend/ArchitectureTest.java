@@ -154,7 +154,7 @@ class ArchitectureTest {
           .that()
           .haveNameNotMatching(
               ".*\\.(Reader|Principal.*|OlderPosts|PostReferences.*"
-                  + "|PictureDeletion|PostMethods|ResentPostLookup|UploadedPictures|UserNames)")
+                  + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames)")
           .should()
           .accessField(Reader.class, "HOST")
           .because(

@@ -1,7 +1,9 @@
 package parley.frontend.call;
 
 import io.grpc.Status;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.delivery.Followees;
@@ -13,8 +15,10 @@ import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PostReferences;
 import parley.frontend.replicas.ReadIndex;
 import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReaderQuestions;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
+import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 
@@ -98,27 +102,48 @@ public record FrontendServices(
   }
 
   /**
+   * Sends the commands of a call in its caller's name. Withdraws them if the client leaves before
+   * they have a sequence.
+   */
+  public CommandLane submit(
+      UnaryCall<?, ?> call, List<? extends Command> commands, OutcomeListener listener) {
+    return submit(call, call.caller(), commands, listener);
+  }
+
+  /** Does the same in the name of another principal. */
+  public CommandLane submit(
+      UnaryCall<?, ?> call,
+      Principal principal,
+      List<? extends Command> commands,
+      OutcomeListener listener) {
+    CommandLane lane = commands(principal, listener);
+    commands.forEach(lane::add);
+    call.onGone(lane::withdraw);
+    return lane;
+  }
+
+  /**
    * Reads whom a user follows, for a subscription. Answers once this frontend's own timeline can
    * continue from there.
    */
   public void readFollowees(String user, ReplicaCallback<Followees> callback) {
-    replicas
-        .as(Reader.of(user))
-        .followees(
-            user,
-            timeline.appliedIndex(),
-            new ReplicaCallback<>(
-                callback.isWanted(),
-                followees ->
-                    timeline.whenApplied(
-                        followees.index(),
-                        () -> {
-                          if (timeline.holds(followees.index() + 1)) {
-                            callback.onAnswer().accept(followees);
-                          } else {
-                            readFollowees(user, callback);
-                          }
-                        }),
-                callback.onUnknownUser()));
+    Consumer<Followees> found =
+        followees ->
+            timeline.whenApplied(
+                followees.index(), () -> continueBehind(user, followees, callback));
+    ReaderQuestions questions = replicas.as(Reader.of(user));
+    questions.followees(
+        user,
+        timeline.appliedIndex(),
+        new ReplicaCallback<>(callback.isWanted(), found, callback.onUnknownUser()));
+  }
+
+  private void continueBehind(
+      String user, Followees followees, ReplicaCallback<Followees> callback) {
+    if (timeline.holds(followees.index() + 1)) {
+      callback.onAnswer().accept(followees);
+    } else {
+      readFollowees(user, callback);
+    }
   }
 }

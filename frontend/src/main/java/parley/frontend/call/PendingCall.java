@@ -2,7 +2,9 @@ package parley.frontend.call;
 
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.function.Consumer;
 import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReplicaCallback;
 
 /** A call that can be ended by an error, and whose client may still wait. Owned by the loop. */
 public interface PendingCall {
@@ -16,6 +18,11 @@ public interface PendingCall {
   /** Returns the caller as a reader of posts and users, who has muted nobody. */
   default Reader reader() {
     return caller().reader();
+  }
+
+  /** Creates a callback for a replica's answer. The question is dropped when this call ends. */
+  default <T> ReplicaCallback<T> callback(Consumer<T> then) {
+    return new ReplicaCallback<>(this::isPending, then);
   }
 
   /**

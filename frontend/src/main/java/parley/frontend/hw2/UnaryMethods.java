@@ -1,6 +1,7 @@
 package parley.frontend.hw2;
 
 import io.grpc.Status;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import parley.frontend.call.FrontendServices;
@@ -9,7 +10,6 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.presence.UserPresence;
 import parley.frontend.replicas.CommandLane;
-import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PrivateAccount;
 import parley.log.Command;
 import parley.log.Outcome;
@@ -142,9 +142,9 @@ final class UnaryMethods {
     } else if (command instanceof Command.Follow && services.full().getAsBoolean()) {
       call.fail(FrontendServices.NO_ROOM);
     } else {
-      submit(
+      services.submit(
           call,
-          command,
+          List.of(command),
           (done, outcome, index) -> {
             switch (outcome) {
               case INVALID_USER -> invalid.run();
@@ -157,9 +157,9 @@ final class UnaryMethods {
 
   private void create(UnaryCall<?, Reply> call, String name, UserPresence presence) {
     CommandLane commands =
-        submit(
+        services.submit(
             call,
-            new Command.CreateUser(name),
+            List.of(new Command.CreateUser(name)),
             (command, outcome, index) -> {
               call.reply(reply(Replies.login(outcome, name)));
               if (outcome != Outcome.DONE && outcome != Outcome.USER_EXISTS) {
@@ -176,13 +176,6 @@ final class UnaryMethods {
   /** Ends a presence whose client never learned of it. */
   private void leaveAgain(UserPresence presence) {
     services.presence().leave(presence, () -> {});
-  }
-
-  private CommandLane submit(UnaryCall<?, ?> call, Command command, OutcomeListener listener) {
-    CommandLane commands = services.commands(call.caller(), listener);
-    commands.add(command);
-    call.onGone(commands::withdraw);
-    return commands;
   }
 
   private void whenKnown(UnaryCall<?, ?> call, String caller, Consumer<PrivateAccount> then) {

@@ -1,6 +1,8 @@
 package parley.frontend.replicas;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import parley.log.Command;
@@ -21,16 +23,21 @@ public final class Lookup {
    * The answer of a replica.
    *
    * @param lists in the order of the calls of {@link #list}
-   * @param lengths in the order of the calls of {@link #length}
+   * @param lengths by the keys in the calls of {@link Lookup#length}
    * @param commands commands by index, without removed ones and without reactions to removed posts
    * @param cutBehind the answer was too large, and lacks the commands behind this index; 0 if it
    *     has all
    */
   public record Found(
       List<List<Long>> lists,
-      List<Integer> lengths,
+      Map<Long, Integer> lengths,
       NavigableMap<Long, Command> commands,
       long cutBehind) {
+
+    /** Returns the length of a list that the question has counted. */
+    public int length(long key) {
+      return lengths.get(key);
+    }
 
     /** Returns the post that a user means by this index, which may be the index of a boost. */
     public PostPlace post(long index) {
@@ -103,14 +110,18 @@ public final class Lookup {
     return request.setViewer(reader.muting()).setNowMs(nowMs).build();
   }
 
-  static Found found(LookupReply reply) {
+  Found found(LookupReply reply) {
+    Map<Long, Integer> lengths = new HashMap<>();
+    for (int i = 0; i < reply.getLengthsCount(); i++) {
+      lengths.put(request.getCountedKeys(i), reply.getLengths(i));
+    }
     NavigableMap<Long, Command> commands = new TreeMap<>();
     reply
         .getCommandsList()
         .forEach(c -> commands.put(c.getIndex(), EntryCodec.entry(c.getEntry()).command()));
     return new Found(
         reply.getListsList().stream().map(Postings::getIndexesList).toList(),
-        reply.getLengthsList(),
+        lengths,
         commands,
         reply.getCutBehind());
   }

@@ -36,9 +36,7 @@ public final class OlderPosts implements PostSource {
     replicas
         .as(Reader.HOST)
         .lookup(
-            lookup,
-            new ReplicaCallback<>(
-                () -> true, found -> then.accept(posts(indexes, found)), () -> {}));
+            lookup, new ReplicaCallback<>(() -> true, found -> then.accept(posts(indexes, found))));
   }
 
   private Map<Long, Optional<TimelineEvent.Posted>> posts(List<Long> indexes, Lookup.Found found) {

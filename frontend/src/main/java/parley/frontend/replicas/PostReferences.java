@@ -235,7 +235,7 @@ public final class PostReferences {
     }
 
     private <T> ReplicaCallback<T> callback(Consumer<T> onAnswer) {
-      return new ReplicaCallback<>(isWanted, onAnswer, () -> {});
+      return new ReplicaCallback<>(isWanted, onAnswer);
     }
   }
 

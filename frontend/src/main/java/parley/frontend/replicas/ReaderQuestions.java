@@ -77,7 +77,7 @@ public final class ReaderQuestions {
         lookup.request(reader, replicas.nowMs()),
         new ReplicaCallback<>(
             callback.isWanted(),
-            reply -> callback.onAnswer().accept(Lookup.found(reply)),
+            reply -> callback.onAnswer().accept(lookup.found(reply)),
             callback.onUnknownUser()));
   }
 

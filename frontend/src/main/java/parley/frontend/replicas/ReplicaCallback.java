@@ -10,4 +10,10 @@ import java.util.function.Consumer;
  * @param onUnknownUser called instead of {@code onAnswer} if the named user does not exist
  */
 public record ReplicaCallback<T>(
-    BooleanSupplier isWanted, Consumer<T> onAnswer, Runnable onUnknownUser) {}
+    BooleanSupplier isWanted, Consumer<T> onAnswer, Runnable onUnknownUser) {
+
+  /** Creates a callback for a question that names no user who must exist. */
+  public ReplicaCallback(BooleanSupplier isWanted, Consumer<T> onAnswer) {
+    this(isWanted, onAnswer, () -> {});
+  }
+}

@@ -6,7 +6,8 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -96,26 +97,23 @@ final class FollowMethods {
       call.fail(FrontendServices.NO_ROOM);
       return;
     }
-    CommandLane commands =
-        services.commands(
-            call.caller(),
-            (done, outcome, index) -> {
-              switch (outcome) {
-                // One of the two does not exist. If it is not the first, it is the other.
-                case INVALID_USER ->
-                    readings.whenExisting(call, user, () -> CallError.noUser(other).end(call));
-                case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
-                default -> call.reply(response.apply(outcome == Outcome.DONE));
-              }
-            });
-    commands.add(command);
-    call.onGone(commands::withdraw);
+    services.submit(
+        call,
+        List.of(command),
+        (done, outcome, index) -> {
+          switch (outcome) {
+            // One of the two does not exist. If it is not the first, it is the other.
+            case INVALID_USER ->
+                readings.whenExisting(call, user, () -> CallError.noUser(other).end(call));
+            case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
+            default -> call.reply(response.apply(outcome == Outcome.DONE));
+          }
+        });
   }
 
   void listFollowees(UnaryCall<?, ListFolloweesResponse> call, ListFolloweesRequest request)
       throws InvalidInput {
-    String user = request.getUser();
-    services.rules().checkAsked("user", user);
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     int size = PageSize.of(request.getPageSize());
     pages.whenResumed(
         call,
@@ -125,40 +123,29 @@ final class FollowMethods {
   }
 
   private void readFollowees(
-      UnaryCall<?, ListFolloweesResponse> call, String user, long behindIndex, int size) {
-    services
-        .replicas()
-        .as(call.reader())
-        .followees(
-            user,
-            services.timeline().appliedIndex(),
-            behindIndex,
-            size,
-            new NamedUser("user", user)
-                .callback(
-                    call,
-                    userPage ->
-                        userMethods.read(
-                            call,
-                            userPage.names(),
-                            List.of(),
-                            "",
-                            found -> {
-                              ListFolloweesResponse.Builder page =
-                                  ListFolloweesResponse.newBuilder().addAllUsers(found);
-                              if (userPage.more()) {
-                                page.setNextPageToken(
-                                    ResumeToken.FOLLOWEES.of(
-                                        services.timeline().cluster(), userPage.next()));
-                              }
-                              call.reply(page.build());
-                            })));
+      UnaryCall<?, ListFolloweesResponse> call, NamedUser user, long behindIndex, int size) {
+    long asOf = services.timeline().appliedIndex();
+    ReplicaCallback<UserPage> then = user.callback(call, names -> readProfiles(call, names));
+    services.replicas().as(call.reader()).followees(user.name(), asOf, behindIndex, size, then);
+  }
+
+  private void readProfiles(UnaryCall<?, ListFolloweesResponse> call, UserPage followees) {
+    ListFolloweesResponse.Builder page = ListFolloweesResponse.newBuilder();
+    if (followees.more()) {
+      page.setNextPageToken(
+          ResumeToken.FOLLOWEES.of(services.timeline().cluster(), followees.next()));
+    }
+    userMethods.read(
+        call,
+        followees.names(),
+        List.of(),
+        "",
+        users -> call.reply(page.addAllUsers(users).build()));
   }
 
   void listFollowers(UnaryCall<?, ListFollowersResponse> call, ListFollowersRequest request)
       throws InvalidInput {
-    String user = request.getUser();
-    services.rules().checkAsked("user", user);
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     int size = PageSize.of(request.getPageSize());
     pages.whenResumed(
         call,
@@ -168,29 +155,17 @@ final class FollowMethods {
   }
 
   private void readFollowers(
-      UnaryCall<?, ListFollowersResponse> call, String user, long from, int size) {
-    long index = services.timeline().appliedIndex();
-    services
-        .replicas()
-        .as(call.reader())
-        .followers(
-            user,
-            index,
-            from,
-            size,
-            new NamedUser("user", user)
-                .callback(
-                    call,
-                    found -> {
-                      ListFollowersResponse.Builder page =
-                          ListFollowersResponse.newBuilder()
-                              .addAllUsers(UserMethods.encode(found.profiles()));
-                      if (found.more()) {
-                        page.setNextPageToken(
-                            ResumeToken.FOLLOWERS.of(
-                                services.timeline().cluster(), found.next(), index));
-                      }
-                      call.reply(page.build());
-                    }));
+      UnaryCall<?, ListFollowersResponse> call, NamedUser user, long from, int size) {
+    long asOf = services.timeline().appliedIndex();
+    ReplicaCallback<UserPage> then =
+        user.callback(call, found -> call.reply(followers(found, asOf)));
+    services.replicas().as(call.reader()).followers(user.name(), asOf, from, size, then);
+  }
+
+  private ListFollowersResponse followers(UserPage found, long asOf) {
+    return ListFollowersResponse.newBuilder()
+        .addAllUsers(UserMethods.encode(found.profiles()))
+        .setNextPageToken(pages.next(ResumeToken.FOLLOWERS, found, asOf))
+        .build();
   }
 }

@@ -5,6 +5,8 @@ import java.util.function.Function;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
@@ -87,41 +89,28 @@ final class MuteMethods {
     NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     int size = PageSize.of(request.getPageSize());
     pages.whenResumed(
-        call, ResumeToken.MUTED, request.getPageToken(), from -> readPage(call, user, from, size));
+        call, ResumeToken.MUTED, request.getPageToken(), from -> admit(call, user, from, size));
+  }
+
+  private void admit(UnaryCall<?, ListMutedResponse> call, NamedUser user, long from, int size) {
+    readings.whenAdmitted(call, user, account -> readPage(call, user, from, size));
   }
 
   private void readPage(UnaryCall<?, ListMutedResponse> call, NamedUser user, long from, int size) {
-    readings.whenAdmitted(
-        call,
-        user,
-        account -> {
-          if (!services.hasConversations()) {
-            // Hosts of an older release would return all users.
-            call.reply(ListMutedResponse.getDefaultInstance());
-            return;
-          }
-          long index = services.timeline().appliedIndex();
-          services
-              .replicas()
-              .as(call.reader())
-              .muted(
-                  user.name(),
-                  index,
-                  from,
-                  size,
-                  user.callback(
-                      call,
-                      found -> {
-                        ListMutedResponse.Builder page =
-                            ListMutedResponse.newBuilder()
-                                .addAllUsers(UserMethods.encode(found.profiles()));
-                        if (found.more()) {
-                          page.setNextPageToken(
-                              ResumeToken.MUTED.of(
-                                  services.timeline().cluster(), found.next(), index));
-                        }
-                        call.reply(page.build());
-                      }));
-        });
+    if (!services.hasConversations()) {
+      // Hosts of an older release would return all users.
+      call.reply(ListMutedResponse.getDefaultInstance());
+      return;
+    }
+    long asOf = services.timeline().appliedIndex();
+    ReplicaCallback<UserPage> then = user.callback(call, found -> call.reply(muted(found, asOf)));
+    services.replicas().as(call.reader()).muted(user.name(), asOf, from, size, then);
+  }
+
+  private ListMutedResponse muted(UserPage found, long asOf) {
+    return ListMutedResponse.newBuilder()
+        .addAllUsers(UserMethods.encode(found.profiles()))
+        .setNextPageToken(pages.next(ResumeToken.MUTED, found, asOf))
+        .build();
   }
 }

@@ -6,6 +6,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.PostingPage.Posting;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
@@ -54,53 +55,55 @@ final class NotificationMethods {
         request.getRange(),
         stretch ->
             readings.whenAdmitted(
-                call,
-                user,
-                privateAccount ->
-                    unreadCount.read(
-                        user.name(),
-                        privateAccount,
-                        call::isPending,
-                        unread ->
-                            read(
-                                call, user.name(), privateAccount, stretch, kinds, size, unread))));
+                call, user, account -> read(call, request, account, stretch, size)));
   }
 
   private void read(
       UnaryCall<?, ListNotificationsResponse> call,
-      String user,
-      PrivateAccount privateAccount,
+      ListNotificationsRequest request,
+      PrivateAccount account,
       Stretch stretch,
-      List<Kind> kinds,
-      int size,
-      UnreadCount.Unread unread) {
-    ListNotificationsResponse.Builder page =
-        ListNotificationsResponse.newBuilder()
-            .setUnread(unread.count())
-            .setReadIndex(unread.readIndex());
-    new PostingPage(
-            services,
-            call::isPending,
-            new PostingPage.Selection(
-                List.of(PostingKind.NOTICES.key(privateAccount.id())),
-                call.reader().withoutMutedBy(user),
-                posting -> kinds.isEmpty() || kinds.contains(kind(posting, user)),
-                size,
-                PageSize.BYTES_MAX),
-            (postings, next) ->
-                details.read(
-                    call,
-                    new Viewer(user, privateAccount.id(), true),
-                    PostingPage.posts(postings),
-                    detailed -> {
-                      postings.forEach(
-                          posting -> page.addNotifications(encode(posting, user, detailed)));
-                      call.reply(page.setNextPageToken(stretch.token(next)).build());
-                    }))
-        .read(
-            Math.max(stretch.behind(), privateAccount.clearedIndex()),
-            stretch.upTo(),
-            stretch.oldest());
+      int size) {
+    String user = request.getUser();
+    List<Kind> kinds = request.getKindsList();
+    Viewer viewer = new Viewer(user, account.id(), true);
+    PostingPage.Selection selection =
+        new PostingPage.Selection(
+            List.of(PostingKind.NOTICES.key(account.id())),
+            viewer.reader(call),
+            posting -> kinds.isEmpty() || kinds.contains(kind(posting, user)),
+            size,
+            PageSize.BYTES_MAX);
+    ListNotificationsResponse.Builder page = ListNotificationsResponse.newBuilder();
+    PostingPage.Receiver found =
+        (postings, next) ->
+            reply(call, viewer, postings, page.setNextPageToken(stretch.token(next)));
+    long behind = Math.max(stretch.behind(), account.clearedIndex());
+    unreadCount.read(
+        user,
+        account,
+        call::isPending,
+        unread -> {
+          page.setUnread(unread.count()).setReadIndex(unread.readIndex());
+          new PostingPage(services, call::isPending, selection, found)
+              .read(behind, stretch.upTo(), stretch.oldest());
+        });
+  }
+
+  private void reply(
+      UnaryCall<?, ListNotificationsResponse> call,
+      Viewer viewer,
+      List<Posting> postings,
+      ListNotificationsResponse.Builder page) {
+    details.read(
+        call,
+        viewer,
+        PostingPage.posts(postings),
+        detailed -> {
+          postings.forEach(
+              posting -> page.addNotifications(encode(posting, viewer.name(), detailed)));
+          call.reply(page.build());
+        });
   }
 
   private static Notification encode(Posting posting, String user, UnaryOperator<Post> detailed) {

@@ -73,7 +73,8 @@ public final class ParleyService {
     Inboxes inboxes = new Inboxes(loop, unreadCount);
     services.timeline().onNotices(inboxes);
     ReactionMethods reactions = new ReactionMethods(services, readings);
-    ReactionListMethods reactionLists = new ReactionListMethods(services, pages, userMethods);
+    ReactionListMethods reactionLists =
+        new ReactionListMethods(services, readings, pages, userMethods);
     ThreadMethods threadMethods = new ThreadMethods(services, readings, pages, details);
     return new ServiceBuilder(ParleyGrpc.getServiceDescriptor(), loop, services)
             .unary(ParleyGrpc.getCreateUserMethod(), refusing(userMethods::create))

@@ -1,19 +1,21 @@
 package parley.frontend.v1;
 
-import com.google.common.collect.Lists;
+import static parley.log.PostingKind.BOOSTS;
+import static parley.log.PostingKind.BOOSTS_ENDED;
+import static parley.log.PostingKind.LIKES;
+import static parley.log.PostingKind.LIKES_ENDED;
+import static parley.log.PostingKind.REPLIES;
+
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Command.React;
 import parley.log.PostingKind;
@@ -28,12 +30,7 @@ import parley.proto.v1.Reaction;
 final class PostDetails {
   /** The lists whose lengths are needed for each post. */
   private static final List<PostingKind> COUNTED =
-      List.of(
-          PostingKind.REPLIES,
-          PostingKind.LIKES,
-          PostingKind.LIKES_ENDED,
-          PostingKind.BOOSTS,
-          PostingKind.BOOSTS_ENDED);
+      List.of(REPLIES, LIKES, LIKES_ENDED, BOOSTS, BOOSTS_ENDED);
 
   private final FrontendServices services;
 
@@ -62,19 +59,8 @@ final class PostDetails {
         lookup.list(kind.mine().mine(viewer.id(), index));
       }
     }
-    services
-        .replicas()
-        .as(call.reader())
-        .lookup(
-            lookup,
-            new ReplicaCallback<>(
-                call::isPending,
-                found -> {
-                  Map<Long, Post> details = details(indexes, viewer, found);
-                  then.accept(
-                      post -> post.toBuilder().mergeFrom(details.get(post.getIndex())).build());
-                },
-                () -> {}));
+    Consumer<Lookup.Found> answer = found -> then.accept(details(viewer, found));
+    services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
   }
 
   private static List<React.Kind> visible(Viewer viewer) {
@@ -88,8 +74,8 @@ final class PostDetails {
 
   private record Done(React.Kind kind, long post) {}
 
-  /** Returns posts that have only details. */
-  private static Map<Long, Post> details(long[] indexes, Viewer viewer, Lookup.Found found) {
+  /** Returns the function that adds the details of this answer to a post. */
+  private static UnaryOperator<Post> details(Viewer viewer, Lookup.Found found) {
     // Two posts or users with the same hash share a list, so check the reactions themselves.
     Set<Done> done = new HashSet<>();
     for (Command command : found.commands().values()) {
@@ -97,22 +83,20 @@ final class PostDetails {
         done.add(new Done(react.kind(), react.index()));
       }
     }
-    Map<Long, Post> details = new HashMap<>();
-    Iterator<List<Integer>> counted = Lists.partition(found.lengths(), COUNTED.size()).iterator();
-    for (long index : indexes) {
-      List<Integer> lengths = counted.next();
-      Post.Builder post =
-          Post.newBuilder()
-              .setReplyCount(lengths.get(0))
-              .setLikeCount(lengths.get(1) - lengths.get(2))
-              .setBoostCount(lengths.get(3) - lengths.get(4));
-      for (React.Kind kind : visible(viewer)) {
-        if (done.contains(new Done(kind, index))) {
-          post.addViewerReactions(Reaction.forNumber(kind.number()));
+    List<React.Kind> kinds = visible(viewer);
+    return post -> {
+      ToIntFunction<PostingKind> count = kind -> found.length(kind.key(post.getIndex()));
+      Post.Builder detailed =
+          post.toBuilder()
+              .setReplyCount(count.applyAsInt(REPLIES))
+              .setLikeCount(count.applyAsInt(LIKES) - count.applyAsInt(LIKES_ENDED))
+              .setBoostCount(count.applyAsInt(BOOSTS) - count.applyAsInt(BOOSTS_ENDED));
+      for (React.Kind kind : kinds) {
+        if (done.contains(new Done(kind, post.getIndex()))) {
+          detailed.addViewerReactions(Reaction.forNumber(kind.number()));
         }
       }
-      details.put(index, post.build());
-    }
-    return details;
+      return detailed.build();
+    };
   }
 }

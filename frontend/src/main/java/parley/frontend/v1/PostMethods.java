@@ -7,13 +7,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
@@ -120,36 +123,29 @@ final class PostMethods {
   /** Reads the post before it removes it, because the state machine does not know who wrote it. */
   void delete(UnaryCall<?, DeletePostResponse> call, DeletePostRequest request)
       throws InvalidInput {
-    String author = request.getAuthor();
-    long index = request.getIndex();
-    services.rules().checkAsked("author", author);
-    InputRules.checkIndex("index", index);
-    CallError gone = CallError.noPost(author, index);
+    NamedUser author = NamedUser.checked(services.rules(), "author", request.getAuthor());
+    InputRules.checkIndex("index", request.getIndex());
     readings.whenCurrent(
-        call,
-        () -> {
-          if (index > services.timeline().appliedIndex()) {
+        call, () -> findToRemove(call, author, request.getIndex(), request.getKeepPictures()));
+  }
+
+  private void findToRemove(
+      UnaryCall<?, DeletePostResponse> call, NamedUser author, long index, boolean keepsPictures) {
+    CallError gone = CallError.noPost(author.name(), index);
+    if (index > services.timeline().appliedIndex()) {
+      gone.end(call);
+      return;
+    }
+    Consumer<FoundPosts> answer =
+        newest -> {
+          if (newest.posts().isEmpty() || newest.posts().get(0).index() != index) {
             gone.end(call);
-            return;
+          } else {
+            remove(call, newest.posts().get(0), keepsPictures, gone);
           }
-          services
-              .replicas()
-              .as(Reader.HOST)
-              .posts(
-                  PostQuery.newest(new PostQuery.Author(author), index),
-                  1,
-                  new NamedUser("author", author)
-                      .callback(
-                          call,
-                          newest -> {
-                            newest.posts().stream()
-                                .filter(post -> post.index() == index)
-                                .findFirst()
-                                .ifPresentOrElse(
-                                    post -> remove(call, post, request.getKeepPictures(), gone),
-                                    () -> gone.end(call));
-                          }));
-        });
+        };
+    PostQuery query = PostQuery.newest(new PostQuery.Author(author.name()), index);
+    services.replicas().as(Reader.HOST).posts(query, 1, author.callback(call, answer));
   }
 
   /**
@@ -163,23 +159,23 @@ final class PostMethods {
       CallError gone) {
     String author = post.post().author();
     List<Picture> kept = keepsPictures ? More.decode(post.post().more()).pictures() : List.of();
-    CommandLane commands =
-        services.commands(
-            call.caller(),
-            (command, outcome, index) -> {
-              if (!(command instanceof Command.RemovePost)) {
-                return;
-              }
-              switch (outcome) {
-                case DONE -> call.reply(DeletePostResponse.getDefaultInstance());
-                case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), author).end(call);
-                default -> gone.end(call);
-              }
-            });
+    List<Command> commands = new ArrayList<>();
     kept.forEach(
         picture -> commands.add(new Command.AddPicture(author, picture, picture.upload())));
     commands.add(new Command.RemovePost(author, post.index(), !kept.isEmpty()));
-    call.onGone(commands::withdraw);
+    services.submit(
+        call,
+        commands,
+        (command, outcome, index) -> {
+          if (!(command instanceof Command.RemovePost)) {
+            return;
+          }
+          switch (outcome) {
+            case DONE -> call.reply(DeletePostResponse.getDefaultInstance());
+            case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), author).end(call);
+            default -> gone.end(call);
+          }
+        });
   }
 
   /** Returns the writer for a request_id; never 0, which stands for none. */

@@ -28,6 +28,19 @@ final class PostingPage {
   private static final int ANSWERS_MAX = 20;
 
   /**
+   * An entry of the list.
+   *
+   * @param index the index of the command
+   * @param post the command's post, or the post that it reacts to; empty for a follow
+   */
+  record Posting(long index, Command command, Optional<Post> post) {
+    /** Returns the user who sent the command. */
+    String user() {
+      return command.users().get(0);
+    }
+  }
+
+  /**
    * Selects the entries.
    *
    * @param keys the keys of one list, or of several that are read as one
@@ -90,29 +103,25 @@ final class PostingPage {
             .part(behind, upTo, oldest, limit)
             .withPosts();
     selection.keys().forEach(lookup::list);
-    services
-        .replicas()
-        .as(selection.reader())
-        .lookup(
-            lookup,
-            new ReplicaCallback<>(
-                isWanted,
-                found -> {
-                  List<Long> indexes = joined(found.lists(), limit);
-                  long last = add(indexes, found);
-                  if (last != 0) {
-                    end(last);
-                  } else if (indexes.size() < limit) {
-                    end(0);
-                  } else if (++answers == ANSWERS_MAX) {
-                    end(indexes.get(limit - 1));
-                  } else if (oldest) {
-                    read(indexes.get(limit - 1), upTo, true);
-                  } else {
-                    read(behind, indexes.get(limit - 1) - 1, false);
-                  }
-                },
-                () -> {}));
+    ReplicaCallback<Lookup.Found> answer =
+        new ReplicaCallback<>(isWanted, found -> onFound(found, behind, upTo, limit));
+    services.replicas().as(selection.reader()).lookup(lookup, answer);
+  }
+
+  private void onFound(Lookup.Found found, long behind, long upTo, int limit) {
+    List<Long> indexes = joined(found.lists(), limit);
+    long last = add(indexes, found);
+    if (last != 0) {
+      end(last);
+    } else if (indexes.size() < limit) {
+      end(0);
+    } else if (++answers == ANSWERS_MAX) {
+      end(indexes.get(limit - 1));
+    } else if (oldest) {
+      read(indexes.get(limit - 1), upTo, true);
+    } else {
+      read(behind, indexes.get(limit - 1) - 1, false);
+    }
   }
 
   /** Joins lists into one of the same order, and keeps its beginning, for which they suffice. */

@@ -1,18 +1,25 @@
 package parley.frontend.v1;
 
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.PostingPage.Posting;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command.React;
 import parley.log.PostingKind;
 import parley.proto.v1.ListReactedPostsRequest;
 import parley.proto.v1.ListReactedPostsResponse;
 import parley.proto.v1.ListReactorsRequest;
 import parley.proto.v1.ListReactorsResponse;
+import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 
 /**
@@ -21,11 +28,14 @@ import parley.proto.v1.Range;
  */
 final class ReactionListMethods {
   private final FrontendServices services;
+  private final ReadBarrier readings;
   private final Pages pages;
   private final UserMethods userMethods;
 
-  ReactionListMethods(FrontendServices services, Pages pages, UserMethods userMethods) {
+  ReactionListMethods(
+      FrontendServices services, ReadBarrier readings, Pages pages, UserMethods userMethods) {
     this.services = services;
+    this.readings = readings;
     this.pages = pages;
     this.userMethods = userMethods;
   }
@@ -42,23 +52,19 @@ final class ReactionListMethods {
         request.getPageToken(),
         Range.getDefaultInstance(),
         (stretch, viewer) ->
-            services
-                .access()
-                .read(
-                    user.name(),
-                    call::isPending,
-                    privateAccount -> {
-                      if (kind == React.Kind.BOOKMARK
-                          && !services
-                              .access()
-                              .admits(call.caller(), user.name(), privateAccount)) {
-                        CallError.mayNotActAs(call.caller(), user.name()).end(call);
-                      } else {
-                        readPosts(
-                            call, kind.byUser().key(privateAccount.id()), viewer, stretch, size);
-                      }
-                    },
-                    () -> CallError.noUser(user).end(call)));
+            findList(call, user, kind, key -> readPosts(call, key, viewer, stretch, size)));
+  }
+
+  /** Continues with the key of a user's reactions. Only the user may read the bookmarks. */
+  private void findList(PendingCall call, NamedUser user, React.Kind kind, LongConsumer then) {
+    Consumer<PrivateAccount> found = account -> then.accept(kind.byUser().key(account.id()));
+    if (kind == React.Kind.BOOKMARK) {
+      readings.whenAdmitted(call, user, found);
+    } else {
+      services
+          .access()
+          .read(user.name(), call::isPending, found, () -> CallError.noUser(user).end(call));
+    }
   }
 
   private void readPosts(
@@ -67,22 +73,23 @@ final class ReactionListMethods {
       Viewer viewer,
       Stretch stretch,
       int size) {
-    pages.read(
-        call,
-        viewer,
+    PostingPage.Selection selection =
         new PostingPage.Selection(
             List.of(key),
             call.reader(),
             posting -> posting.post().isPresent(),
             size,
-            PageSize.BYTES_MAX),
+            PageSize.BYTES_MAX);
+    pages.read(
+        call,
+        viewer,
+        selection,
         stretch,
-        (posts, next) ->
-            call.reply(
-                ListReactedPostsResponse.newBuilder()
-                    .addAllPosts(posts)
-                    .setNextPageToken(stretch.token(next))
-                    .build()));
+        (posts, next) -> call.reply(page(posts, stretch.token(next))));
+  }
+
+  private static ListReactedPostsResponse page(List<Post> posts, String next) {
+    return ListReactedPostsResponse.newBuilder().addAllPosts(posts).setNextPageToken(next).build();
   }
 
   void listReactors(UnaryCall<?, ListReactorsResponse> call, ListReactorsRequest request)
@@ -95,34 +102,35 @@ final class ReactionListMethods {
     }
     PostingKind list = kind == React.Kind.LIKE ? PostingKind.LIKES : PostingKind.BOOSTS;
     int size = PageSize.of(request.getPageSize());
+    PostingPage.Selection selection =
+        new PostingPage.Selection(
+            List.of(list.key(request.getIndex())),
+            call.reader(),
+            posting -> true,
+            size,
+            Integer.MAX_VALUE);
     pages.whenHere(
         call,
         ResumeToken.REACTORS,
         request.getPageToken(),
         Range.getDefaultInstance(),
-        stretch ->
-            new PostingPage(
-                    services,
-                    call::isPending,
-                    new PostingPage.Selection(
-                        List.of(list.key(request.getIndex())),
-                        call.reader(),
-                        posting -> true,
-                        size,
-                        Integer.MAX_VALUE),
-                    (postings, next) ->
-                        userMethods.read(
-                            call,
-                            postings.stream().map(Posting::user).toList(),
-                            List.of(),
-                            request.getViewer(),
-                            users ->
-                                call.reply(
-                                    ListReactorsResponse.newBuilder()
-                                        .addAllUsers(users)
-                                        .setNextPageToken(stretch.token(next))
-                                        .build())))
-                .read(stretch));
+        stretch -> readReactors(call, request.getViewer(), selection, stretch));
+  }
+
+  private void readReactors(
+      UnaryCall<?, ListReactorsResponse> call,
+      String viewer,
+      PostingPage.Selection selection,
+      Stretch stretch) {
+    PostingPage.Receiver found =
+        (postings, next) -> {
+          List<String> names = postings.stream().map(Posting::user).toList();
+          ListReactorsResponse.Builder page =
+              ListReactorsResponse.newBuilder().setNextPageToken(stretch.token(next));
+          userMethods.read(
+              call, names, List.of(), viewer, users -> call.reply(page.addAllUsers(users).build()));
+        };
+    new PostingPage(services, call::isPending, selection, found).read(stretch);
   }
 
   /** Returns the reaction for this number in a request. */

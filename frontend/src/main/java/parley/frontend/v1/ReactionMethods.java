@@ -7,15 +7,15 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
+import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command.React;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.proto.v1.AddReactionRequest;
 import parley.proto.v1.AddReactionResponse;
@@ -59,21 +59,19 @@ final class ReactionMethods {
 
   private void begin(
       UnaryCall<?, AddReactionResponse> call, NamedUser user, React react, CallError gone) {
-    CommandLane commands =
-        services.commands(
-            call.caller(),
-            (command, outcome, index) -> {
-              switch (outcome) {
-                case DONE, ALREADY_POSTED -> call.reply(added(outcome == Outcome.DONE, index));
-                case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
-                // One of the two was removed. If it is not the user, it is the author with all
-                // posts.
-                case INVALID_USER -> readings.whenExisting(call, user, () -> gone.end(call));
-                default -> gone.end(call);
-              }
-            });
-    commands.add(react);
-    call.onGone(commands::withdraw);
+    services.submit(
+        call,
+        List.of(react),
+        (command, outcome, index) -> {
+          switch (outcome) {
+            case DONE, ALREADY_POSTED -> call.reply(added(outcome == Outcome.DONE, index));
+            case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
+            // One of the two was removed. If it is not the user, it is the author with all
+            // posts.
+            case INVALID_USER -> readings.whenExisting(call, user, () -> gone.end(call));
+            default -> gone.end(call);
+          }
+        });
   }
 
   void remove(UnaryCall<?, RemoveReactionResponse> call, RemoveReactionRequest request)
@@ -96,22 +94,20 @@ final class ReactionMethods {
   private void end(
       UnaryCall<?, RemoveReactionResponse> call, NamedUser user, List<React> reactions) {
     React last = reactions.get(reactions.size() - 1);
-    CommandLane commands =
-        services.commands(
-            call.caller(),
-            (command, outcome, index) -> {
-              switch (outcome) {
-                case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
-                case INVALID_USER -> CallError.noUser(user).end(call);
-                default -> {
-                  if (((React) command).ends() == last.ends()) {
-                    call.reply(removed(outcome == Outcome.DONE));
-                  }
-                }
+    services.submit(
+        call,
+        reactions,
+        (command, outcome, index) -> {
+          switch (outcome) {
+            case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
+            case INVALID_USER -> CallError.noUser(user).end(call);
+            default -> {
+              if (((React) command).ends() == last.ends()) {
+                call.reply(removed(outcome == Outcome.DONE));
               }
-            });
-    reactions.forEach(commands::add);
-    call.onGone(commands::withdraw);
+            }
+          }
+        });
   }
 
   private void find(
@@ -120,16 +116,10 @@ final class ReactionMethods {
     services.rules().checkAsked(user.field(), user.name());
     React.Kind kind = ReactionListMethods.kind(reaction);
     InputRules.checkIndex("index", index);
+    Consumer<PrivateAccount> admitted =
+        account -> read(call, user.name(), account.id(), kind, index, then);
     readings.whenCurrent(
-        call,
-        () ->
-            readings.whenConversing(
-                call,
-                () ->
-                    readings.whenAdmitted(
-                        call,
-                        user,
-                        account -> read(call, user.name(), account.id(), kind, index, then))));
+        call, EntryCodec.CONVERSATION_FORMAT, () -> readings.whenAdmitted(call, user, admitted));
   }
 
   private void read(
@@ -141,36 +131,30 @@ final class ReactionMethods {
       Consumer<PastReactions> then) {
     long asOf = services.timeline().appliedIndex();
     long list = kind.mine().mine(userId, index);
-    services
-        .replicas()
-        .as(Reader.of(user))
-        .lookup(
-            new Lookup(asOf)
-                .command(index)
-                .list(list)
-                .part(0, asOf, false, LASTING_MAX)
-                .length(list),
-            new ReplicaCallback<>(
-                call::isPending,
-                found -> {
-                  PostPlace post = found.post(index);
-                  if (!post.isNone() && post.index() != index) {
-                    read(call, user, userId, kind, post.index(), then);
-                    return;
-                  }
-                  // Another user may share this list, because its key is a hash.
-                  List<Long> lasting =
-                      found.lists().get(0).stream()
-                          .filter(
-                              began ->
-                                  found.commands().get(began) instanceof React react
-                                      && react.name().equals(user)
-                                      && react.index() == index)
-                          .toList();
-                  then.accept(
-                      new PastReactions(user, userId, kind, post, lasting, found.lengths().get(0)));
-                },
-                () -> {}));
+    Lookup lookup =
+        new Lookup(asOf).command(index).list(list).part(0, asOf, false, LASTING_MAX).length(list);
+    Consumer<Lookup.Found> answer =
+        found -> {
+          PostPlace post = found.post(index);
+          if (post.isNone() || post.index() == index) {
+            List<Long> lasting = lasting(found, user, index);
+            then.accept(new PastReactions(user, userId, kind, post, lasting, found.length(list)));
+          } else {
+            read(call, user, userId, kind, post.index(), then);
+          }
+        };
+    services.replicas().as(Reader.of(user)).lookup(lookup, call.callback(answer));
+  }
+
+  /** Picks the user's reactions. Another user may share their list, because its key is a hash. */
+  private static List<Long> lasting(Lookup.Found found, String user, long post) {
+    return found.lists().get(0).stream()
+        .filter(
+            began ->
+                found.commands().get(began) instanceof React react
+                    && react.name().equals(user)
+                    && react.index() == post)
+        .toList();
   }
 
   private static AddReactionResponse added(boolean changed, long index) {

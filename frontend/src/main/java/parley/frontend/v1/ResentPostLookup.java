@@ -7,9 +7,11 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 
@@ -44,20 +46,16 @@ final class ResentPostLookup {
       long writer,
       LongSupplier before,
       Consumer<Map<Long, IndexedPost>> then) {
+    ReplicaCallback<FoundPosts> answer =
+        new NamedUser("author", author)
+            .callback(call, recent -> then.accept(bySequence(recent.posts(), writer)));
     readings.whenCurrent(
         call,
-        () ->
-            services
-                .replicas()
-                .as(Reader.HOST)
-                .posts(
-                    PostQuery.newest(
-                        new PostQuery.Author(author),
-                        Math.min(services.timeline().appliedIndex(), before.getAsLong() - 1)),
-                    NEWEST,
-                    new NamedUser("author", author)
-                        .callback(
-                            call, recent -> then.accept(bySequence(recent.posts(), writer)))));
+        () -> {
+          long upTo = Math.min(services.timeline().appliedIndex(), before.getAsLong() - 1);
+          PostQuery query = PostQuery.newest(new PostQuery.Author(author), upTo);
+          services.replicas().as(Reader.HOST).posts(query, NEWEST, answer);
+        });
   }
 
   private static Map<Long, IndexedPost> bySequence(List<IndexedPost> posts, long writer) {

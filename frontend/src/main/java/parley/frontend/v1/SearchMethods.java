@@ -73,12 +73,7 @@ final class SearchMethods {
                   all ? new PostQuery.Everybody() : new PostQuery.Author(author.name()),
                   PostQuery.Filter.listed(words)),
               size,
-              (posts, next) ->
-                  call.reply(
-                      SearchPostsResponse.newBuilder()
-                          .addAllPosts(posts)
-                          .setNextPageToken(searched.token(next))
-                          .build()));
+              reply(call, searched));
         });
   }
 
@@ -107,13 +102,14 @@ final class SearchMethods {
                   size,
                   PageSize.BYTES_MAX),
               stretch,
-              (posts, next) ->
-                  call.reply(
-                      SearchPostsResponse.newBuilder()
-                          .addAllPosts(posts)
-                          .setNextPageToken(stretch.token(next))
-                          .build()));
+              reply(call, stretch));
         });
+  }
+
+  private static PostPage.Receiver reply(UnaryCall<?, SearchPostsResponse> call, Stretch stretch) {
+    SearchPostsResponse.Builder page = SearchPostsResponse.newBuilder();
+    return (posts, next) ->
+        call.reply(page.addAllPosts(posts).setNextPageToken(stretch.token(next)).build());
   }
 
   /**

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.Consumer;
 import parley.frontend.call.AccessToken;
 import parley.frontend.call.FairRateLimit;
@@ -11,8 +12,6 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.CommandLane;
-import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
@@ -33,6 +32,10 @@ final class SignInMethods {
   /** The same text for every refusal, so that it does not reveal which users exist. */
   private static final Status WRONG =
       Status.UNAUTHENTICATED.withDescription("wrong name or password");
+
+  private static final Status NO_PASSWORD =
+      Status.PERMISSION_DENIED.withDescription(
+          "this user has no password yet; an operator can set one on a host: parley account NAME");
 
   private final FrontendServices services;
   private final ReadBarrier readings;
@@ -89,32 +92,29 @@ final class SignInMethods {
       UnaryCall<?, SignInResponse> call, String name, String password, String device) {
     AccessToken token = AccessToken.draw(name);
     long expiresMs = services.access().newExpiryMs();
-    submit(
+    SignInResponse response =
+        SignInResponse.newBuilder()
+            .setToken(token.text())
+            .setName(name)
+            .setExpireTime(PostMapping.time(expiresMs))
+            .build();
+    // If the password changes meanwhile, the token may be behind this change. It must not count.
+    Consumer<PrivateAccount> confirm =
+        account -> {
+          if (account.password().equals(password)) {
+            call.reply(response);
+          } else {
+            takeBack(call, name, token);
+          }
+        };
+    services.submit(
         call,
         userNamed(name),
-        new Command.AddToken(name, new Command.Token(token.digest(), device, 0, expiresMs)),
+        List.of(
+            new Command.AddToken(name, new Command.Token(token.digest(), device, 0, expiresMs))),
         (done, outcome, index) -> {
           if (outcome == Outcome.DONE) {
-            // If the password has changed meanwhile, the token may be behind this change. It must
-            // not count.
-            services
-                .access()
-                .find(
-                    name,
-                    call::isPending,
-                    privateAccount -> {
-                      if (privateAccount.password().equals(password)) {
-                        call.reply(
-                            SignInResponse.newBuilder()
-                                .setToken(token.text())
-                                .setName(name)
-                                .setExpireTime(PostMapping.time(expiresMs))
-                                .build());
-                      } else {
-                        takeBack(call, name, token);
-                      }
-                    },
-                    () -> call.fail(WRONG));
+            services.access().find(name, call::isPending, confirm, () -> call.fail(WRONG));
           } else {
             call.fail(WRONG);
           }
@@ -122,23 +122,16 @@ final class SignInMethods {
   }
 
   private void takeBack(UnaryCall<?, ?> call, String name, AccessToken token) {
-    submit(
+    services.submit(
         call,
         userNamed(name),
-        new Command.RemoveToken(name, token.digest()),
+        List.of(new Command.RemoveToken(name, token.digest())),
         (done, outcome, index) -> call.fail(WRONG));
   }
 
   /** A caller who knows the password counts as signed in. */
   private static Principal userNamed(String name) {
     return new Principal.SignedIn(name, ByteString.EMPTY, Long.MAX_VALUE);
-  }
-
-  private void submit(
-      UnaryCall<?, ?> call, Principal principal, Command command, OutcomeListener listener) {
-    CommandLane commands = services.commands(principal, listener);
-    commands.add(command);
-    call.onGone(commands::withdraw);
   }
 
   void signOut(UnaryCall<?, SignOutResponse> call, SignOutRequest request) throws InvalidInput {
@@ -154,10 +147,9 @@ final class SignInMethods {
         request.getEverywhere()
             ? ByteString.EMPTY
             : request.getTokenId().isEmpty() ? own(call) : digest(request.getTokenId());
-    submit(
+    services.submit(
         call,
-        call.caller(),
-        new Command.RemoveToken(user.name(), digest),
+        List.of(new Command.RemoveToken(user.name(), digest)),
         (done, outcome, index) -> {
           switch (outcome) {
             case DONE -> replyWhenKnown(call, SignOutResponse.getDefaultInstance());
@@ -184,18 +176,16 @@ final class SignInMethods {
       throws InvalidInput {
     NamedUser user = NamedUser.checked(services.rules(), "name", request.getName());
     readings.whenCurrent(
-        call,
-        () ->
-            readings.whenAdmitted(
-                call,
-                user,
-                privateAccount -> {
-                  ListTokensResponse.Builder response = ListTokensResponse.newBuilder();
-                  privateAccount.tokens().stream()
-                      .sorted(Comparator.comparingLong(Command.Token::createdMs).reversed())
-                      .forEach(token -> response.addTokens(encode(token, own(call))));
-                  call.reply(response.build());
-                }));
+        call, () -> readings.whenAdmitted(call, user, account -> replyWithTokens(call, account)));
+  }
+
+  private static void replyWithTokens(
+      UnaryCall<?, ListTokensResponse> call, PrivateAccount account) {
+    ListTokensResponse.Builder response = ListTokensResponse.newBuilder();
+    account.tokens().stream()
+        .sorted(Comparator.comparingLong(Command.Token::createdMs).reversed())
+        .forEach(token -> response.addTokens(encode(token, own(call))));
+    call.reply(response.build());
   }
 
   private static ListTokensResponse.Token encode(Command.Token token, ByteString own) {
@@ -218,42 +208,36 @@ final class SignInMethods {
       return;
     }
     Passwords.checkGiven("old_password", request.getOldPassword());
-    services
-        .access()
-        .find(
-            name,
-            call::isPending,
-            privateAccount -> {
-              if (privateAccount.hasPassword()) {
-                whenRight(
-                    call, name, request.getOldPassword(), right -> replacePassword(call, request));
-              } else {
-                call.fail(
-                    Status.PERMISSION_DENIED.withDescription(
-                        "this user has no password yet; an operator can set one on a host:"
-                            + " parley account NAME"));
-              }
-            },
-            () -> CallError.noUser(new NamedUser("name", name)).end(call));
+    Consumer<PrivateAccount> found =
+        account -> {
+          if (account.hasPassword()) {
+            whenRight(
+                call, name, request.getOldPassword(), right -> replacePassword(call, request));
+          } else {
+            call.fail(NO_PASSWORD);
+          }
+        };
+    NamedUser user = new NamedUser("name", name);
+    services.access().find(name, call::isPending, found, () -> CallError.noUser(user).end(call));
   }
 
   private void replacePassword(UnaryCall<?, SetPasswordResponse> call, SetPasswordRequest request) {
-    String name = request.getName();
     passwords.hash(
+        call, request.getNewPassword(), hash -> storeHash(call, request.getName(), hash));
+  }
+
+  private void storeHash(UnaryCall<?, SetPasswordResponse> call, String name, String hash) {
+    services.submit(
         call,
-        request.getNewPassword(),
-        hash ->
-            submit(
-                call,
-                userNamed(name),
-                new Command.SetPassword(name, hash),
-                (done, outcome, index) -> {
-                  if (outcome == Outcome.DONE) {
-                    replyWhenKnown(call, SetPasswordResponse.getDefaultInstance());
-                  } else {
-                    CallError.noUser(new NamedUser("name", name)).end(call);
-                  }
-                }));
+        userNamed(name),
+        List.of(new Command.SetPassword(name, hash)),
+        (done, outcome, index) -> {
+          if (outcome == Outcome.DONE) {
+            replyWhenKnown(call, SetPasswordResponse.getDefaultInstance());
+          } else {
+            CallError.noUser(new NamedUser("name", name)).end(call);
+          }
+        });
   }
 
   /**

@@ -4,16 +4,17 @@ import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostQuery;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -44,49 +45,33 @@ final class ThreadMethods {
   void getPost(UnaryCall<?, Post> call, GetPostRequest request) throws InvalidInput {
     InputRules.checkIndex("index", request.getIndex());
     Viewer.check(services.rules(), request.getViewer());
-    readings.whenCurrent(
-        call,
-        () ->
-            find(
-                call,
-                request.getIndex(),
-                post ->
-                    Viewer.find(
-                        services,
-                        call,
-                        request.getViewer(),
-                        viewer ->
-                            details.read(
-                                call,
-                                viewer,
-                                List.of(post),
-                                detailed -> call.reply(detailed.apply(post))))));
+    BiConsumer<Post, Viewer> found =
+        (post, viewer) ->
+            details.read(call, viewer, List.of(post), detailed -> call.reply(detailed.apply(post)));
+    readings.whenCurrent(call, () -> find(call, request.getIndex(), request.getViewer(), found));
   }
 
   /**
-   * Continues with the post at this index, or with the post that is boosted there. Ends the call if
-   * there is none.
+   * Continues with the viewer and the post at this index, or the post that is boosted there. Ends
+   * the call if there is no post.
    */
-  private void find(PendingCall call, long index, Consumer<Post> then) {
+  private void find(PendingCall call, long index, String viewer, BiConsumer<Post, Viewer> then) {
     if (index > services.timeline().appliedIndex()) {
       CallError.noPost(index).end(call);
       return;
     }
-    services
-        .replicas()
-        .as(call.reader())
-        .posts(
-            new PostQuery(new PostQuery.Everybody(), index - 1, index, false, WITH_BOOSTS),
-            1,
-            NamedUser.NOBODY.callback(
-                call,
-                found -> {
-                  if (found.posts().isEmpty()) {
-                    CallError.noPost(index).end(call);
-                  } else {
-                    then.accept(PostMapping.encode(found.posts().get(0)));
-                  }
-                }));
+    Consumer<FoundPosts> answer =
+        found -> {
+          if (found.posts().isEmpty()) {
+            CallError.noPost(index).end(call);
+          } else {
+            Post post = PostMapping.encode(found.posts().get(0));
+            Viewer.find(services, call, viewer, known -> then.accept(post, known));
+          }
+        };
+    PostQuery query =
+        new PostQuery(new PostQuery.Everybody(), index - 1, index, false, WITH_BOOSTS);
+    services.replicas().as(call.reader()).posts(query, 1, NamedUser.NOBODY.callback(call, answer));
   }
 
   void getThread(UnaryCall<?, GetThreadResponse> call, GetThreadRequest request)
@@ -106,39 +91,32 @@ final class ThreadMethods {
     find(
         call,
         request.getIndex(),
-        found ->
-            Viewer.find(
-                services,
+        request.getViewer(),
+        (found, viewer) -> {
+          Post post = found.toBuilder().clearBoost().build();
+          if (services.hasConversations()) {
+            lookUp(
                 call,
-                request.getViewer(),
-                viewer -> {
-                  Post post = found.toBuilder().clearBoost().build();
-                  if (services.hasConversations()) {
-                    lookUp(
-                        call,
-                        post.getIndex(),
-                        behind,
-                        viewer,
-                        around -> reply(call, post, isFirst, around, viewer));
-                  } else {
-                    call.reply(GetThreadResponse.newBuilder().setPost(post).build());
-                  }
-                }));
+                post.getIndex(),
+                behind,
+                viewer,
+                around -> reply(call, post, isFirst, around, viewer));
+          } else {
+            call.reply(GetThreadResponse.newBuilder().setPost(post).build());
+          }
+        });
   }
 
   private void lookUp(
       PendingCall call, long post, long behind, Viewer viewer, Consumer<Lookup.Found> then) {
     long asOf = services.timeline().appliedIndex();
-    services
-        .replicas()
-        .as(viewer.reader(call))
-        .lookup(
-            new Lookup(asOf)
-                .command(post)
-                .list(PostingKind.REPLIES.key(post))
-                .part(behind, asOf, true, ThreadReplies.LOOKED_UP)
-                .withThreads(),
-            new ReplicaCallback<>(call::isPending, then, () -> {}));
+    Lookup lookup =
+        new Lookup(asOf)
+            .command(post)
+            .list(PostingKind.REPLIES.key(post))
+            .part(behind, asOf, true, ThreadReplies.LOOKED_UP)
+            .withThreads();
+    services.replicas().as(viewer.reader(call)).lookup(lookup, call.callback(then));
   }
 
   private void reply(

@@ -1,12 +1,13 @@
 package parley.frontend.v1;
 
+import java.util.List;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -52,20 +53,18 @@ final class TimelineMethods {
         ResumeToken.POSTS,
         request.getPageToken(),
         request.getRange(),
-        (stretch, viewer) ->
-            pages.read(
-                call,
-                author,
-                viewer,
-                call.reader(),
-                stretch.query(new PostQuery.Author(author.name()), filter),
-                size,
-                (posts, next) ->
-                    call.reply(
-                        ListPostsResponse.newBuilder()
-                            .addAllPosts(posts)
-                            .setNextPageToken(stretch.token(next))
-                            .build())));
+        (stretch, viewer) -> {
+          PostQuery query = stretch.query(new PostQuery.Author(author.name()), filter);
+          pages.read(
+              call, author, viewer, call.reader(), query, size, replyWithPosts(call, stretch));
+        });
+  }
+
+  private static PostPage.Receiver replyWithPosts(
+      UnaryCall<?, ListPostsResponse> call, Stretch stretch) {
+    ListPostsResponse.Builder page = ListPostsResponse.newBuilder();
+    return (posts, next) ->
+        call.reply(page.addAllPosts(posts).setNextPageToken(stretch.token(next)).build());
   }
 
   void listHomeTimeline(
@@ -80,13 +79,10 @@ final class TimelineMethods {
         request.getRange(),
         stretch ->
             readings.whenAdmitted(
-                call,
-                user,
-                privateAccount ->
-                    readHomeTimeline(call, request, user, stretch, size, privateAccount)));
+                call, user, account -> readHome(call, request, user, stretch, size, account)));
   }
 
-  private void readHomeTimeline(
+  private void readHome(
       UnaryCall<?, ListHomeTimelineResponse> call,
       ListHomeTimelineRequest request,
       NamedUser user,
@@ -96,6 +92,10 @@ final class TimelineMethods {
     PostQuery.Filter filter =
         new PostQuery.Filter(
             "", request.getWithBoosts(), request.getWithOwn(), request.getFewerReplies(), false);
+    ListHomeTimelineResponse.Builder page =
+        ListHomeTimelineResponse.newBuilder()
+            .setCursor(ResumeToken.CURSOR.of(stretch.cluster(), stretch.asOf()))
+            .setReadIndex(privateAccount.readIndex());
     pages.read(
         call,
         user,
@@ -104,30 +104,22 @@ final class TimelineMethods {
         stretch.query(new PostQuery.Followees(user.name(), false, stretch.asOf()), filter),
         size,
         (posts, next) ->
-            call.reply(
-                ListHomeTimelineResponse.newBuilder()
-                    .addAllPosts(posts)
-                    .setNextPageToken(stretch.token(next))
-                    .setCursor(ResumeToken.CURSOR.of(stretch.cluster(), stretch.asOf()))
-                    .setReadIndex(privateAccount.readIndex())
-                    .build()));
+            call.reply(page.addAllPosts(posts).setNextPageToken(stretch.token(next)).build()));
   }
 
   void markRead(UnaryCall<?, MarkReadResponse> call, MarkReadRequest request) throws InvalidInput {
     NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     Command.MarkRead read = read(user.name(), request);
-    CommandLane commands =
-        services.commands(
-            call.caller(),
-            (command, outcome, index) -> {
-              switch (outcome) {
-                case INVALID_USER -> CallError.noUser(user).end(call);
-                case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
-                default -> call.reply(MarkReadResponse.getDefaultInstance());
-              }
-            });
-    commands.add(read);
-    call.onGone(commands::withdraw);
+    services.submit(
+        call,
+        List.of(read),
+        (command, outcome, index) -> {
+          switch (outcome) {
+            case INVALID_USER -> CallError.noUser(user).end(call);
+            case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
+            default -> call.reply(MarkReadResponse.getDefaultInstance());
+          }
+        });
   }
 
   private Command.MarkRead read(String user, MarkReadRequest request) throws InvalidInput {
@@ -153,19 +145,18 @@ final class TimelineMethods {
         ResumeToken.PUBLIC_TIMELINE,
         request.getPageToken(),
         request.getRange(),
-        (stretch, viewer) ->
-            pages.read(
-                call,
-                NamedUser.NOBODY,
-                viewer,
-                viewer.reader(call),
-                stretch.query(new PostQuery.Everybody(), PostQuery.Filter.listed("")),
-                size,
-                (posts, next) ->
-                    call.reply(
-                        ListPublicTimelineResponse.newBuilder()
-                            .addAllPosts(posts)
-                            .setNextPageToken(stretch.token(next))
-                            .build())));
+        (stretch, viewer) -> {
+          PostQuery query = stretch.query(new PostQuery.Everybody(), PostQuery.Filter.listed(""));
+          Reader reader = viewer.reader(call);
+          pages.read(
+              call, NamedUser.NOBODY, viewer, reader, query, size, replyWithAll(call, stretch));
+        });
+  }
+
+  private static PostPage.Receiver replyWithAll(
+      UnaryCall<?, ListPublicTimelineResponse> call, Stretch stretch) {
+    ListPublicTimelineResponse.Builder page = ListPublicTimelineResponse.newBuilder();
+    return (posts, next) ->
+        call.reply(page.addAllPosts(posts).setNextPageToken(stretch.token(next)).build());
   }
 }

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.PostingPage.Posting;
 import parley.log.PostingKind;
 
 /**

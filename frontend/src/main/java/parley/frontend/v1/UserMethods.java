@@ -10,11 +10,10 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PublicProfile;
-import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.ReaderQuestions;
+import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.CallError;
@@ -79,9 +78,9 @@ final class UserMethods {
 
   private void create(UnaryCall<?, User> call, Command.CreateUser command) {
     NamedUser user = new NamedUser("name", command.name());
-    submit(
+    services.submit(
         call,
-        command,
+        List.of(command),
         (done, outcome, index) -> {
           switch (outcome) {
             case DONE -> reply(call, user, "");
@@ -96,19 +95,13 @@ final class UserMethods {
     NamedUser user = NamedUser.checked(services.rules(), "name", request.getName());
     services.rules().checkProfile(request.getDisplayName(), request.getAbout());
     InputRules.checkIndexIfAny("picture", request.getPicture());
-    readings.whenCurrent(
-        call,
-        () ->
-            findPicture(
+    Consumer<Picture> found =
+        picture ->
+            update(
                 call,
                 user,
-                request,
-                picture ->
-                    update(
-                        call,
-                        user,
-                        new Command.Profile(
-                            request.getDisplayName(), request.getAbout(), picture))));
+                new Command.Profile(request.getDisplayName(), request.getAbout(), picture));
+    readings.whenCurrent(call, () -> findPicture(call, user, request, found));
   }
 
   /**
@@ -131,9 +124,9 @@ final class UserMethods {
   }
 
   private void update(UnaryCall<?, User> call, NamedUser user, Command.Profile profile) {
-    submit(
+    services.submit(
         call,
-        new Command.SetProfile(user.name(), profile),
+        List.of(new Command.SetProfile(user.name(), profile)),
         (done, outcome, index) -> {
           switch (outcome) {
             case DONE -> reply(call, user, "");
@@ -146,9 +139,9 @@ final class UserMethods {
   void delete(UnaryCall<?, DeleteUserResponse> call, DeleteUserRequest request)
       throws InvalidInput {
     NamedUser user = NamedUser.checked(services.rules(), "name", request.getName());
-    submit(
+    services.submit(
         call,
-        new Command.RemoveUser(user.name()),
+        List.of(new Command.RemoveUser(user.name())),
         (done, outcome, index) -> {
           switch (outcome) {
             case DONE -> call.reply(DeleteUserResponse.getDefaultInstance());
@@ -158,12 +151,6 @@ final class UserMethods {
         });
   }
 
-  private void submit(UnaryCall<?, ?> call, Command command, OutcomeListener listener) {
-    CommandLane commands = services.commands(call.caller(), listener);
-    commands.add(command);
-    call.onGone(commands::withdraw);
-  }
-
   void get(UnaryCall<?, User> call, GetUserRequest request) throws InvalidInput {
     services.rules().checkAsked("name", request.getName());
     Viewer.check(services.rules(), request.getViewer());
@@ -171,21 +158,15 @@ final class UserMethods {
   }
 
   private void reply(UnaryCall<?, User> call, NamedUser user, String viewer) {
-    readings.whenCurrent(
-        call,
-        () ->
-            read(
-                call,
-                List.of(user.name()),
-                List.of(),
-                viewer,
-                found -> {
-                  if (found.isEmpty()) {
-                    CallError.noUser(user).end(call);
-                  } else {
-                    call.reply(found.get(0));
-                  }
-                }));
+    Consumer<List<User>> then =
+        found -> {
+          if (found.isEmpty()) {
+            CallError.noUser(user).end(call);
+          } else {
+            call.reply(found.get(0));
+          }
+        };
+    readings.whenCurrent(call, () -> read(call, List.of(user.name()), List.of(), viewer, then));
   }
 
   void batchGet(UnaryCall<?, BatchGetUsersResponse> call, BatchGetUsersRequest request)
@@ -210,25 +191,12 @@ final class UserMethods {
       }
     }
     Viewer.check(services.rules(), request.getViewer());
+    Consumer<List<User>> reply =
+        users -> call.reply(BatchGetUsersResponse.newBuilder().addAllUsers(users).build());
+    Consumer<List<User>> then =
+        request.getWithLastPosts() ? users -> readLastPosts(call, users, reply) : reply;
     readings.whenCurrent(
-        call,
-        () ->
-            read(
-                call,
-                request.getNamesList(),
-                ids,
-                request.getViewer(),
-                found -> {
-                  if (request.getWithLastPosts()) {
-                    readLastPosts(call, found, users -> reply(call, users));
-                  } else {
-                    reply(call, found);
-                  }
-                }));
-  }
-
-  private static void reply(UnaryCall<?, BatchGetUsersResponse> call, List<User> users) {
-    call.reply(BatchGetUsersResponse.newBuilder().addAllUsers(users).build());
+        call, () -> read(call, request.getNamesList(), ids, request.getViewer(), then));
   }
 
   /** Adds the time of the newest post to each user. */
@@ -239,21 +207,16 @@ final class UserMethods {
     }
     Lookup newest = new Lookup(services.timeline().appliedIndex());
     users.forEach(user -> newest.list(PostingKind.POSTS.key(user.getId() - 1)));
-    services
-        .replicas()
-        .as(call.reader())
-        .lookup(
-            newest,
-            new ReplicaCallback<>(
-                call::isPending,
-                found ->
-                    then.accept(
-                        Streams.zip(
-                                users.stream(),
-                                found.lists().stream(),
-                                (user, posts) -> withLastPost(user, posts, found.commands()))
-                            .toList()),
-                () -> {}));
+    Consumer<Lookup.Found> answer = found -> then.accept(withLastPosts(users, found));
+    services.replicas().as(call.reader()).lookup(newest, call.callback(answer));
+  }
+
+  private static List<User> withLastPosts(List<User> users, Lookup.Found found) {
+    return Streams.zip(
+            users.stream(),
+            found.lists().stream(),
+            (user, posts) -> withLastPost(user, posts, found.commands()))
+        .toList();
   }
 
   private static User withLastPost(User user, List<Long> newest, Map<Long, Command> commands) {
@@ -279,34 +242,17 @@ final class UserMethods {
 
   private void readPage(
       UnaryCall<?, ListUsersResponse> call, ListUsersRequest request, long from, int size) {
-    long index = services.timeline().appliedIndex();
-    services
-        .replicas()
-        .as(call.reader())
-        .usersWith(
-            request.getQuery(),
-            request.getViewer(),
-            index,
-            from,
-            size,
-            new ReplicaCallback<>(
-                call::isPending,
-                found ->
-                    encode(
-                        call,
-                        request.getViewer(),
-                        found.profiles(),
-                        users -> {
-                          ListUsersResponse.Builder page =
-                              ListUsersResponse.newBuilder().addAllUsers(users);
-                          if (found.more()) {
-                            page.setNextPageToken(
-                                ResumeToken.USERS.of(
-                                    services.timeline().cluster(), found.next(), index));
-                          }
-                          call.reply(page.build());
-                        }),
-                () -> {}));
+    long asOf = services.timeline().appliedIndex();
+    String viewer = request.getViewer();
+    Consumer<UserPage> answer =
+        found -> {
+          String next = pages.next(ResumeToken.USERS, found, asOf);
+          ListUsersResponse.Builder page = ListUsersResponse.newBuilder().setNextPageToken(next);
+          encode(
+              call, viewer, found.profiles(), users -> call.reply(page.addAllUsers(users).build()));
+        };
+    ReaderQuestions questions = services.replicas().as(call.reader());
+    questions.usersWith(request.getQuery(), viewer, asOf, from, size, call.callback(answer));
   }
 
   /**
@@ -325,16 +271,9 @@ final class UserMethods {
       then.accept(List.of());
       return;
     }
-    services
-        .replicas()
-        .as(call.reader())
-        .profiles(
-            names,
-            ids,
-            viewer,
-            services.timeline().appliedIndex(),
-            new ReplicaCallback<>(
-                call::isPending, profiles -> encode(call, viewer, profiles, then), () -> {}));
+    long asOf = services.timeline().appliedIndex();
+    Consumer<List<PublicProfile>> answer = profiles -> encode(call, viewer, profiles, then);
+    services.replicas().as(call.reader()).profiles(names, ids, viewer, asOf, call.callback(answer));
   }
 
   /** Encodes users. Only the viewer may learn whom the viewer has muted. */
@@ -352,15 +291,13 @@ final class UserMethods {
         services,
         call,
         viewer,
-        found ->
-            then.accept(
-                found.mayActAs()
-                    ? users
-                    : users.stream()
-                        .map(
-                            user ->
-                                user.toBuilder().clearMutedByViewer().clearMuteEndTime().build())
-                        .toList()));
+        found -> then.accept(found.mayActAs() ? users : withoutMutes(users)));
+  }
+
+  private static List<User> withoutMutes(List<User> users) {
+    return users.stream()
+        .map(user -> user.toBuilder().clearMutedByViewer().clearMuteEndTime().build())
+        .toList();
   }
 
   static List<User> encode(List<PublicProfile> profiles) {

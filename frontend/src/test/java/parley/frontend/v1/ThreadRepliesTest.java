@@ -3,6 +3,7 @@ package parley.frontend.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class ThreadRepliesTest {
   }
 
   private ThreadReplies page(List<Long> order, long cutBehind) {
-    return ThreadReplies.of(1, new Lookup.Found(List.of(order), List.of(), commands, cutBehind));
+    return ThreadReplies.of(1, new Lookup.Found(List.of(order), Map.of(), commands, cutBehind));
   }
 
   private static List<Long> indexes(ThreadReplies page) {

@@ -5,10 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
@@ -55,24 +52,20 @@ final class PictureDeletion {
 
   /** Removes posts up to this index, newest first. */
   private void removePosts(long upTo) {
-    services
-        .replicas()
-        .as(Reader.HOST)
-        .lookup(
-            new Lookup(services.timeline().appliedIndex())
-                .list(PostingKind.picture(file))
-                .part(0, upTo, false, AT_ONCE),
-            new ReplicaCallback<>(
-                call::isPending,
-                found -> {
-                  List<Long> indexes = found.lists().get(0);
-                  submit(
-                      removals(indexes, found),
-                      indexes.size() < AT_ONCE
-                          ? this::removeUpload
-                          : () -> removePosts(indexes.get(AT_ONCE - 1) - 1));
-                },
-                () -> {}));
+    Lookup uses =
+        new Lookup(services.timeline().appliedIndex())
+            .list(PostingKind.picture(file))
+            .part(0, upTo, false, AT_ONCE);
+    pictures.lookup(call, uses, this::onUses);
+  }
+
+  private void onUses(Lookup.Found found) {
+    List<Long> indexes = found.lists().get(0);
+    submit(
+        removals(indexes, found),
+        indexes.size() < AT_ONCE
+            ? this::removeUpload
+            : () -> removePosts(indexes.get(AT_ONCE - 1) - 1));
   }
 
   private List<Command> removals(List<Long> indexes, Lookup.Found found) {
@@ -134,15 +127,13 @@ final class PictureDeletion {
       return;
     }
     Command last = commands.get(commands.size() - 1);
-    CommandLane lane =
-        services.commands(
-            call.caller(),
-            (command, outcome, index) -> {
-              if (command == last) {
-                then.run();
-              }
-            });
-    commands.forEach(lane::add);
-    call.onGone(lane::withdraw);
+    services.submit(
+        call,
+        commands,
+        (command, outcome, index) -> {
+          if (command == last) {
+            then.run();
+          }
+        });
   }
 }

@@ -10,7 +10,6 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.CommandLane;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -64,20 +63,17 @@ public final class PictureMethods {
   }
 
   private void describe(UnaryCall<?, Picture> call, NamedUser user, parley.log.Picture picture) {
-    CommandLane commands =
-        services.commands(
-            call.caller(),
-            (command, outcome, index) -> {
-              switch (outcome) {
-                case DONE -> call.reply(encode(picture));
-                case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
-                case NO_SUCH_POST ->
-                    CallError.noPicture("id", user.name(), picture.upload()).end(call);
-                default -> CallError.noUser(user).end(call);
-              }
-            });
-    commands.add(new Command.AddPicture(user.name(), picture, picture.upload()));
-    call.onGone(commands::withdraw);
+    services.submit(
+        call,
+        List.of(new Command.AddPicture(user.name(), picture, picture.upload())),
+        (command, outcome, index) -> {
+          switch (outcome) {
+            case DONE -> call.reply(encode(picture));
+            case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
+            case NO_SUCH_POST -> CallError.noPicture("id", user.name(), picture.upload()).end(call);
+            default -> CallError.noUser(user).end(call);
+          }
+        });
   }
 
   /** Answers DeletePicture. */

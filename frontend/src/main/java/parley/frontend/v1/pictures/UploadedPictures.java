@@ -10,6 +10,7 @@ import java.util.function.LongConsumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.steps.CallError;
@@ -109,18 +110,11 @@ public final class UploadedPictures {
    * there is no such user.
    */
   public void readProfile(PendingCall call, NamedUser user, Consumer<Command.Profile> then) {
-    services
-        .replicas()
-        .as(Reader.HOST)
-        .profiles(
-            List.of(user.name()),
-            List.of(),
-            "",
-            services.timeline().appliedIndex(),
-            new ReplicaCallback<>(
-                call::isPending,
-                found -> then.accept(found.isEmpty() ? Command.Profile.EMPTY : found.get(0).own()),
-                () -> {}));
+    long asOf = services.timeline().appliedIndex();
+    ReplicaCallback<List<PublicProfile>> answer =
+        call.callback(
+            found -> then.accept(found.isEmpty() ? Command.Profile.EMPTY : found.get(0).own()));
+    services.replicas().as(Reader.HOST).profiles(List.of(user.name()), List.of(), "", asOf, answer);
   }
 
   /**
@@ -224,10 +218,8 @@ public final class UploadedPictures {
             .anyMatch(shown -> shown.file().equals(file));
   }
 
-  private void lookup(PendingCall call, Lookup lookup, Consumer<Lookup.Found> then) {
-    services
-        .replicas()
-        .as(Reader.HOST)
-        .lookup(lookup, new ReplicaCallback<>(call::isPending, then, () -> {}));
+  /** Asks the posting index for uses of pictures, also those that the caller may not read. */
+  void lookup(PendingCall call, Lookup lookup, Consumer<Lookup.Found> then) {
+    services.replicas().as(Reader.HOST).lookup(lookup, call.callback(then));
   }
 }

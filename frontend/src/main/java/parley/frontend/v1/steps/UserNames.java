@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.DeletePictureRequest;
@@ -87,26 +87,20 @@ public final class UserNames {
   }
 
   private void learn(PendingCall call, Set<String> names, Runnable then) {
-    services
-        .replicas()
-        .as(Reader.HOST)
-        .named(
-            List.copyOf(names),
-            services.timeline().appliedIndex(),
-            new ReplicaCallback<>(
-                call::isPending,
-                found -> {
-                  Map<String, String> users = new HashMap<>();
-                  found.forEach(user -> users.put(Ascii.toLowerCase(user.name()), user.name()));
-                  for (String name : names) {
-                    String user = users.get(Ascii.toLowerCase(name));
-                    if (user != null) {
-                      known.put(name, user);
-                    }
-                  }
-                  then.run();
-                },
-                () -> {}));
+    Consumer<List<PublicProfile>> answer =
+        found -> {
+          Map<String, String> users = new HashMap<>();
+          found.forEach(user -> users.put(Ascii.toLowerCase(user.name()), user.name()));
+          for (String name : names) {
+            String user = users.get(Ascii.toLowerCase(name));
+            if (user != null) {
+              known.put(name, user);
+            }
+          }
+          then.run();
+        };
+    long asOf = services.timeline().appliedIndex();
+    services.replicas().as(Reader.HOST).named(List.copyOf(names), asOf, call.callback(answer));
   }
 
   /** Replaces each name of a user in a request. Returns the same request if nothing has changed. */
