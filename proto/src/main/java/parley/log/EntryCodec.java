@@ -87,8 +87,8 @@ public final class EntryCodec {
   }
 
   /**
-   * Encodes a batch in an older format. Leaves out the time of a follow, the language of a post and
-   * the preview of an uploaded picture if the format has none. The batch must not have anything
+   * Encodes a batch in an older format. Leaves out the time of a follow, the additions to a post
+   * and the preview of an uploaded picture if the format has none. The batch must not have anything
    * else that the format does not know.
    */
   public static byte[] encode(List<Entry> entries, int format) {
@@ -165,7 +165,10 @@ public final class EntryCodec {
       More whole = More.decodeWhole(more);
       checkSize("a post", whole.mentions().size(), "mentions", TextLinks.EACH_MAX);
       checkSize("a post", whole.pictures().size(), "pictures", Picture.EACH_MAX);
-      checkSize("the language of a post", whole.language().length(), More.LANGUAGE_CHARS_MAX);
+      More.Flaw flaw = whole.flaw().orElse(null);
+      if (flaw != null) {
+        throw new MalformedEntries("the %s of a post %s".formatted(flaw.field(), flaw.reason()));
+      }
       whole.pictures().forEach(EntryCodec::check);
     } catch (InvalidProtocolBufferException e) {
       throw new MalformedEntries("what belongs to a post cannot be decoded", e);

@@ -1,60 +1,55 @@
 package parley.log;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.MessageOrBuilder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * The additions to a post's text. The log holds them as bytes that can be overwritten like the
- * text. So only code that shows posts decodes them.
+ * The additions to a post's text, as one message that is copied whole. The log holds them as bytes
+ * that can be overwritten like the text. Immutable.
  *
- * @param replyTo the index of the answered post; 0 for none
- * @param replyToAuthor the author of that post; empty for none
- * @param mentions the users that the text mentions
- * @param warning people see it first, in place of the text; empty for none
- * @param pictures in the order in which they are shown
- * @param sensitive whether people see the pictures only when they ask for them
- * @param unlisted whether the post stays out of public timelines, lists of tags, and searches by
- *     other users
- * @param language the language of the text, such as "de"; empty if unknown
+ * <p>{@code log.proto} describes the fields. A plain field is one that holds no message. It comes
+ * from requests and goes to responses by its name. So it needs code here only if it has a rule.
  */
-public record More(
-    long replyTo,
-    String replyToAuthor,
-    List<String> mentions,
-    String warning,
-    List<Picture> pictures,
-    boolean sensitive,
-    boolean unlisted,
-    String language) {
+public record More(parley.proto.store.More message) {
 
   /** For a post with nothing but its text. */
-  public static final More NONE = new More(0, "", List.of(), "");
+  public static final More NONE = new More(parley.proto.store.More.getDefaultInstance());
 
   /** A code of ISO 639, and perhaps a script or a region, as in "zh-TW". */
   private static final Pattern LANGUAGE = Pattern.compile("[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8}){0,3}");
 
-  static final int LANGUAGE_CHARS_MAX = 30;
+  /** The plain fields that other types of messages have, too. Each post needs this answer. */
+  private static final Map<Descriptor, List<Shared>> SHARED = new ConcurrentHashMap<>();
 
-  public More {
-    mentions = List.copyOf(mentions);
-    pictures = List.copyOf(pictures);
-  }
+  private record Shared(FieldDescriptor here, FieldDescriptor there) {}
 
-  /** Creates additions to a listed post in an unknown language. */
-  public More(
-      long replyTo,
-      String replyToAuthor,
-      List<String> mentions,
-      String warning,
-      List<Picture> pictures) {
-    this(replyTo, replyToAuthor, mentions, warning, pictures, false, false, "");
-  }
+  /**
+   * A value that no post may have.
+   *
+   * @param field the name of its field
+   * @param reason continues a sentence that begins with the value
+   */
+  public record Flaw(String field, String value, String reason) {}
 
-  /** Creates the same without pictures. */
+  /** Creates the additions of a post in a conversation. */
   public More(long replyTo, String replyToAuthor, List<String> mentions, String warning) {
-    this(replyTo, replyToAuthor, mentions, warning, List.of());
+    this(
+        parley.proto.store.More.newBuilder()
+            .setReplyTo(replyTo)
+            .setReplyToAuthor(replyToAuthor)
+            .addAllMentions(mentions)
+            .setWarning(warning)
+            .build());
   }
 
   /** Returns whether a text names a language, such as "de" or "zh-TW". */
@@ -62,60 +57,123 @@ public record More(
     return LANGUAGE.matcher(text).matches();
   }
 
+  /** Checks the plain fields. Frontends refuse a request with a flaw, and so does the primary. */
+  public Optional<Flaw> flaw() {
+    String language = message.getLanguage();
+    return language.isEmpty() || isLanguage(language)
+        ? Optional.empty()
+        : Optional.of(new Flaw("language", language, "is no code of ISO 639, such as 'de'"));
+  }
+
+  /** Returns the index of the answered post; 0 for none. */
+  public long replyTo() {
+    return message.getReplyTo();
+  }
+
+  /** Returns the author of the answered post; empty for none. */
+  public String replyToAuthor() {
+    return message.getReplyToAuthor();
+  }
+
   /** Tells whether the post answers another one. */
   public boolean isReply() {
-    return replyTo != 0;
+    return replyTo() != 0;
+  }
+
+  /** Returns the users that the text mentions. */
+  public List<String> mentions() {
+    return message.getMentionsList();
+  }
+
+  /** Returns the pictures in the order in which they are shown. */
+  public List<Picture> pictures() {
+    return message.getPicturesList().stream().map(Picture::of).toList();
+  }
+
+  /** Returns the words that people see first, in place of the text; empty for none. */
+  public String warning() {
+    return message.getWarning();
+  }
+
+  /** Tells whether the post stays out of public timelines, tags, and searches by other users. */
+  public boolean unlisted() {
+    return message.getUnlisted();
   }
 
   /**
    * Returns the oldest format of the log whose hosts show the post as its author wants. A warning
-   * hides pictures in any format, and no host needs to know the language.
+   * hides pictures in any format. Hosts may ignore the fields that do not count here.
    */
   public int format() {
-    if (unlisted || sensitive && warning.isEmpty() && !pictures.isEmpty()) {
+    boolean hasPictures = message.getPicturesCount() > 0;
+    if (unlisted() || message.getSensitive() && warning().isEmpty() && hasPictures) {
       return EntryCodec.AUDIENCE_FORMAT;
     }
-    if (!pictures.isEmpty()) {
+    if (hasPictures) {
       return EntryCodec.PICTURE_FORMAT;
     }
-    return isReply() || !mentions.isEmpty() || !warning.isEmpty()
+    return isReply() || !mentions().isEmpty() || !warning().isEmpty()
         ? EntryCodec.CONVERSATION_FORMAT
         : 0;
   }
 
   /** Returns the same additions with another answered post. */
   public More withReplyTo(long post, String author) {
-    return new More(post, author, mentions, warning, pictures, sensitive, unlisted, language);
+    return new More(message.toBuilder().setReplyTo(post).setReplyToAuthor(author).build());
   }
 
   /** Returns the same additions with other mentions. */
   public More withMentions(List<String> others) {
-    return new More(
-        replyTo, replyToAuthor, others, warning, pictures, sensitive, unlisted, language);
+    return new More(message.toBuilder().clearMentions().addAllMentions(others).build());
   }
 
   /** Returns the same additions with other pictures. */
   public More withPictures(List<Picture> others) {
-    return new More(
-        replyTo, replyToAuthor, mentions, warning, others, sensitive, unlisted, language);
+    List<parley.proto.store.Picture> pictures = others.stream().map(Picture::message).toList();
+    return new More(message.toBuilder().clearPictures().addAllPictures(pictures).build());
+  }
+
+  /** Returns the same additions with each plain field that a request sets under the same name. */
+  public More withPlainFieldsOf(MessageOrBuilder request) {
+    parley.proto.store.More.Builder more = message.toBuilder();
+    for (Shared field : sharedWith(request)) {
+      copy(request, field.there(), more, field.here());
+    }
+    return new More(more.build());
+  }
+
+  /** Copies each plain field to the field of the same name in a response. */
+  public void copyPlainFieldsTo(Message.Builder response) {
+    for (Shared field : sharedWith(response)) {
+      copy(message, field.here(), response, field.there());
+    }
+  }
+
+  private static void copy(
+      MessageOrBuilder from, FieldDescriptor source, Message.Builder to, FieldDescriptor target) {
+    if (source.isRepeated() ? from.getRepeatedFieldCount(source) > 0 : from.hasField(source)) {
+      to.setField(target, from.getField(source));
+    }
+  }
+
+  private static List<Shared> sharedWith(MessageOrBuilder other) {
+    return SHARED.computeIfAbsent(other.getDescriptorForType(), More::findShared);
+  }
+
+  private static List<Shared> findShared(Descriptor other) {
+    List<Shared> shared = new ArrayList<>();
+    for (FieldDescriptor here : parley.proto.store.More.getDescriptor().getFields()) {
+      FieldDescriptor there = other.findFieldByName(here.getName());
+      if (there != null && here.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+        shared.add(new Shared(here, there));
+      }
+    }
+    return shared;
   }
 
   /** Encodes the additions for the log. Empty for {@link #NONE}. */
   public ByteString encode() {
-    if (equals(NONE)) {
-      return ByteString.EMPTY;
-    }
-    return parley.proto.store.More.newBuilder()
-        .setReplyTo(replyTo)
-        .setReplyToAuthor(replyToAuthor)
-        .addAllMentions(mentions)
-        .setWarning(warning)
-        .addAllPictures(pictures.stream().map(Picture::message).toList())
-        .setSensitive(sensitive)
-        .setUnlisted(unlisted)
-        .setLanguage(language)
-        .build()
-        .toByteString();
+    return message.getSerializedSize() == 0 ? ByteString.EMPTY : message.toByteString();
   }
 
   /** Decodes additions. Returns {@link #NONE} for bytes that a crash left half overwritten. */
@@ -131,15 +189,6 @@ public record More(
   }
 
   static More decodeWhole(ByteString bytes) throws InvalidProtocolBufferException {
-    parley.proto.store.More more = parley.proto.store.More.parseFrom(bytes);
-    return new More(
-        more.getReplyTo(),
-        more.getReplyToAuthor(),
-        more.getMentionsList(),
-        more.getWarning(),
-        more.getPicturesList().stream().map(Picture::of).toList(),
-        more.getSensitive(),
-        more.getUnlisted(),
-        more.getLanguage());
+    return new More(parley.proto.store.More.parseFrom(bytes));
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import parley.proto.store.Entries;
+import parley.proto.v1.CreatePostRequest;
 
 class EntryCodecTest {
 
@@ -72,7 +73,10 @@ class EntryCodecTest {
   }
 
   private static More limited() {
-    return new More(4, "bob", List.of(), "", List.of(BLURRED), true, true, "de");
+    return new More(4, "bob", List.of(), "")
+        .withPictures(List.of(BLURRED))
+        .withPlainFieldsOf(
+            CreatePostRequest.newBuilder().setSensitive(true).setUnlisted(true).setLanguage("de"));
   }
 
   private static Command.Post reply(String author, String text, More more) {
@@ -185,7 +189,7 @@ class EntryCodecTest {
     assertThat(old).isEqualTo(before).hasSizeLessThan(EntryCodec.encode(follow).length);
     assertThat(EntryCodec.decode(old)).isEqualTo(follow);
 
-    More german = new More(0, "", List.of(), "", List.of(), false, false, "de");
+    More german = More.NONE.withPlainFieldsOf(CreatePostRequest.newBuilder().setLanguage("de"));
     List<Entry> post = List.of(new Entry(5, 3, reply("ann", "höi", german)));
     List<Entry> bare = List.of(new Entry(5, 3, reply("ann", "höi", More.NONE)));
     assertThat(EntryCodec.encode(post, 1)).isEqualTo(EntryCodec.encode(bare));
@@ -214,7 +218,9 @@ class EntryCodecTest {
     for (ByteString more :
         List.of(
             new More(0, "", many, "").encode(),
-            new More(0, "", List.of(), "", List.of(), false, false, "x".repeat(31)).encode(),
+            More.NONE
+                .withPlainFieldsOf(CreatePostRequest.newBuilder().setLanguage("x".repeat(31)))
+                .encode(),
             ByteString.copyFromUtf8("no message"))) {
       Command.Post post = new Command.Post("ann", "", 0, 0, false, Command.PostKey.NONE, 0, more);
       byte[] bytes = EntryCodec.encode(List.of(new Entry(5, 1, post)));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import parley.log.Command.React;
+import parley.proto.v1.CreatePostRequest;
 
 class PostingKeysTest {
   private static final List<String> USERS = List.of("alice", "bob", "carol");
@@ -37,7 +38,9 @@ class PostingKeysTest {
 
   @Test
   void anUnlistedPostStandsInNoListOfATag() {
-    More more = new More(0, "", List.of("bob"), "", List.of(), false, true, "");
+    More more =
+        new More(0, "", List.of("bob"), "")
+            .withPlainFieldsOf(CreatePostRequest.newBuilder().setUnlisted(true));
     assertThat(of(post("alice", "Green #tea, @bob", more)))
         .containsExactly(PostingKind.POSTS.key(0), PostingKind.NOTICES.key(1));
   }

@@ -3,8 +3,10 @@ package parley.frontend.replicas;
 import com.google.protobuf.ByteString;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -54,6 +56,12 @@ public final class CommandProducer {
   private final Delay delay;
   private final ArrayDeque<CommandLane> lanes = new ArrayDeque<>();
   private final ArrayDeque<Submission> unanswered = new ArrayDeque<>();
+
+  /**
+   * The first sequences of the submissions that the present stream has taken, and that the primary
+   * has neither answered nor refused.
+   */
+  private final Set<Long> outstanding = new HashSet<>();
 
   /** The stream to the primary; null if there is none. */
   private SubmitStream stream;
@@ -127,7 +135,7 @@ public final class CommandProducer {
       return;
     }
     for (Submission submission : unanswered) {
-      if (!submission.outstanding && !send(submission)) {
+      if (!outstanding.contains(submission.firstSequence()) && !send(submission)) {
         return;
       }
     }
@@ -194,7 +202,7 @@ public final class CommandProducer {
   void onPrimaryConnected(SubmitStream opened) {
     stream = opened;
     draining = false;
-    unanswered.forEach(submission -> submission.outstanding = false);
+    outstanding.clear();
   }
 
   void onPrimaryLost() {
@@ -227,6 +235,7 @@ public final class CommandProducer {
       answered = sequence;
       if (sequence == submission.lastSequence()) {
         unanswered.poll();
+        outstanding.remove(submission.firstSequence());
         inFlight -= submission.count();
       }
       submission.onOutcome(sequence, outcomes.get(i), index, timeMs);
@@ -248,11 +257,7 @@ public final class CommandProducer {
           "it wants command %d next, but %d to %d are unanswered"
               .formatted(fromSequence, answered + 1, nextSequence - 1));
     }
-    for (Submission submission : unanswered) {
-      if (submission.firstSequence() == firstSequence) {
-        submission.outstanding = false;
-      }
-    }
+    outstanding.remove(firstSequence);
     draining = true;
     maybeEndDraining();
     return Optional.empty();
@@ -262,13 +267,13 @@ public final class CommandProducer {
     if (!stream.isReady()) {
       return false;
     }
-    submission.outstanding = true;
+    outstanding.add(submission.firstSequence());
     stream.submit(submission);
     return true;
   }
 
   private void maybeEndDraining() {
-    if (draining && unanswered.stream().noneMatch(submission -> submission.outstanding)) {
+    if (draining && outstanding.isEmpty()) {
       draining = false;
       pausing = true;
       delay.after(pauseMs, () -> pausing = false);

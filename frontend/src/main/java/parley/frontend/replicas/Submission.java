@@ -8,29 +8,11 @@ import parley.log.Outcome;
 /**
  * Commands that are encoded together. The producer always sends them together and with the same
  * sequences, until all are answered.
+ *
+ * @param lanes the lane of each command
  */
-final class Submission {
-  private final long firstSequence;
-  private final ByteString entries;
-  private final List<Command> commands;
-  private final List<CommandLane> lanes;
-
-  /**
-   * Whether the present stream has taken it, and the primary has neither answered nor refused it.
-   */
-  boolean outstanding;
-
-  Submission(
-      long firstSequence, ByteString entries, List<Command> commands, List<CommandLane> lanes) {
-    this.firstSequence = firstSequence;
-    this.entries = entries;
-    this.commands = commands;
-    this.lanes = lanes;
-  }
-
-  long firstSequence() {
-    return firstSequence;
-  }
+record Submission(
+    long firstSequence, ByteString entries, List<Command> commands, List<CommandLane> lanes) {
 
   long lastSequence() {
     return firstSequence + commands.size() - 1;
@@ -38,10 +20,6 @@ final class Submission {
 
   int count() {
     return commands.size();
-  }
-
-  ByteString entries() {
-    return entries;
   }
 
   void onOutcome(long sequence, Outcome outcome, long index, long timeMs) {

@@ -1,5 +1,6 @@
 package parley.frontend.v1;
 
+import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.List;
@@ -52,27 +53,21 @@ final class PostMapping {
   }
 
   /**
-   * Reads the parts of a post beside its text.
+   * Reads the additions to a post's text, except for its pictures.
    *
    * @param path the path of the request's fields, such as "post."
-   * @throws InvalidInput if no post can have the index of the answered one, or no language the name
+   * @throws InvalidInput if no post can have one of them
    */
-  static More readMore(
-      String path,
-      long replyTo,
-      String warning,
-      boolean sensitive,
-      boolean unlisted,
-      String language)
-      throws InvalidInput {
-    InputRules.checkIndexIfAny(path + "reply_to", replyTo);
-    if (!language.isEmpty() && !More.isLanguage(language)) {
+  static More readMore(String path, MessageOrBuilder request) throws InvalidInput {
+    More more = More.NONE.withPlainFieldsOf(request);
+    InputRules.checkIndexIfAny(path + "reply_to", more.replyTo());
+    More.Flaw flaw = more.flaw().orElse(null);
+    if (flaw != null) {
+      String field = path + flaw.field();
       throw new InvalidInput(
-          path + "language",
-          "the %slanguage %s is no code of ISO 639, such as 'de'"
-              .formatted(path, InputRules.shown(language)));
+          field, "the %s %s %s".formatted(field, InputRules.shown(flaw.value()), flaw.reason()));
     }
-    return new More(replyTo, "", List.of(), warning, List.of(), sensitive, unlisted, language);
+    return more;
   }
 
   /**
@@ -92,17 +87,10 @@ final class PostMapping {
       return Post.getDefaultInstance();
     }
     More more = More.decode(post.more());
-    return Post.newBuilder()
-        .setReplyTo(more.replyTo())
-        .setReplyToAuthor(more.replyToAuthor())
-        .addAllMentions(more.mentions())
-        .addAllTags(tags)
-        .setWarning(more.warning())
-        .addAllPictures(more.pictures().stream().map(PictureMethods::encode).toList())
-        .setSensitive(more.sensitive())
-        .setUnlisted(more.unlisted())
-        .setLanguage(more.language())
-        .build();
+    Post.Builder encoded = Post.newBuilder().addAllTags(tags);
+    more.copyPlainFieldsTo(encoded);
+    more.pictures().forEach(picture -> encoded.addPictures(PictureMethods.encode(picture)));
+    return encoded.build();
   }
 
   static Post encode(IndexedPost placed) {

@@ -66,14 +66,7 @@ final class PostMethods {
     services.rules().checkAsked("author", request.getAuthor());
     services.rules().checkPost("", request.getText(), request.getWarning());
     checkRequestId(request.getRequestId());
-    More more =
-        PostMapping.readMore(
-            "",
-            request.getReplyTo(),
-            request.getWarning(),
-            request.getSensitive(),
-            request.getUnlisted(),
-            request.getLanguage());
+    More more = PostMapping.readMore("", request);
     Command.Post post =
         PostMapping.command(
                 request.getAuthor(),

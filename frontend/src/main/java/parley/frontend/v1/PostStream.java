@@ -103,14 +103,7 @@ final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResp
     if (state() == State.REFUSING) {
       return;
     }
-    More more =
-        PostMapping.readMore(
-            "post.",
-            post.getReplyTo(),
-            post.getWarning(),
-            false,
-            post.getUnlisted(),
-            post.getLanguage());
+    More more = PostMapping.readMore("post.", post);
     Command.Post command =
         PostMapping.command(
                 author,

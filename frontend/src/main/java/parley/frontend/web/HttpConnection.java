@@ -102,7 +102,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   }
 
   private final Web web;
-  private final HttpCaller httpCaller;
+  private final HttpPeer peer;
   private final HeaderMemory headers;
   private final Queue<HttpObject> received = new ArrayDeque<>();
   private ChannelHandlerContext context;
@@ -126,15 +126,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   /** How many bytes of the body count as memory of this client. */
   private int held;
 
-  private HttpConnection(Web web, HttpCaller httpCaller) {
+  private HttpConnection(Web web, HttpPeer peer) {
     this.web = web;
-    this.httpCaller = httpCaller;
-    this.headers = new HeaderMemory(httpCaller.held());
+    this.peer = peer;
+    this.headers = new HeaderMemory(peer.held());
   }
 
   /** Makes a new connection speak HTTP. */
-  static void serve(Channel channel, Web web, HttpCaller httpCaller) {
-    HttpConnection connection = new HttpConnection(web, httpCaller);
+  static void serve(Channel channel, Web web, HttpPeer peer) {
+    HttpConnection connection = new HttpConnection(web, peer);
     channel.config().setAutoRead(false);
     channel
         .pipeline()
@@ -174,7 +174,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     } else if (message instanceof WebSocketFrame frame) {
       live.take(frame);
     } else {
-      httpCaller.held().accept(PIECE_BYTES);
+      peer.held().accept(PIECE_BYTES);
       received.add((HttpObject) message);
     }
   }
@@ -189,7 +189,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     while (!received.isEmpty()
         && (!state.isAnswering() || bodyStream != null && bodyStream.isWanted())) {
       HttpObject piece = received.remove();
-      httpCaller.held().accept(-PIECE_BYTES);
+      peer.held().accept(-PIECE_BYTES);
       try {
         take(piece);
       } finally {
@@ -253,7 +253,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private void countBody() {
     int now = body == null ? 0 : body.readableBytes();
-    httpCaller.held().accept(now - held);
+    peer.held().accept(now - held);
     held = now;
   }
 
@@ -283,10 +283,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private void answer() {
     become(State.ANSWERING);
-    HttpCaller client = httpCaller.of(head.headers());
+    HttpCaller client = peer.caller(head.headers());
     calls = new HttpRequestCalls(client, Request.authorization(head));
     web.answer(new Request(head, client, body, bodyStream, web.parley(calls)))
-        .thenAccept(response -> httpCaller.thread().execute(() -> answer(response)));
+        .thenAccept(response -> peer.thread().execute(() -> answer(response)));
   }
 
   /** Sends the answer, unless the client has gone or got an error meanwhile. */
@@ -378,7 +378,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         .addListener(
             sent -> {
               if (sent.isSuccess()) {
-                httpCaller.thread().execute(this::onSent);
+                peer.thread().execute(this::onSent);
               }
             });
   }
@@ -452,10 +452,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     forget();
     while (!received.isEmpty()) {
       ReferenceCountUtil.release(received.remove());
-      httpCaller.held().accept(-PIECE_BYTES);
+      peer.held().accept(-PIECE_BYTES);
     }
     headers.freeAll();
-    httpCaller.leave();
+    peer.leave();
   }
 
   /** Closes a broken connection. Its client cannot be told why. */

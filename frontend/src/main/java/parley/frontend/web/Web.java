@@ -128,7 +128,7 @@ public final class Web implements AutoCloseable {
    * @param held counts the memory that is held because of this client
    */
   public void serve(io.grpc.netty.shaded.io.netty.channel.Channel client, LongConsumer held) {
-    HttpConnection.serve(client, this, HttpCaller.enter(client, held, connections, proxies));
+    HttpConnection.serve(client, this, new HttpPeer(client, held, connections, proxies));
   }
 
   @Override

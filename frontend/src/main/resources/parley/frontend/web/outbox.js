@@ -64,11 +64,12 @@ export function discard(entry) {
 /**
  * Sends a post now, or as soon as a host can be reached.
  *
- * @param post its `text`; perhaps a `warning`, `pictures` and whether these are `sensitive`; for a reply, `replyTo` and `replyToAuthor`
+ * @param post the fields of a CreatePostRequest. Only the page needs `replyToAuthor`, and the rest of each picture
  */
 export function send(post) {
   keep({
     ...post,
+    request: requestOf(post),
     key: newKey(),
     author: me(),
     time: Date.now(),
@@ -83,6 +84,15 @@ export function send(post) {
   }
   pump();
 }
+
+/** Returns a post without the parts that only the page needs. The host refuses fields that it does not know. */
+const requestOf = ({ replyToAuthor, pictures, ...fields }) => ({
+  ...fields,
+  pictures: pictures?.map(({ id, description }) => ({ id, description })),
+});
+
+/** Returns the request for an entry that an older release has stored without one. */
+const olderRequestOf = ({ text, warning, replyTo, pictures }) => requestOf({ text, warning, replyTo, pictures });
 
 function confirm(entry, post) {
   keep(entry, { state: 'safe', post: { ...post, state: 'safe' } });
@@ -114,10 +124,8 @@ async function sendPost(entry) {
     }
   }
   keep(entry, { attempts: entry.attempts + 1 });
-  const { text, warning, sensitive, replyTo } = entry;
-  const pictures = entry.pictures?.map(({ id, description }) => ({ id, description }));
   const post = await call('POST', path`/v1/users/${entry.author}/posts`, {
-    body: { text, warning, sensitive, replyTo, pictures, authorTime: new Date(entry.time).toISOString() },
+    body: { ...(entry.request ?? olderRequestOf(entry)), authorTime: new Date(entry.time).toISOString() },
     key: entry.key,
   });
   if (entry.state !== 'safe') {

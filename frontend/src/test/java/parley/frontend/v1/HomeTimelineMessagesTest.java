@@ -13,6 +13,7 @@ import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.hw2.OutgoingMessages;
 import parley.log.Command;
 import parley.log.More;
+import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.Picture;
 import parley.proto.v1.Post;
 import parley.proto.v1.WatchHomeTimelineResponse;
@@ -23,7 +24,13 @@ class HomeTimelineMessagesTest {
       new parley.log.Picture(
           5, ByteString.copyFrom(new byte[32]), 640, 480, "a cat", 9, "LEHV", true);
   private static final More REPLY =
-      new More(7, "carol", List.of("bob"), "hot", List.of(CAT), true, true, "en");
+      new More(7, "carol", List.of("bob"), "hot")
+          .withPictures(List.of(CAT))
+          .withPlainFieldsOf(
+              CreatePostRequest.newBuilder()
+                  .setSensitive(true)
+                  .setUnlisted(true)
+                  .setLanguage("en"));
 
   private static WatchHomeTimelineResponse sent(Command.Post post, long index)
       throws InvalidProtocolBufferException {

@@ -72,8 +72,8 @@ class HttpCallerTest {
     }
     Connections connections = new Connections(Runnable::run, new LocalPresence());
     HttpCaller client =
-        HttpCaller.enter(channel, held -> {}, connections, Set.of(InetAddress.getByName(PROXY)))
-            .of(headers);
+        new HttpPeer(channel, held -> {}, connections, Set.of(InetAddress.getByName(PROXY)))
+            .caller(headers);
     assertThat(client.origin()).isEqualTo(origin);
     assertThat(client.isSecret()).isEqualTo(isSecret);
   }

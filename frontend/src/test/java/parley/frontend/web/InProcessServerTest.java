@@ -39,9 +39,7 @@ class InProcessServerTest {
             out.onCompleted();
           }
         };
-    HttpCaller httpCaller =
-        new HttpCaller(
-            Attributes.EMPTY, null, Runnable::run, "http", "", isSecret, HttpCaller.Proxy.NONE);
+    HttpCaller httpCaller = new HttpCaller(Attributes.EMPTY, Runnable::run, "http", "", isSecret);
     try (InProcessServer server =
         new InProcessServer(List.of(service.bindService()), takesPlaintext)) {
       return ParleyGrpc.newBlockingStub(

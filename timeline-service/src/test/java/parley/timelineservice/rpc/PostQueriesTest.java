@@ -23,6 +23,7 @@ import parley.proto.store.IndexedPost;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
+import parley.proto.v1.CreatePostRequest;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
 
@@ -165,7 +166,7 @@ class PostQueriesTest {
   @Test
   void strangersFindNoUnlistedPosts() {
     long listed = post("bob", "Hi, listed");
-    More more = new More(0, "", List.of(), "", List.of(), false, true, "");
+    More more = More.NONE.withPlainFieldsOf(CreatePostRequest.newBuilder().setUnlisted(true));
     long unlisted = commit(new Command.Post("bob", "Hi, unlisted", 1, 0, true).with(more));
     assertThat(indexes(annsTimeline())).containsExactly(listed, unlisted);
     assertThat(indexes(request().setAuthor("bob"))).containsExactly(listed, unlisted);

@@ -261,7 +261,8 @@ final class SimulatedFrontend {
       case 8 -> reaction(one, other);
       case 9 ->
           new Command.Post(one, "answer", 0, 0, false)
-              .with(new More(seenIndex(), other, List.of(), "", List.of(picture(one))));
+              .with(
+                  new More(seenIndex(), other, List.of(), "").withPictures(List.of(picture(one))));
       default -> postOrPicture(one, random.nextInt(1_000));
     };
   }
