@@ -119,15 +119,7 @@ final class AccountEndpoints {
     return PageAddress.ofHandle(written)
         .map(address -> address.users(request))
         .orElseGet(() -> exactly(request, name(written)))
-        .thenApply(
-            found ->
-                found.stream()
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            Status.NOT_FOUND
-                                .withDescription("there is no user %s".formatted(written))
-                                .asRuntimeException()));
+        .thenApply(found -> AppRequest.first(found, "there is no user %s".formatted(written)));
   }
 
   private static CompletionStage<List<User>> exactly(AppRequest request, String name) {

@@ -116,6 +116,15 @@ record AppRequest(Request http, WebSettings settings, String user) {
     return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
   }
 
+  static RuntimeException notFound(String why) {
+    return Status.NOT_FOUND.withDescription(why).asRuntimeException();
+  }
+
+  /** Returns the first user. Throws {@link #notFound} with this reason if there is none. */
+  static User first(List<User> found, String why) {
+    return found.stream().findFirst().orElseThrow(() -> notFound(why));
+  }
+
   /** Makes the reason for an error a sentence, because apps and pages show it alone. */
   static String sentence(String reason) {
     String begun = reason.substring(0, 1).toUpperCase(Locale.ROOT) + reason.substring(1);
@@ -227,7 +236,7 @@ record AppRequest(Request http, WebSettings settings, String user) {
   /** Reads an id. For any other text, the error says that nothing has this id. */
   static long id(String id) {
     if (!ID.matcher(id).matches()) {
-      throw Status.NOT_FOUND.withDescription("nothing has the id " + id).asRuntimeException();
+      throw notFound("nothing has the id " + id);
     }
     return Long.parseLong(id);
   }
@@ -251,15 +260,7 @@ record AppRequest(Request http, WebSettings settings, String user) {
   /** Reads the same user as another one sees it. */
   CompletionStage<User> accountInPath(String viewer) {
     return users(BatchGetUsersRequest.newBuilder().addIds(id()).setViewer(viewer))
-        .thenApply(
-            found ->
-                found.stream()
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            Status.NOT_FOUND
-                                .withDescription("no user has the id " + http.part("id"))
-                                .asRuntimeException()));
+        .thenApply(found -> first(found, "no user has the id " + http.part("id")));
   }
 
   /** Reads a post as the app's user sees it. The index may be that of a boost. */

@@ -2,7 +2,6 @@ package parley.frontend.mastodon;
 
 import static parley.frontend.mastodon.Json.object;
 
-import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -83,16 +82,8 @@ final class DiscoveryEndpoints {
         .or(() -> PageAddress.of(resource))
         .map(address -> address.users(request))
         .orElseGet(() -> CompletableFuture.completedStage(List.of()))
-        .thenApply(
-            found ->
-                found.stream()
-                    .findFirst()
-                    .map(user -> request.entities().webFinger(user))
-                    .orElseThrow(
-                        () ->
-                            Status.NOT_FOUND
-                                .withDescription("there is no user %s".formatted(resource))
-                                .asRuntimeException()))
+        .thenApply(found -> AppRequest.first(found, "there is no user %s".formatted(resource)))
+        .thenApply(user -> request.entities().webFinger(user))
         .thenApply(entity -> Response.json(entity).with("content-type", "application/jrd+json"));
   }
 }

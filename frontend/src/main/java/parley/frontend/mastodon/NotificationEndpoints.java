@@ -4,7 +4,6 @@ import static parley.frontend.mastodon.Json.object;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -73,9 +72,7 @@ final class NotificationEndpoints {
   }
 
   private static RuntimeException unknown(long id) {
-    return Status.NOT_FOUND
-        .withDescription("no notification has the id " + id)
-        .asRuntimeException();
+    return AppRequest.notFound("no notification has the id " + id);
   }
 
   /**

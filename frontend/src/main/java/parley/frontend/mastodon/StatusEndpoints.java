@@ -1,7 +1,6 @@
 package parley.frontend.mastodon;
 
 import com.google.gson.JsonArray;
-import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -271,9 +270,7 @@ final class StatusEndpoints {
         .thenApply(
             statuses -> {
               if (statuses.isEmpty()) {
-                throw Status.NOT_FOUND
-                    .withDescription("the account %s was deleted".formatted(post.getAuthor()))
-                    .asRuntimeException();
+                throw AppRequest.notFound("the account %s was deleted".formatted(post.getAuthor()));
               }
               return Response.json(statuses.get(0));
             });

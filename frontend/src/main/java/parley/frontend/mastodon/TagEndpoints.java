@@ -1,7 +1,6 @@
 package parley.frontend.mastodon;
 
 import com.google.gson.JsonArray;
-import io.grpc.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,11 +27,7 @@ final class TagEndpoints {
     String written = request.http().part("tag");
     return TextLinks.asTag(written.strip())
         .map(tag -> CompletableFuture.completedStage(Response.json(request.entities().tag(tag))))
-        .orElseThrow(
-            () ->
-                Status.NOT_FOUND
-                    .withDescription("%s cannot be a hashtag".formatted(written))
-                    .asRuntimeException());
+        .orElseThrow(() -> AppRequest.notFound("%s cannot be a hashtag".formatted(written)));
   }
 
   /**
