@@ -29,7 +29,8 @@ final class Candidate implements Role {
     this.sinceTick = sinceTick;
   }
 
-  Epoch epoch() {
+  @Override
+  public Epoch epoch() {
     return epoch;
   }
 

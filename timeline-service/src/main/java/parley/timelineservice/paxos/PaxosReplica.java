@@ -18,15 +18,7 @@ import parley.timelineservice.paxos.Message.Promise;
  * R14–R16). Messages, ticks, durable writes and changes of the latch go in. {@link Effect}s come
  * out of {@link #drain}. One thread owns it. It never uses a clock, a disk or a random source.
  *
- * <ul>
- *   <li>A standby becomes candidate when it holds the latch and hears no primary. Only a voter
- *       does.
- *   <li>A candidate becomes primary when a majority has promised and it has copied all committed
- *       slots.
- *   <li>A candidate or primary becomes standby when its own acceptor promises a higher epoch, or
- *       when it loses the majority.
- *   <li>A refused primary becomes candidate again if it holds the latch, or else standby.
- * </ul>
+ * <p>{@link Role} has the table of all changes of role. Each of them passes {@link #become}.
  */
 public final class PaxosReplica {
 
@@ -305,10 +297,7 @@ public final class PaxosReplica {
    * heard.
    */
   public Epoch epoch() {
-    if (role instanceof Primary primary) {
-      return primary.epoch();
-    }
-    return role instanceof Candidate candidate ? candidate.epoch() : primaryEpoch;
+    return role instanceof Role.Standby ? primaryEpoch : role.epoch();
   }
 
   /** Returns the host that leads, as far as this replica knows, or 0. */
@@ -455,6 +444,10 @@ public final class PaxosReplica {
 
   // ------------------------------------------------------------------ phase 1 (R1–R5)
 
+  private void become(Role next) {
+    role = role.stepTo(next);
+  }
+
   private void maybeStandForElection() {
     if (latchHeld && membership.votes() && !primaryHeardLately() && tick >= mayTryTick) {
       standForElection();
@@ -470,7 +463,7 @@ public final class PaxosReplica {
     highestNumberSeen = number;
     Epoch epoch = new Epoch(number, config.self(), incarnation);
     acceptor.promise(epoch);
-    role = new Candidate(epoch, config.quorum(), writes.last(), tick);
+    become(new Candidate(epoch, config.quorum(), writes.last(), tick));
   }
 
   private void ask(Candidate candidate) {
@@ -514,9 +507,7 @@ public final class PaxosReplica {
   private void raisePromise(Epoch epoch) {
     acceptor.promiseInMemory(epoch);
     highestNumberSeen = Math.max(highestNumberSeen, epoch.number());
-    boolean deposed =
-        role instanceof Primary primary && epoch.above(primary.epoch())
-            || role instanceof Candidate candidate && epoch.above(candidate.epoch());
+    boolean deposed = !(role instanceof Role.Standby) && epoch.above(role.epoch());
     if (deposed) {
       resign();
     }
@@ -524,7 +515,7 @@ public final class PaxosReplica {
 
   /** Becomes standby, moves to the end of the latch's queue, and waits a random time. */
   private void resign() {
-    role = new Role.Standby();
+    become(new Role.Standby());
     latchRequeues++;
     waitAWhile();
   }
@@ -556,7 +547,7 @@ public final class PaxosReplica {
     acceptor.enterEpoch(epoch);
     Primary primary =
         new Primary(epoch, config, candidate.incarnations(), acceptor.committedSlot(), tick);
-    role = primary;
+    become(primary);
     primaryHost = config.self();
     primaryEpoch = epoch;
     for (Batch batch : candidate.toPropose(acceptor.committedSlot())) {
@@ -569,9 +560,7 @@ public final class PaxosReplica {
 
   private void onNack(Envelope envelope, Nack nack) {
     highestNumberSeen = Math.max(highestNumberSeen, nack.promised().number());
-    boolean current =
-        role instanceof Primary primary && primary.epoch().equals(nack.refused())
-            || role instanceof Candidate candidate && candidate.epoch().equals(nack.refused());
+    boolean current = !(role instanceof Role.Standby) && role.epoch().equals(nack.refused());
     // A refused primary that holds the latch starts a higher epoch. Otherwise the refusing replica
     // would be lost as a voter (trace 4). Without the latch it resigns, to avoid a duel (trace 20).
     if (!current || !refusesForHigher(nack)) {
@@ -581,7 +570,7 @@ public final class PaxosReplica {
     } else if (role instanceof Primary) {
       resign();
     } else {
-      role = new Role.Standby();
+      become(new Role.Standby());
       waitAWhile();
     }
   }

@@ -70,7 +70,8 @@ final class Primary implements Role {
         });
   }
 
-  Epoch epoch() {
+  @Override
+  public Epoch epoch() {
     return epoch;
   }
 
