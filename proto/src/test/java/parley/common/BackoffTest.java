@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
+/** Pauses grow up to a bound, differ between callers, and begin anew after a success. */
 class BackoffTest {
 
   @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** The folder returns whole pictures or none, and never touches a file outside itself. */
 class PictureFolderTest {
   private static final byte[] CAT = "a cat".getBytes(UTF_8);
   private static final String NAME = PictureFolder.nameOf(CAT);

@@ -6,6 +6,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
+/** Each gRPC status becomes one line for people. */
 class StatusWordsTest {
   private static final Throwable RESET =
       new IOException("recvAddress(..) failed with error(-104): Connection reset by peer");

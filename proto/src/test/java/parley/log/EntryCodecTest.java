@@ -17,6 +17,10 @@ import org.junit.jupiter.api.Test;
 import parley.proto.store.Entries;
 import parley.proto.v1.CreatePostRequest;
 
+/**
+ * Entries come back as they were encoded, released kinds keep their bytes, and malformed ones are
+ * refused.
+ */
 class EntryCodecTest {
 
   private static final Picture CAT = picture(32, "höi");

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import parley.log.Command.React;
 import parley.proto.v1.CreatePostRequest;
 
+/** Each command stands in exactly the lists where readers look for it. */
 class PostingKeysTest {
   private static final List<String> USERS = List.of("alice", "bob", "carol");
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Links, mentions and tags end where people expect, and each user or tag counts once. */
 class TextLinksTest {
 
   private static List<String> examples() throws Exception {

@@ -11,10 +11,10 @@ interface CuratorUser {
    * Takes a Curator, which may not be connected yet. Each one after the first follows a {@link
    * #closing}.
    */
-  void opened(CuratorFramework curator);
+  default void opened(CuratorFramework curator) {}
 
   /** Gives up the Curator. Its session ends now, and all ephemeral nodes with it. */
-  void closing();
+  default void closing() {}
 
   /**
    * Checks something about every two seconds, without the help of Curator's own timers.

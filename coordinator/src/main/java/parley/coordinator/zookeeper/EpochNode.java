@@ -1,7 +1,6 @@
 package parley.coordinator.zookeeper;
 
 import java.nio.charset.StandardCharsets;
-import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.KeeperException.Code;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,25 +17,12 @@ public final class EpochNode {
   private static final Logger log = LoggerFactory.getLogger(EpochNode.class);
 
   private final ZooKeeperClient client;
-  private CuratorFramework curator;
 
   /** The text that is not written yet; empty if there is none. */
   private String unwritten = "";
 
   public EpochNode(ZooKeeperClient client) {
     this.client = client;
-    client.add(
-        new CuratorUser() {
-          @Override
-          public void opened(CuratorFramework opened) {
-            curator = opened;
-          }
-
-          @Override
-          public void closing() {
-            curator = null;
-          }
-        });
     client.onConnection(zooKeeperState -> write());
   }
 
@@ -60,7 +46,9 @@ public final class EpochNode {
       return;
     }
     try {
-      curator
+      client
+          .curator()
+          .orElseThrow()
           .create()
           .orSetData()
           .creatingParentsIfNeeded()

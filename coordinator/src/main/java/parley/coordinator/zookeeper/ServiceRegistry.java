@@ -21,23 +21,12 @@ public final class ServiceRegistry {
 
   private final ZooKeeperClient client;
   private final Set<ServiceEntry> entries = new LinkedHashSet<>();
-  private CuratorFramework curator;
 
   public ServiceRegistry(ZooKeeperClient client) {
     this.client = client;
     client.onConnection(zooKeeperState -> entries.forEach(this::check));
     client.add(
         new CuratorUser() {
-          @Override
-          public void opened(CuratorFramework opened) {
-            curator = opened;
-          }
-
-          @Override
-          public void closing() {
-            curator = null;
-          }
-
           @Override
           public void tick(long nanos, boolean usable) {
             entries.forEach(ServiceRegistry.this::check);
@@ -66,7 +55,8 @@ public final class ServiceRegistry {
                     false,
                     (rc, path, context, stat) -> {
                       if (rc == Code.NONODE.intValue()) {
-                        client.execute(() -> create(entry));
+                        client.execute(
+                            () -> client.curator().ifPresent(curator -> create(curator, entry)));
                       } else if (rc == Code.OK.intValue() && stat.getEphemeralOwner() == 0) {
                         // The node of a stranger, which would stay for ever.
                         handle.delete(path, stat.getVersion(), (done, at, why) -> {}, null);
@@ -75,10 +65,7 @@ public final class ServiceRegistry {
                     null));
   }
 
-  private void create(ServiceEntry entry) {
-    if (curator == null) {
-      return;
-    }
+  private static void create(CuratorFramework curator, ServiceEntry entry) {
     try {
       curator
           .create()

@@ -162,6 +162,11 @@ public final class ZooKeeperClient implements AutoCloseable {
     thread.execute(() -> guarded(task));
   }
 
+  /** Returns the present Curator, if there is one. Must be called on the client's thread. */
+  Optional<CuratorFramework> curator() {
+    return Optional.ofNullable(curator);
+  }
+
   /** Returns the handle of the present session, if there is one. Any thread may call this. */
   Optional<ZooKeeper> handle() {
     CuratorFramework current = curator;

@@ -16,6 +16,7 @@ import parley.coordinator.zookeeper.SessionCredentials;
 import parley.coordinator.zookeeper.SessionFile;
 import parley.coordinator.zookeeper.ZooKeeperClient;
 
+/** A service's death ends its own ZooKeeper session, and no other. */
 @SuppressWarnings("try") // A client only has to be there.
 class DeadSessionCloserTest {
   /** Longer than the test: no session ends by itself. */

@@ -22,6 +22,7 @@ import parley.common.config.ProcessKind;
 import parley.common.terminal.PortProblem;
 import parley.coordinator.supervision.StartFailure;
 
+/** A start checks the configured ports, and names each port or address that it cannot use. */
 class PortsTest {
   private static final int STARTS = 4;
 

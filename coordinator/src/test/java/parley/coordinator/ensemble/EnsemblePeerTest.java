@@ -37,6 +37,10 @@ import parley.common.tls.ClusterKey;
 import parley.common.tls.HostCertificate;
 import parley.coordinator.testing.TestEnsemble;
 
+/**
+ * Embedded ZooKeeper peers form a majority again after lost, old or unreadable data, or a stuck
+ * election.
+ */
 class EnsemblePeerTest {
   private static final Duration SOON = Duration.ofSeconds(20);
   private static final int UNTIL_IT_ENDS = 0;

@@ -10,6 +10,9 @@ import org.junit.jupiter.api.Test;
 import parley.coordinator.ensemble.StuckElectionWatch.Observation;
 import parley.coordinator.ensemble.StuckElectionWatch.Remedy;
 
+/**
+ * The watch restarts a peer only if its election is stuck, and less often if that does not help.
+ */
 class StuckElectionWatchTest {
   private static final Observation SERVING = new Observation(false, false, false, false, false);
   private static final Observation ALONE = new Observation(true, false, false, false, false);

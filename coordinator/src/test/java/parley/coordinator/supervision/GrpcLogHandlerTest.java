@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
+/** The log gets our own faults in full, but only one line a minute about strangers. */
 class GrpcLogHandlerTest {
   private final Logger log = (Logger) LoggerFactory.getLogger(GrpcLogHandler.class);
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();

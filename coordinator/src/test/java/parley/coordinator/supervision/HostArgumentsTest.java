@@ -11,6 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * A host's options have defaults and survive being passed on, and a wrong one gives one clear line.
+ */
 class HostArgumentsTest {
   @TempDir Path home;
 

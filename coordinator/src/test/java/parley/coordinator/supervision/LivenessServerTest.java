@@ -27,6 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ProcessKind;
 
+/**
+ * A watcher can find a process and tell whether its loop turns, whatever strangers do at the port.
+ */
 @SuppressWarnings("try") // A liveness port only has to be open.
 class LivenessServerTest {
   private static final Duration LONG = Duration.ofSeconds(20);

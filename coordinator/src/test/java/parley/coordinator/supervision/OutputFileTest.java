@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.config.ProcessKind;
 
+/** The output file stays small, and tells why each process has ended. */
 class OutputFileTest {
   @TempDir private Path folder;
 

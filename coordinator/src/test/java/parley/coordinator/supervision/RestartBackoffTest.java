@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.common.Backoff;
 import parley.coordinator.supervision.RestartBackoff.RestartRecord;
 
+/** Pauses between restarts grow while a process dies young, and end after a long life. */
 class RestartBackoffTest {
   private static final Duration SHORT = Duration.ofSeconds(1);
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** A service logs to its own file, without the libraries' lines about each attempt. */
 class ServiceLogTest {
   private final Properties before = new Properties();
   private final LoggerContext logging = new LoggerContext();

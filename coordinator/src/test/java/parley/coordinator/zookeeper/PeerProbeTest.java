@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/** A probe gives up on a peer that hangs. */
 class PeerProbeTest {
 
   @Test

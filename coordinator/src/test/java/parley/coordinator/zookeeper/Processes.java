@@ -120,10 +120,6 @@ final class Processes {
     }
   }
 
-  void awaitConnected(ZooKeeperClient client) {
-    await().atMost(SOON).until(() -> client.connection() == ZooKeeperState.CONNECTED);
-  }
-
   void end() throws InterruptedException {
     endProcesses();
     if (eyes != null) {

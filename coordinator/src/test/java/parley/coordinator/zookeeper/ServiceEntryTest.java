@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import parley.common.config.Host;
 import parley.common.config.ProcessKind;
 
+/** Curator's service discovery can read our entries. */
 class ServiceEntryTest {
   private static final ServiceEntry FRONTEND =
       new ServiceEntry(ProcessKind.FRONTEND, new Host(2, "192.0.2.2"), 3055, 8055);

@@ -13,6 +13,7 @@ import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
 import parley.coordinator.testing.NearlyRight;
 
+/** The file gives the last session to its owner alone, and counts as missing if it is damaged. */
 class SessionFileTest {
   @TempDir private Path data;
   private SessionFile file;

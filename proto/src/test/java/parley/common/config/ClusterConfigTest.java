@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** The two configuration files yield hosts and settings, or one line that names the mistake. */
 class ClusterConfigTest {
   private static final String THREE_HOSTS =
       """

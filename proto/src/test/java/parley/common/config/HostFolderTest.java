@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Each host has a run folder of its own, which only its owner may enter. */
 class HostFolderTest {
   @Test
   void runFolderIsForItsOwnerAloneAndOtherHostsHaveTheirOwn(@TempDir Path data) throws Exception {

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** A stranger's text cannot steer a terminal, and normal text stays the same. */
 class PrintableTest {
 
   @ParameterizedTest

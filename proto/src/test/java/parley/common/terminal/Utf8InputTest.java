@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Input is read as it was written, and bytes that are not UTF-8 never pass for text. */
 class Utf8InputTest {
   private static final String TEXT = "Zoë \uD83D\uDC4B\n\n大家好\r\nlast";
   private static final List<String> LINES = List.of("Zoë \uD83D\uDC4B", "", "大家好", "last");

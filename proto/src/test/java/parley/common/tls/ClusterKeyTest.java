@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ConfigException;
 
+/** Only hosts with the same key accept each other, and the file of the key stays private. */
 class ClusterKeyTest {
   @TempDir Path conf;
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import parley.common.config.Host;
 
+/** Hosts are recognised by their present addresses, and nobody waits for a name service. */
 @Timeout(60)
 class HostAddressesTest {
 

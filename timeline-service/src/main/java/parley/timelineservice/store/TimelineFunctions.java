@@ -191,6 +191,6 @@ public final class TimelineFunctions {
 
   /** Returns null if the time is unknown. */
   private static OffsetDateTime came(long ms) {
-    return ms == 0 ? null : Instant.ofEpochMilli(ms).atOffset(ZoneOffset.UTC);
+    return ms == 0 ? null : clusterTime(ms);
   }
 }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
 import parley.timelineservice.app.SmallFileSystem;
 
+/** Pictures never take the disk space that is kept for posts. */
 class PictureStoreTest {
 
   private static final int MB = 1_000_000;

@@ -7,6 +7,7 @@ import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.Epoch;
 
+/** A replica's metrics count its own work, and show no stale numbers. */
 class ReplicaMetricsTest {
   private static final long SECOND = 1_000_000_000L;
 

@@ -47,6 +47,17 @@ public interface Folder {
     }
   }
 
+  /** Fills the buffer from this position on. Returns false if the file ends before. */
+  static boolean readAll(FileChannel file, ByteBuffer bytes, long position) throws IOException {
+    long start = position - bytes.position();
+    while (bytes.hasRemaining()) {
+      if (file.read(bytes, start + bytes.position()) < 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** Throws if this thread is interrupted, before it can close a file that others use. */
   static void refuseInterrupted() {
     if (Thread.currentThread().isInterrupted()) {

@@ -136,14 +136,9 @@ final class H2ChecksumFile extends FileBaseDefault {
   }
 
   private boolean isWhole(long position, Footer footer) throws IOException {
-    if (position < 0) {
-      return false;
-    }
     ByteBuffer chunk = ByteBuffer.allocate(footer.length());
-    while (chunk.hasRemaining()) {
-      if (file.read(chunk, position + chunk.position()) < 0) {
-        return false;
-      }
+    if (position < 0 || !Folder.readAll(file, chunk, position)) {
+      return false;
     }
     chunk.flip();
     byte[] written = new byte[SUM_LENGTH];

@@ -157,12 +157,8 @@ final class PostingFile implements PostingPart {
 
   /** Reads a block. The returned buffer begins after the checksum. */
   private ByteBuffer read(int block, ByteBuffer bytes) throws IOException {
-    bytes.clear();
-    long at = (long) block * BLOCK;
-    while (bytes.hasRemaining()) {
-      if (at < 0 || file.read(bytes, at + bytes.position()) < 0) {
-        throw new IOException("it has lost its end");
-      }
+    if (block < 0 || !Folder.readAll(file, bytes.clear(), (long) block * BLOCK)) {
+      throw new IOException("it has lost its end");
     }
     bytes.flip();
     if (bytes.getInt() != sum(bytes.array(), 0)) {

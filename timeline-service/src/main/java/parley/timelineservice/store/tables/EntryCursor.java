@@ -93,7 +93,8 @@ interface EntryCursor {
     @Override
     public IndexedEntry next() throws SQLException {
       while (ahead.isEmpty()) {
-        List<EffectiveSlot> slots = SlotsTable.read(connection, file, nextIndex, BYTES_AT_ONCE);
+        List<EffectiveSlot> slots =
+            SlotsTable.read(connection, file, nextIndex, true, BYTES_AT_ONCE);
         if (slots.isEmpty()) {
           return null;
         }
@@ -138,7 +139,7 @@ interface EntryCursor {
       }
       long index = indexes.get(done++);
       if (slot == null || index > slot.lastIndex()) {
-        slot = SlotsTable.read(connection, file, index, 0).get(0);
+        slot = SlotsTable.read(connection, file, index, true, 0).get(0);
       }
       return new IndexedEntry(index, slot.slot(), slot.entryAt(index));
     }

@@ -22,13 +22,6 @@ final class SlotsTable {
    * index. The first one always comes. Returns none if nothing is stored at this index or later.
    *
    * @param fromIndex at least 1
-   */
-  static List<EffectiveSlot> read(
-      Connection connection, BatchFile file, long fromIndex, long maxBytes) throws SQLException {
-    return read(connection, file, fromIndex, true, maxBytes);
-  }
-
-  /**
    * @param up whether newer slots follow, not older ones
    */
   static List<EffectiveSlot> read(

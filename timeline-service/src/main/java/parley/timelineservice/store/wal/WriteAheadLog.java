@@ -138,9 +138,7 @@ public final class WriteAheadLog implements AutoCloseable {
 
   private static ByteBuffer contents(WalFile walFile) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(walFile.size));
-    while (bytes.hasRemaining() && walFile.file.read(bytes, bytes.position()) >= 0) {
-      // Until all is there.
-    }
+    Folder.readAll(walFile.file, bytes, 0);
     return bytes.flip();
   }
 

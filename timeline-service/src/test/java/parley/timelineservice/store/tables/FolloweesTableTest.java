@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.store.ReplicaStorage;
 
+/** The table holds exactly the present follows, after any order of follows and unfollows. */
 class FolloweesTableTest {
 
   private static final int USERS = 3;
