@@ -47,12 +47,13 @@ public final class TextLinks {
 
   /**
    * Matches what ends an address: spaces, quotes, marks that turn the direction of writing, symbols
-   * such as emoji, Chinese and Japanese punctuation, and a word of such a script directly behind a
-   * Latin one. Begins with a quick test, which most characters of an address pass.
+   * such as emoji and arrows, an ellipsis, Chinese and Japanese punctuation, and a word of such a
+   * script directly behind a Latin one. Begins with a quick test, which most characters of an
+   * address pass.
    */
   private static final Pattern ADDRESS_END =
       Pattern.compile(
-          "(?![!#-;=?-~])(?:[\\s\\p{Z}<>\"\\u201C-\\u201E\\u2014\\u2015\\u200B\\u200E\\u200F\\u202A-\\u202E\\u2060-\\u2069\\uFEFF"
+          "(?![!#-;=?-~])(?:.\\uFE0F|[\\s\\p{Z}<>\"\\u201C-\\u201E\\u2014\\u2015\\u2026\\u2190-\\u21FF\\u200B\\u200E\\u200F\\u202A-\\u202E\\u2060-\\u2069\\uFEFF"
               + "\\p{So}\\u3001\\u3002\\u3008-\\u301F\\uFF01-\\uFF0F\\uFF1A-\\uFF20\\uFF3B-\\uFF40\\uFF5B-\\uFF64]"
               + "|(?<=[A-Za-z0-9])["
               + UNSPACED
@@ -268,6 +269,17 @@ public final class TextLinks {
     return in(tag, NOBODY).equals(List.of(new Link(0, tag, "")))
         ? Optional.of(tag(tag.substring(1)))
         : Optional.empty();
+  }
+
+  /**
+   * Reads a text with which a hashtag can begin, such as {@code 20} of {@code #2024年}. Returns the
+   * beginning of what {@link #tag} spells for such tags; empty if there can be none.
+   */
+  public static Optional<String> asTagBeginning(String written) {
+    // A further letter makes it a tag. It also keeps a Greek sigma from taking its final form.
+    return asTag(written + "a")
+        .map(tag -> tag.substring(0, tag.length() - 1))
+        .filter(beginning -> !beginning.isEmpty());
   }
 
   /**

@@ -27,6 +27,9 @@ record ForwardPage<T>(List<T> items, String next) {
    */
   static <T> CompletionStage<ForwardPage<T>> read(
       PageLinks pageLinks, ToLongFunction<T> id, Source<T> source) {
+    if (pageLinks.isBelowAll()) {
+      return CompletableFuture.completedStage(new ForwardPage<>(List.of(), ""));
+    }
     return pageLinks.first() > 0
         ? before(pageLinks, id, source, "", List.of())
         : find(source, pageLinks.limit(), pageLinks.token());

@@ -107,6 +107,7 @@ final class MissingFeatures {
           "header", "Profiles have no header picture here, only an avatar.",
           "languages", "You can't choose the languages in which you read a person.",
           "poll[options]", "Parley has no polls.",
+          "quoted_status_id", "Posts can't be quoted here. Write the post's address into yours.",
           "scheduled_at", "Posts can't be scheduled here.",
           "source[language]",
               "Parley can't keep a language for your posts. Choose it for each post.");

@@ -64,6 +64,11 @@ record PageLinks(AppRequest request, int limit) {
             .thenApply(all -> all.stream().skip(offset).limit(limit).toList());
   }
 
+  /** Returns whether the app wants the items below the id 0. No list has any. */
+  boolean isBelowAll() {
+    return request.value(OLDER).equals("0");
+  }
+
   /** Returns the page token that a link had in place of an id, for a {@link ForwardPage}. */
   String token() {
     String number = request.value(OLDER);

@@ -277,8 +277,8 @@ final class StatusEndpoints {
   }
 
   /**
-   * Refuses a visibility other than public, because more people would see the post than the user
-   * wants.
+   * Refuses a visibility other than public and unlisted, because more people would see the post
+   * than the user wants.
    */
   static void checkVisibility(AppRequest request) {
     String visibility = request.value("visibility");

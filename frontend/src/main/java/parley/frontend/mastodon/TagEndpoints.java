@@ -35,20 +35,30 @@ final class TagEndpoints {
    * posts are. The others are those of new posts, the most frequent first.
    */
   static CompletionStage<JsonArray> search(AppRequest request, PageLinks pageLinks) {
-    Optional<String> asked = TextLinks.asTag(request.value("q").strip());
+    String written = request.value("q").strip();
+    Optional<String> asked = TextLinks.asTagBeginning(written);
     if (asked.isEmpty()) {
       return CompletableFuture.completedStage(new JsonArray());
     }
-    String tag = asked.get();
+    String beginning = asked.get();
     CompletionStage<List<Post>> newest =
-        posts(request, SearchPostsRequest.newBuilder().setQuery("#" + tag).setPageSize(POSTS));
-    return posts(request, SearchPostsRequest.newBuilder().setTag(tag).setPageSize(1))
-        .thenCombine(newest, (exact, similar) -> found(tag, exact, similar))
+        posts(
+            request, SearchPostsRequest.newBuilder().setQuery("#" + beginning).setPageSize(POSTS));
+    return TextLinks.asTag(written)
+        .map(tag -> ifUsed(request, tag))
+        .orElseGet(() -> CompletableFuture.completedStage(List.of()))
+        .thenCombine(newest, (exact, similar) -> found(beginning, exact, similar))
         .thenCompose(
             tags ->
                 pageLinks.results(
                     (size, token) -> CompletableFuture.completedStage(new ForwardPage<>(tags, ""))))
         .thenApply(tags -> Json.array(tags.stream().map(request.entities()::tag).toList()));
+  }
+
+  /** Returns the tag if a post has it, or else an empty list. */
+  private static CompletionStage<List<String>> ifUsed(AppRequest request, String tag) {
+    return posts(request, SearchPostsRequest.newBuilder().setTag(tag).setPageSize(1))
+        .thenApply(found -> found.isEmpty() ? List.of() : List.of(tag));
   }
 
   private static CompletionStage<List<Post>> posts(
@@ -58,16 +68,16 @@ final class TagEndpoints {
         .thenApply(SearchPostsResponse::getPostsList);
   }
 
-  private static List<String> found(String tag, List<Post> exact, List<Post> similar) {
+  private static List<String> found(String beginning, List<String> exact, List<Post> similar) {
     Map<String, Long> uses =
         similar.stream()
             .flatMap(post -> post.getTagsList().stream())
-            .filter(each -> each.startsWith(tag) && !each.equals(tag))
+            .filter(each -> each.startsWith(beginning) && !exact.contains(each))
             .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     Stream<String> others =
         uses.entrySet().stream()
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
             .map(Map.Entry::getKey);
-    return Stream.concat(exact.isEmpty() ? Stream.empty() : Stream.of(tag), others).toList();
+    return Stream.concat(exact.stream(), others).toList();
   }
 }

@@ -11,7 +11,8 @@ const TAG_JOINER = String.raw`\u200C\u200D\xB7\u2027\u30FB\uFF65\u30A0\u301C\uFF
 const NAME_START = String.raw`(?<![\w@\uFF20/])[@\uFF20]`;
 
 const ADDRESS_END =
-  String.raw`[\s\p{Z}<>"\u201C-\u201E\u2014\u2015\u200B\u200E\u200F\u202A-\u202E\u2060-\u2069\uFEFF\p{So}` +
+  String.raw`[^!-~]\uFE0F|` +
+  String.raw`[\s\p{Z}<>"\u201C-\u201E\u2014\u2015\u2026\u2190-\u21FF\u200B\u200E\u200F\u202A-\u202E\u2060-\u2069\uFEFF\p{So}` +
   String.raw`\u3001\u3002\u3008-\u301F\uFF01-\uFF0F\uFF1A-\uFF20\uFF3B-\uFF40\uFF5B-\uFF64]` +
   String.raw`|(?<=[A-Za-z0-9])[${UNSPACED}]`;
 const ADDRESS = String.raw`[Hh][Tt]{2}[Pp][Ss]?:\/\/(?=[\p{L}\p{N}\[])(?:(?!${ADDRESS_END})[^])+`;

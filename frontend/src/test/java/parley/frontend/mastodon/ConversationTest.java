@@ -9,6 +9,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.BufferedReader;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -110,6 +112,7 @@ class ConversationTest extends MastodonTest {
     assertThat(pages(bob, "GET /api/v1/favourites?limit=2")).isEqualTo(posts);
     assertThat(ids(bob, "GET /api/v1/favourites?limit=2&min_id=" + posts.get(3)))
         .isEqualTo(posts.subList(1, 3));
+    assertThat(ids(bob, "GET /api/v1/favourites?max_id=0")).isEmpty();
   }
 
   @Test
@@ -246,6 +249,17 @@ class ConversationTest extends MastodonTest {
     assertThat(fieldsOfEach(second.get("hashtags"), "name")).containsExactly("teapot");
     assertThat(json("", "GET /api/v2/search?q=coffee").getAsJsonObject().get("hashtags"))
         .isEqualTo(new JsonArray());
+  }
+
+  /** These beginnings are no tags themselves, or are spelled otherwise at the end of a word. */
+  @ParameterizedTest
+  @CsvSource({"202, 2024年", "'#col·', col·laboració", "ΚΟΣ, κοσμος", "κοσμοσ, κοσμος"})
+  void aTagIsFoundByAnyBeginning(String typed, String tag) throws Exception {
+    post(alice, "#" + tag);
+    String search =
+        "GET /api/v2/search?type=hashtags&q=" + URLEncoder.encode(typed, StandardCharsets.UTF_8);
+    assertThat(fieldsOfEach(json("", search).getAsJsonObject().get("hashtags"), "name"))
+        .containsExactly(tag);
   }
 
   @Test

@@ -485,6 +485,7 @@ class MastodonApiTest extends MastodonTest {
           POST /api/v1/statuses?status=x&visibility=private    | 422 | cannot be private
           POST /api/v1/statuses?status=x&visibility=direct     | 422 | cannot be direct
           POST /api/v1/statuses?status=x&poll[options][]=a     | 422 | Parley has no polls.
+          POST /api/v1/statuses?status=x&quoted_status_id=1    | 422 | Posts can't be quoted here.
           POST /api/v1/statuses?status=x&scheduled_at=2030     | 422 | Posts can't be scheduled here.
           POST /api/v1/statuses                                | 422 | The post is empty
           POST /api/v1/statuses?status=                        | 422 | The post is empty

@@ -171,6 +171,18 @@ class MediaTest extends MastodonTest {
   }
 
   @Test
+  void aPictureIsHiddenWithoutAWarningIfTheAppSaysSo() throws Exception {
+    String picture = fields(upload(new Form().file("file", Photos.jpeg(9, 9))), "id");
+    String post =
+        fields(
+            json(alice, "POST /api/v1/statuses", "media_ids[]", picture, "sensitive", "true"),
+            "id");
+    JsonObject seen = json(bob, "GET /api/v1/statuses/" + post).getAsJsonObject();
+    assertThat(seen.get("sensitive").getAsBoolean()).isTrue();
+    assertThat(seen.get("spoiler_text").getAsString()).isEmpty();
+  }
+
+  @Test
   void whatCannotBeShownIsRefusedWithAReason() throws Exception {
     byte[] heic = "\0\0\0\u0018ftypheic".getBytes(StandardCharsets.UTF_8);
     HttpResponse<String> answer = send("POST /api/v1/media", new Form().file("file", heic));
