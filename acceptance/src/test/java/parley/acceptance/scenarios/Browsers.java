@@ -30,6 +30,10 @@ interface Browsers extends Scenario {
       return Math.min(left, top, innerWidth - right, innerHeight - bottom) > -1;
       """;
 
+  /** One pixel that is black, and then white. */
+  String MOVING_WEBP =
+      "UklGRoQAAABXRUJQVlA4WAoAAAACAAAAAAAAAAAAQU5JTQYAAAAAAAAAAABBTk1GJgAAAAAAAAAAAAAAAAAAAGQAAAJWUDhMDgAAAC8AAAAABxAR/Q9ERP8DQU5NRioAAAAAAAAAAAAAAAAAAABkAAAAVlA4TBEAAAAvAAAAAAfQ//73v/+BiOh/AAA=";
+
   /** A picture of one pixel, compressed without loss. */
   String DOT_WEBP = "UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==";
 
@@ -297,6 +301,49 @@ interface Browsers extends Scenario {
       lou.awaitFocus(".replies article");
       assertThat(lou.shown())
           .containsExactly("Who has the key?", "@kim I do. Ask @kim next time", "@lou Thanks");
+    }
+  }
+
+  /** A browser has six connections to a host, and keeps as many pages for its Back button. */
+  @Test
+  default void aPageThatIsLeftClosesItsConnectionAndGoesOnAfterBack() throws Exception {
+    try (ParleyClient client = ParleyClient.connect(hosts().frontends());
+        Outbox elsewhere = newUser(client, "wanderer");
+        Reader wanderer = Reader.open(hosts().web(1), PATIENCE)) {
+      wanderer.goTo("/login");
+      wanderer.run(
+          """
+          const send = fetch;
+          window.fetch = (address, options) => {
+            if (address.includes('/events')) {
+              sessionStorage.stream = 'open';
+              options.signal.onabort = () => (sessionStorage.stream = 'closed');
+            }
+            return send(address, options);
+          };
+          """);
+      wanderer.type("[name=name]", "wanderer");
+      wanderer.click("main form button");
+      wanderer.awaitShown("Live at");
+      wanderer.goTo("/api");
+      assertThat(wanderer.run("return sessionStorage.stream")).isEqualTo("closed");
+
+      post(elsewhere, List.of("meanwhile"));
+      wanderer.back();
+      wanderer.awaitRead(List.of("meanwhile"));
+    }
+  }
+
+  @Test
+  default void peopleAreToldBeforeTheyPostThatAPictureWillStandStill(@TempDir Path folder)
+      throws Exception {
+    Path moving = folder.resolve("moving.webp");
+    Files.write(moving, Base64.getDecoder().decode(MOVING_WEBP));
+    try (Reader kim = Reader.open(hosts().web(1), PATIENCE)) {
+      kim.signUp("animator", "a long password");
+      kim.goTo("/");
+      kim.type("[data-composer] [type=file]", moving.toString());
+      kim.awaitShown("It won\u2019t move");
     }
   }
 

@@ -281,7 +281,15 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
     clearTimeout(hiding);
     hiding = document.hidden && setTimeout(() => abort(), HIDDEN_MS);
   };
+  // Browsers keep the pages behind their Back button, with open connections and without timers. Six of them would take
+  // all connections to a host.
+  let back;
+  const onLeaving = () => {
+    back = new Promise(resolve => addEventListener('pageshow', resolve, { once: true }));
+    abort();
+  };
   document.addEventListener('visibilitychange', onVisibility);
+  addEventListener('pagehide', onLeaving);
 
   async function listen(base) {
     const controller = new AbortController();
@@ -323,7 +331,10 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
           continue;
         }
       }
-      if (document.hidden) {
+      if (back) {
+        await back;
+        back = undefined;
+      } else if (document.hidden) {
         await new Promise(resolve => document.addEventListener('visibilitychange', resolve, { once: true }));
       } else if (!stopped) {
         leave(base);
@@ -335,6 +346,7 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
     stopped = true;
     clearTimeout(hiding);
     document.removeEventListener('visibilitychange', onVisibility);
+    removeEventListener('pagehide', onLeaving);
     abort();
   };
 }
