@@ -8,11 +8,14 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
+/** The laboratory sees hosts only from outside, and its checks see only a history. */
 @AnalyzeClasses(packages = "parley.acceptance")
 class PackageRulesTest {
   @ArchTest
   static final ArchRule TESTS_SEE_CLIENTS_AND_PROCESSES_ONLY =
       noClasses()
+          .that()
+          .resideOutsideOfPackage("parley.acceptance.fake")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

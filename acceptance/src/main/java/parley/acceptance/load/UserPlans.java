@@ -19,6 +19,7 @@ import java.util.stream.LongStream;
 import java.util.zip.GZIPInputStream;
 import parley.acceptance.cluster.LocalCluster;
 import parley.client.traffic.RecordedMessage;
+import parley.common.terminal.Utf8Input;
 
 /** The users of the two loads: an even one that measures pauses, and a mixed one for campaigns. */
 public final class UserPlans {
@@ -97,7 +98,7 @@ public final class UserPlans {
   private static List<UserPlan> fromTrace(String name) {
     List<RecordedMessage> trace;
     try (InputStream text = new GZIPInputStream(UserPlans.class.getResourceAsStream(TRACE))) {
-      trace = RecordedMessage.readAll(text);
+      trace = RecordedMessage.readAll(Utf8Input.reader(text));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + TRACE + " of our own jar", e);
     }

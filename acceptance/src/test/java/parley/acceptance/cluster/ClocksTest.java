@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** The commands of a host read the clock that the laboratory gives this host. */
 class ClocksTest {
   private LabFolder folder;
 

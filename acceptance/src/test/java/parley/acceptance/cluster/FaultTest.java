@@ -8,6 +8,7 @@ import parley.acceptance.cluster.Fault.Kind;
 import parley.acceptance.cluster.Fault.Together;
 import parley.common.config.ProcessKind;
 
+/** A fault has a telling name, and knows whose clients it hits. */
 class FaultTest {
   @Test
   void namesSayWhatHappensWhere() {

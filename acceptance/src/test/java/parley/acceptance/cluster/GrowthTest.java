@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import parley.common.config.ProcessKind;
 
+/** Only resources that a process keeps count as growth. */
 class GrowthTest {
   private static final int HOST = 2;
   private static final long PID = 100;

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.Table;
 
+/** A report rounds its figures, and writes a table and a plot. */
 class ReportTest {
   @Test
   void figuresHaveThreeDigits() {

@@ -1,35 +1,25 @@
 package parley.acceptance.fake;
 
-import io.grpc.MethodDescriptor;
-import io.grpc.Server;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
-import io.grpc.stub.ServerCalls;
-import io.grpc.stub.StreamObserver;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import parley.acceptance.cluster.LocalCluster;
-import parley.acceptance.cluster.RawBytes;
-import parley.acceptance.cluster.StoredPost;
+import parley.acceptance.history.HostLog;
 import parley.client.ServerAddress;
-import parley.proto.hw2.Message;
-import parley.proto.hw2.MessengerServerGrpc;
-import parley.proto.hw2.Reply;
-import parley.proto.hw2.Request;
+import parley.client.v1.ParleyClient;
+import parley.frontend.fake.FakeCluster;
+import parley.log.Command;
 
-/**
- * Three "hosts" inside this process over one timeline, cheap enough to find out what the test's own
- * clients can do.
- */
-public final class FakeHosts implements AutoCloseable {
+/** Three real frontends over a store in memory, with a {@link Sabotage} in front of each user. */
+public final class FakeHosts {
   private static final int PORT = 3055;
 
-  private final FakeTimeline timeline;
-  private final Server[] frontends = new Server[LocalCluster.COUNT];
+  private final Sabotage sabotage;
+  private final FakeCluster cluster = new FakeCluster();
+  private final Map<Integer, SabotagedMessenger> messengers = new HashMap<>();
 
   /**
    * The beginning of their addresses. At 127.0.0.1, a connection could take the port of a frontend
@@ -37,116 +27,61 @@ public final class FakeHosts implements AutoCloseable {
    */
   private final String network;
 
-  private final Set<Chat> chats = ConcurrentHashMap.newKeySet();
-
-  public FakeHosts(FakeTimeline timeline) {
-    this.timeline = timeline;
+  public FakeHosts(Sabotage sabotage) throws IOException {
+    this.sabotage = sabotage;
     ThreadLocalRandom random = ThreadLocalRandom.current();
     network = "127.%d.%d.".formatted(random.nextInt(1, 255), random.nextInt(256));
-  }
-
-  public void start() throws IOException {
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
-      startFrontend(host);
+      start(host);
     }
   }
 
-  private void startFrontend(int host) throws IOException {
-    frontends[host - 1] =
-        NettyServerBuilder.forAddress(new InetSocketAddress(network + host, PORT))
-            .directExecutor()
-            .addService(service(host))
-            .build()
-            .start();
+  private void start(int host) throws IOException {
+    messengers.put(
+        host, new SabotagedMessenger(frontend(host), cluster.frontend(host).port(), sabotage));
   }
 
-  @Override
-  public void close() {
-    for (Server frontend : frontends) {
-      if (frontend != null) {
-        frontend.shutdownNow();
-      }
-    }
-  }
-
+  /** Returns the address for users of {@code hw2}. */
   public ServerAddress frontend(int host) {
     return new ServerAddress(network + host, PORT);
   }
 
+  /** Connects the library to the frontend of host 1. */
+  public ParleyClient library() {
+    return SabotagedLibrary.of(
+        ParleyClient.connect("127.0.0.1:" + cluster.frontend(1).port()), sabotage);
+  }
+
+  /** Ends a frontend, and starts a new one at the same address. */
   public void killFrontend(int host) throws IOException, InterruptedException {
-    // First, so that nobody who comes back is refused.
-    chats.stream().filter(chat -> chat.host == host).forEach(Chat::disconnect);
-    frontends[host - 1].shutdownNow().awaitTermination();
-    startFrontend(host);
+    // A frontend in this process ends slowly. Meanwhile it would defend the names of its users.
+    messengers.get(host).hideErrors();
+    cluster.stop(host);
+    await().until(() -> cluster.store().streamsThrough(0) < LocalCluster.COUNT);
+    messengers.get(host).stop();
+    start(host);
   }
 
-  public List<StoredPost> storedPosts(int host) {
-    return timeline.posts();
+  public boolean hasPosted(String author) {
+    return !cluster.store().posts(author).isEmpty();
   }
 
-  private ServerServiceDefinition service(int host) {
-    MethodDescriptor<Request, Reply> login = MessengerServerGrpc.getLoginMethod();
-    MethodDescriptor<Request, Reply> join = MessengerServerGrpc.getJoinMethod();
-    MethodDescriptor<byte[], byte[]> chat =
-        MessengerServerGrpc.getChatMethod().toBuilder(RawBytes.AS_THEY_ARE, RawBytes.AS_THEY_ARE)
-            .build();
-    return ServerServiceDefinition.builder(MessengerServerGrpc.SERVICE_NAME)
-        .addMethod(
-            login,
-            ServerCalls.asyncUnaryCall(
-                (request, answer) -> reply(answer, timeline.login(request.getUsername()))))
-        .addMethod(
-            join,
-            ServerCalls.asyncUnaryCall(
-                (request, answer) ->
-                    reply(answer, timeline.join(request.getUsername(), request.getArguments(0)))))
-        .addMethod(chat, ServerCalls.asyncBidiStreamingCall(reader -> new Chat(host, reader)))
-        .build();
-  }
-
-  private static void reply(StreamObserver<Reply> answer, String text) {
-    answer.onNext(Reply.newBuilder().setMsg(text).build());
-    answer.onCompleted();
-  }
-
-  private final class Chat implements StreamObserver<byte[]> {
-    private final int host;
-    private final StreamObserver<byte[]> reader;
-    private volatile String user;
-
-    Chat(int host, StreamObserver<byte[]> reader) {
-      this.host = host;
-      this.reader = reader;
-      chats.add(this);
-    }
-
-    void disconnect() {
-      if (user != null) {
-        timeline.disconnect(user, reader);
+  /** Returns all posts in the store. */
+  public HostLog log() {
+    HostLog log = new HostLog("host 1");
+    for (long index = 1; index <= cluster.store().index(); index++) {
+      if (cluster.store().command(index) instanceof Command.Post post) {
+        log.add(index, post.author(), post.text());
       }
     }
+    return log;
+  }
 
-    @Override
-    public void onNext(byte[] message) {
-      if (user == null) {
-        Message opening = FakeTimeline.parse(message);
-        user = opening.getUsername();
-        timeline.listen(user, reader);
-      } else {
-        timeline.post(message);
-      }
+  /** Ends everything. Fails if a frontend had to end before. */
+  public void stop() throws InterruptedException {
+    for (SabotagedMessenger messenger : messengers.values()) {
+      messenger.stop();
     }
-
-    @Override
-    public void onError(Throwable gone) {
-      disconnect();
-      chats.remove(this);
-    }
-
-    @Override
-    public void onCompleted() {
-      timeline.leave(user, reader);
-      chats.remove(this);
-    }
+    cluster.close();
   }
 }

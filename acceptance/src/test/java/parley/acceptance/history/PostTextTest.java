@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
+/** A text tells its number, unless it was altered. */
 class PostTextTest {
   @Test
   void textsTellTheirNumberAndKeepWithinTheLimit() {

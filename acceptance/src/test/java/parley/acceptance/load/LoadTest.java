@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,16 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
-import parley.acceptance.cluster.StoredPost;
 import parley.acceptance.fake.FakeHosts;
-import parley.acceptance.fake.FakeLibrary;
-import parley.acceptance.fake.FakeTimeline;
-import parley.acceptance.fake.FakeTimeline.Sabotage;
+import parley.acceptance.fake.Sabotage;
 import parley.acceptance.history.Event;
 import parley.acceptance.history.HistoryCheck;
 import parley.acceptance.history.HistoryCheck.Findings;
-import parley.acceptance.history.HostLog;
 import parley.acceptance.history.Verdict.Fault;
+import parley.client.v1.Post;
 
 /**
  * The load and the judgement of its history together, against hosts that do right, and against
@@ -49,7 +45,7 @@ class LoadTest {
 
   @Test
   void hostsThatDoRightPass() throws Exception {
-    Findings findings = run((reader, post) -> List.of(post), false);
+    Findings findings = run(Sabotage.NONE, false);
     assertThat(stalls).isEmpty();
     assertThat(findings.verdict().isClean()).as(findings.toString()).isTrue();
     assertThat(findings.deliveries()).isGreaterThan(DELIVERIES);
@@ -59,7 +55,7 @@ class LoadTest {
 
   @Test
   void usersOfAKilledFrontendGoOnElsewhereOrWhenItIsBack() throws Exception {
-    Findings findings = run((reader, post) -> List.of(post), true);
+    Findings findings = run(Sabotage.NONE, true);
     assertThat(stalls).isEmpty();
     assertThat(findings.verdict().isClean()).as(findings.toString()).isTrue();
     assertThat(findings.broken()).isPositive();
@@ -87,17 +83,13 @@ class LoadTest {
         once(
             victim,
             (reader, post) ->
-                List.of(
-                    FakeTimeline.parse(post).toBuilder()
-                        .setMsg(FakeTimeline.parse(post).getMsg() + "!")
-                        .build()
-                        .toByteArray())));
+                List.of(new Post(post.author(), post.text() + "!", post.time(), post.index()))));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {READER, LIBRARY_USER})
   void twoSwappedDeliveriesAreSeen(String victim) throws Exception {
-    Deque<byte[]> heldBack = new ArrayDeque<>();
+    Deque<Post> heldBack = new ArrayDeque<>();
     Sabotage holdOneBack =
         once(
             victim,
@@ -123,17 +115,21 @@ class LoadTest {
         acknowledging(
             index ->
                 CompletableFuture.completedFuture(
-                    posts.getAndIncrement() > 0 ? index : index + 1)));
+                    posts.getAndIncrement() > 0 ? index : index - 1)));
   }
 
   @Test
   void onePostThatTheLibraryFailsIsSeen() throws Exception {
+    AtomicInteger posts = new AtomicInteger();
     Findings findings =
         assertSeen(
             Fault.BROKEN,
             LIBRARY_USER,
             acknowledging(
-                index -> CompletableFuture.failedFuture(new IllegalStateException("no luck"))));
+                index ->
+                    posts.getAndIncrement() > 0
+                        ? CompletableFuture.completedFuture(index)
+                        : CompletableFuture.failedFuture(new IllegalStateException("no luck"))));
     assertThat(findings.verdict().examples())
         .anyMatch(example -> example.contains("post 0 failed") && example.contains("no luck"));
   }
@@ -187,7 +183,7 @@ class LoadTest {
   private static Sabotage acknowledging(LongFunction<CompletableFuture<Long>> spoil) {
     return new Sabotage() {
       @Override
-      public List<byte[]> deliver(String reader, byte[] post) {
+      public List<Post> deliver(String reader, Post post) {
         return List.of(post);
       }
 
@@ -210,14 +206,14 @@ class LoadTest {
 
   private Findings run(Sabotage sabotage, boolean withKill) throws Exception {
     Path file = folder.resolve("history.gz");
-    FakeTimeline timeline = new FakeTimeline(sabotage);
-    try (FakeHosts hosts = new FakeHosts(timeline)) {
-      hosts.start();
-      List<UserPlan> users = UserPlans.steady("", List.of(1, 2, 3), 2, 200, List.of());
-      try (Load load =
-          Load.start("", hosts::frontend, known -> FakeLibrary.over(timeline), users, file)) {
+    FakeHosts hosts = new FakeHosts(sabotage);
+    try {
+      List<UserPlan> users = UserPlans.steady("", List.of(1, 2, 3), 2, 100, List.of());
+      try (Load load = Load.start("", hosts::frontend, known -> hosts.library(), users, file)) {
         awaitMore(load, DELIVERIES);
-        progressWait.await("users of the library have posted", () -> havePosted(hosts));
+        progressWait.await(
+            "users of the library have posted",
+            () -> LIBRARY_USERS.stream().allMatch(hosts::hasPosted));
         if (withKill) {
           load.unreachable(2, true);
           hosts.killFrontend(2);
@@ -233,9 +229,9 @@ class LoadTest {
         progressWait.await("posts come through at every frontend", () -> allBeat(pulses(load)));
         stalls = load.finish(ending);
       }
-      HostLog log = new HostLog("host 1");
-      hosts.storedPosts(1).forEach(post -> log.add(post.index(), post.author(), post.text()));
-      return new HistoryCheck(20).check(HistoryFile.read(file), List.of(log));
+      return new HistoryCheck(20).check(HistoryFile.read(file), List.of(hosts.log()));
+    } finally {
+      hosts.stop();
     }
   }
 
@@ -245,13 +241,6 @@ class LoadTest {
 
   private static boolean allBeat(List<PauseMeter> pulses) {
     return pulses.stream().allMatch(pauseMeter -> pauseMeter.count() > 0);
-  }
-
-  private static boolean havePosted(FakeHosts hosts) {
-    return hosts.storedPosts(1).stream()
-        .map(StoredPost::author)
-        .collect(Collectors.toSet())
-        .containsAll(LIBRARY_USERS);
   }
 
   private void awaitMore(Load load, long deliveries) {

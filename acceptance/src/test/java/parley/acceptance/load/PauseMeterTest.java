@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** A meter assigns each pause and each delay to the right stretch of time. */
 @SuppressWarnings("ConstantOverflow") // as the clock that it is about
 class PauseMeterTest {
   // The nanosecond clock may be negative, and may run over.

@@ -10,6 +10,7 @@ import parley.acceptance.history.Event;
 import parley.client.v1.Post;
 import parley.proto.hw2.Message;
 
+/** The load recognises its own posts in each form, and notices any change. */
 class PostFactoryTest {
   @Test
   void livePostIsRecognised() {

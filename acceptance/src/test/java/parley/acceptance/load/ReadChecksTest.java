@@ -17,6 +17,7 @@ import parley.client.v1.Page;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.Post;
 
+/** A page that hides a known post, or is out of order, causes a complaint. */
 class ReadChecksTest {
   private final List<String> complaints = new ArrayList<>();
   private final Deque<CompletableFuture<List<Post>>> ownPosts = new ArrayDeque<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** The table of costs shows median and worst case, and judges them by the goals. */
 class CostTableTest {
   private static final double NONE = Double.NaN;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/** A fault finds the host that has the wanted role. */
 class HostRolesTest {
   @Test
   void standbyIsRatherOneWhosePeerFollows() {

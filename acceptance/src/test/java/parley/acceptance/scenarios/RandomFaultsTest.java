@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.Fault.Kind;
 
+/** Random faults keep their distance, reach every target, and repeat with their seed. */
 class RandomFaultsTest {
   private static final int MANY = 2_000;
   private static final OptionalInt NONE = OptionalInt.empty();

@@ -3,8 +3,6 @@ package parley.client.traffic;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,12 +31,6 @@ public record RecordedMessage(String sender, String receiver, double time) {
       raw.close();
       throw e;
     }
-  }
-
-  /** Reads all messages of a text in UTF-8, in their order. */
-  public static List<RecordedMessage> readAll(InputStream text) throws IOException {
-    return readAll(
-        new BufferedReader(new InputStreamReader(text, StandardCharsets.UTF_8.newDecoder())));
   }
 
   /**

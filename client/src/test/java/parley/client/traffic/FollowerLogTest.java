@@ -10,6 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import parley.client.v1.Post;
 
+/** A follower's log notices each post that is missing, doubled, out of order or not for it. */
 class FollowerLogTest {
 
   private static final String RUN = "run-1";

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import parley.client.traffic.Latencies.Bar;
 
+/** Latencies yield percentiles, and bars that hold every duration. */
 class LatenciesTest {
 
   private final Latencies latencies = new Latencies();

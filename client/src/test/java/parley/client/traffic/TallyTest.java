@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/** A tally waits for its count, and gives up when nothing is counted. */
 class TallyTest {
 
   private final Tally tally = new Tally();

@@ -153,6 +153,11 @@ public final class FakeCluster implements AutoCloseable {
     return frontends.computeIfAbsent(host, this::start);
   }
 
+  /** Ends a host's frontend. The next use of this host starts a new one. */
+  public void stop(int host) {
+    frontends.remove(host).close();
+  }
+
   /** Else every call to a frontend that has ended would wait for its deadline. */
   private Frontend living(int host) {
     checkThatAllLive();
