@@ -226,7 +226,7 @@ public final class Frontend implements AutoCloseable {
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());
-    server = new PublicServer(host, clients, connections, definitions);
+    server = new PublicServer(host, settings.clientAnswerMs(), clients, connections, definitions);
     try {
       server.listen(listen, InsecureServerCredentials.create());
       if (tls.clients().isPresent()) {

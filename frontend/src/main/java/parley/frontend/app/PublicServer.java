@@ -37,10 +37,8 @@ import parley.common.StrictRequests;
 
 /** Listens on the public ports for gRPC and HTTP. It adds gRPC's health and reflection services. */
 final class PublicServer implements AutoCloseable {
-  /** After the sum of both, gRPC notices a client with a pulled cable. */
+  /** After this time and {@link #answerMs}, gRPC notices a client with a pulled cable. */
   private static final int KEEP_ALIVE_S = 10;
-
-  private static final int KEEP_ALIVE_TIMEOUT_S = 5;
 
   /** A client that connects and sends nothing is disconnected after this time. */
   private static final int HANDSHAKE_S = 10;
@@ -66,6 +64,7 @@ final class PublicServer implements AutoCloseable {
           EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
 
   private final int host;
+  private final int answerMs;
   private final ClientMemory clients;
   private final ServerTransportFilter connections;
   private final List<Server> servers = new ArrayList<>();
@@ -76,14 +75,17 @@ final class PublicServer implements AutoCloseable {
   /**
    * Creates a server. Its health service answers "not serving" until {@link #setServing} is called.
    *
+   * @param answerMs how long a client may take to answer a ping
    * @param services the public interfaces
    */
   PublicServer(
       int host,
+      int answerMs,
       ClientMemory clients,
       ServerTransportFilter connections,
       List<ServerServiceDefinition> services) {
     this.host = host;
+    this.answerMs = answerMs;
     this.clients = clients;
     this.connections = connections;
     this.services = services;
@@ -117,7 +119,7 @@ final class PublicServer implements AutoCloseable {
             .flowControlWindow(WINDOW_BYTES)
             .handshakeTimeout(HANDSHAKE_S, TimeUnit.SECONDS)
             .keepAliveTime(KEEP_ALIVE_S, TimeUnit.SECONDS)
-            .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_S, TimeUnit.SECONDS)
+            .keepAliveTimeout(answerMs, TimeUnit.MILLISECONDS)
             .permitKeepAliveTime(KEEP_ALIVE_S / 2, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)
             .build();

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.frontend.call.EncodedMarshaller;
+import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.RawConnection;
 
 /** A client that makes the frontend hold too much loses its connection. Others notice nothing. */
@@ -89,6 +90,7 @@ class ClientMemoryTest {
     server =
         new PublicServer(
             1,
+            FakeCluster.CLIENT_ANSWER_MS,
             memory,
             new ServerTransportFilter() {},
             List.of(

@@ -128,8 +128,12 @@ class CrowdTest {
       await()
           .atMost(LONG)
           .pollInterval(PAUSE)
-          .until(() -> watches.stream().allMatch(each -> each.texts().contains("for all")));
-      assertThat(watches).noneMatch(WatchStream::hasEnded);
+          .until(
+              () ->
+                  watches.stream()
+                      .allMatch(each -> each.hasEnded() || each.texts().contains("for all")));
+      assertThat(watches.stream().filter(WatchStream::hasEnded).limit(3).map(WatchStream::end))
+          .isEmpty();
       assertThat(full.isAlive()).isTrue();
     } finally {
       clients.forEach(ParleyClient::close);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.RawHttp;
 import parley.frontend.https.Challenges;
 import parley.frontend.https.Port80;
@@ -45,7 +46,11 @@ class Port80Test {
   void start() throws IOException {
     server =
         new PublicServer(
-            1, ClientMemory.ofThisProcess(), new ServerTransportFilter() {}, List.of());
+            1,
+            FakeCluster.CLIENT_ANSWER_MS,
+            ClientMemory.ofThisProcess(),
+            new ServerTransportFilter() {},
+            List.of());
     listen(one, two);
     listen(two, one);
   }

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,12 @@ public final class FakeCluster implements AutoCloseable {
     Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
   }
 
+  /**
+   * The clients of tests share a few threads, which thousands of calls can keep from a ping for
+   * many seconds. No cable is pulled here, so frontends never take them for gone.
+   */
+  public static final int CLIENT_ANSWER_MS = 3_600_000;
+
   private static final String OPERATOR_KEY = "for-tests";
   private static final int CALLS_MEANWHILE = 100;
 
@@ -44,7 +51,7 @@ public final class FakeCluster implements AutoCloseable {
   private final List<String> ends = new CopyOnWriteArrayList<>();
 
   public FakeCluster() {
-    this(Settings.defaults());
+    this(settings(Map.of()));
   }
 
   private FakeCluster(Settings settings) {
@@ -62,7 +69,9 @@ public final class FakeCluster implements AutoCloseable {
   }
 
   /** The default settings but for some, by the names of their components. */
-  public static Settings settings(Map<String, Object> changed) {
+  public static Settings settings(Map<String, Object> own) {
+    Map<String, Object> changed = new HashMap<>(Map.of("clientAnswerMs", CLIENT_ANSWER_MS));
+    changed.putAll(own);
     RecordComponent[] components = Settings.class.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];
     Object[] values = new Object[components.length];

@@ -16,7 +16,6 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import parley.common.PictureFolder;
-import parley.common.config.Settings;
 import parley.frontend.app.Frontend;
 import parley.frontend.app.Tls;
 import parley.frontend.replicas.OwnHost;
@@ -72,7 +71,7 @@ public final class FrontendProcess implements AutoCloseable {
             addresses,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            Settings.defaults(),
+            FakeCluster.settings(Map.of()),
             new PictureFolder(Path.of("none")),
             "",
             Tls.NONE,

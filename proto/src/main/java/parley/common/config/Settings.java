@@ -53,6 +53,7 @@ import java.util.stream.Stream;
  * @param ownNamesOnly hw2.accounts=own: whether nobody may act as a user without a password
  * @param callWaitMs call.wait.ms: longest time that a call, or the opening of a stream, waits for a
  *     primary
+ * @param clientAnswerMs client.answer.ms: longest time that a gRPC client may take to answer a ping
  * @param timelineMemoryMb timeline.memory.mb: heap of the timeline service, which holds all users
  *     and follows in memory; 0 for a quarter of the machine's memory
  * @param picturesDiskFreeMb pictures.disk.free.mb: free space that pictures leave on a host's disk;
@@ -97,6 +98,7 @@ public record Settings(
     int historyPosts,
     boolean ownNamesOnly,
     int callWaitMs,
+    int clientAnswerMs,
     int timelineMemoryMb,
     int picturesDiskFreeMb,
     int heartbeatMs,
@@ -170,6 +172,7 @@ public record Settings(
             keys.number("history.posts", 20, 0, 500),
             keys.word("hw2.accounts", "open", "own").equals("own"),
             keys.number("call.wait.ms", 60_000, 1_000, 3_600_000),
+            keys.number("client.answer.ms", 5_000, 1_000, 3_600_000),
             keys.number("timeline.memory.mb", 0, 0, 1 << 20),
             keys.number("pictures.disk.free.mb", 0, 0, Integer.MAX_VALUE),
             keys.number("heartbeat.ms", 200, 20, 10_000),
