@@ -128,6 +128,12 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>parley</groupId>
+        <artifactId>parley-client</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
         <version>${protobuf.version}</version>

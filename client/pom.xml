@@ -12,10 +12,6 @@
   <artifactId>parley-client</artifactId>
   <name>Parley: client</name>
 
-  <properties>
-    <!-- Most of the tests wait for what happens after seconds. -->
-    <test.processes>4</test.processes>
-  </properties>
   <dependencies>
     <dependency>
       <groupId>parley</groupId>
@@ -108,11 +104,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-inprocess</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
@@ -121,6 +112,25 @@
 
   <build>
     <plugins>
+      <!-- The tests that need a timeline are in the module acceptance, and use the helpers here. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Maven looks for the jar even with -Dmaven.test.skip. -->
+              <skip>false</skip>
+              <excludes>
+                <exclude>logback-test.xml</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -12,9 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import parley.client.v1.FakeCluster;
-import parley.client.v1.FakeParley;
 
+/** Channels connect to frontends directly. */
 class ChannelsTest {
 
   private final ProxySelector before = ProxySelector.getDefault();
@@ -26,7 +25,7 @@ class ChannelsTest {
 
   @Test
   void aProxyInJavasSettingsIsNotAsked() throws Exception {
-    FakeParley missing = new FakeParley(new FakeCluster());
+    FrontendProxy missing = new FrontendProxy();
     missing.kill();
     ServerAddress proxy = missing.address();
     ProxySelector.setDefault(
@@ -42,7 +41,7 @@ class ChannelsTest {
             // The test sees it.
           }
         });
-    try (FakeParley frontend = new FakeParley(new FakeCluster());
+    try (FrontendProxy frontend = new FrontendProxy();
         HealthProbe probe = new HealthProbe(frontend.address(), Trust.ANYBODY)) {
       assertThat(probe.serving(Duration.ofSeconds(30)).join()).isTrue();
     }

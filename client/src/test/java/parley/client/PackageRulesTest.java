@@ -10,6 +10,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
 
+/** The library depends neither on the command line nor on its optional jars. */
 @AnalyzeClasses(packages = "parley.client", importOptions = DoNotIncludeTests.class)
 class PackageRulesTest {
 

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Addresses are read as people type them, and a wrong one is refused with the remedy. */
 class ServerAddressTest {
 
   @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.tls.ClusterKey;
 
+/** The client reads certificates as people save them, and refuses a file without a usable one. */
 class TrustTest {
 
   @TempDir private static Path folder;

@@ -20,15 +20,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.client.base.DaemonThreads;
-import parley.client.v1.FakeCluster;
-import parley.client.v1.FakeParley;
 
+/** The client tells people what answers at a port where they expect a frontend. */
 class WrongPortTest {
 
   @TempDir private static Path folder;
   private static TestCertificate certificate;
   private static Trust authority;
-  private static FakeParley withTls;
+  private static FrontendProxy withTls;
 
   private AutoCloseable server = () -> {};
 
@@ -36,7 +35,7 @@ class WrongPortTest {
   static void startWithTls() throws Exception {
     certificate = TestCertificate.in(folder);
     authority = Trust.in(certificate.pem());
-    withTls = new FakeParley(new FakeCluster(), TestCertificate.ADDRESS, certificate.forServer());
+    withTls = new FrontendProxy(TestCertificate.ADDRESS, certificate.forServer());
   }
 
   @AfterAll
@@ -53,9 +52,8 @@ class WrongPortTest {
     return WrongPort.explain(new ServerAddress("127.0.0.1", port), trust);
   }
 
-  private static FakeParley plaintext() {
-    return new FakeParley(
-        new FakeCluster(), TestCertificate.ADDRESS, InsecureServerCredentials.create());
+  private static FrontendProxy plaintext() {
+    return new FrontendProxy(TestCertificate.ADDRESS, InsecureServerCredentials.create());
   }
 
   private int start(HttpServer page) {
@@ -130,7 +128,7 @@ class WrongPortTest {
         .get()
         .asString()
         .contains("speaks TLS");
-    try (FakeParley plaintext = plaintext()) {
+    try (FrontendProxy plaintext = plaintext()) {
       assertThat(explain(plaintext.address().port(), authority))
           .get()
           .asString()
@@ -149,7 +147,7 @@ class WrongPortTest {
   @Test
   void aFrontendMayComeWhereOneAnswersOrNothingDoes() throws Exception {
     assertThat(explain(withTls.address().port(), authority)).isEmpty();
-    try (FakeParley frontend = plaintext()) {
+    try (FrontendProxy frontend = plaintext()) {
       assertThat(explain(frontend.address().port(), Trust.ANYBODY)).isEmpty();
       frontend.kill();
       assertThat(explain(frontend.address().port(), Trust.ANYBODY)).isEmpty();

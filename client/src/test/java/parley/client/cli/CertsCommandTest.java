@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.tls.ClusterKey;
 
+/** An operator makes the key for the hosts of a cluster once. */
 class CertsCommandTest {
   @TempDir Path conf;
 

@@ -87,7 +87,10 @@ public final class CommandRun {
 
   /** Returns the output line by line, without the times of posts. */
   List<String> lines() {
-    return out().lines().map(line -> line.replaceFirst("\\[[-\\d]+ [:\\d]+] ", "")).toList();
+    return out()
+        .lines()
+        .map(line -> line.replaceFirst("\\[([-\\d]+ [:\\d]+|no time)] ", ""))
+        .toList();
   }
 
   /** Asserts that the command ends with a status, and says why in one line with these words. */

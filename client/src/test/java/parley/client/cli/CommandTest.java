@@ -8,15 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
-import parley.client.v1.FakeCluster;
-import parley.client.v1.FakeParley;
+import parley.client.FrontendProxy;
 
-/** Runs commands against two frontends of a fake cluster. Each test has its own. */
+/** Runs commands against two proxies with no frontend behind them. Each test has its own. */
 abstract class CommandTest {
   @TempDir Path folder;
-  final FakeCluster cluster = new FakeCluster();
-  final FakeParley frontend = new FakeParley(cluster);
-  final FakeParley other = new FakeParley(cluster);
+  final FrontendProxy frontend = new FrontendProxy();
+  final FrontendProxy other = new FrontendProxy();
   final String servers = frontend.address() + "," + other.address();
 
   @AfterEach
@@ -53,11 +51,6 @@ abstract class CommandTest {
     CommandRun run = run(typed);
     assertThat(run.exitCode()).as(run.err()).isZero();
     return run.lines();
-  }
-
-  /** Returns the frontend through which a command watches a timeline. */
-  final FakeParley used() {
-    return frontend.calls().contains("WatchHomeTimeline") ? frontend : other;
   }
 
   /** Names the servers right behind the command. In some commands, later words are text. */

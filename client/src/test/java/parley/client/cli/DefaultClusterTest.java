@@ -6,22 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import parley.client.cli.shared.DefaultCluster;
 import parley.client.cli.shared.TlsOption;
 import parley.common.config.ConfigException;
 
-class DefaultClusterTest extends CommandTest {
+/** Without {@code --server}, the environment or the installation names the frontends. */
+class DefaultClusterTest {
 
   private static final String LOCAL = "127.0.0.1:3055,127.0.0.2:3055,127.0.0.3:3055";
 
-  private final String homeBefore = System.getProperty("parley.home", "");
-
-  @AfterEach
-  void restoreHome() {
-    System.setProperty("parley.home", homeBefore);
-  }
+  @TempDir private Path folder;
 
   private void configure(String zooCfg, String parleyConf) throws IOException {
     // As the Debian package has it.
@@ -65,19 +61,5 @@ class DefaultClusterTest extends CommandTest {
   void aConfigurationThatCannotBeUsedIsNotPassedOver() throws IOException {
     configure("server.1=127.7.7.7\n", "");
     assertThatThrownBy(() -> frontends("")).hasMessageContaining("server.1");
-  }
-
-  @Test
-  void allCommandsSpeakWithIt() throws Exception {
-    configure(
-        "server.1=%s:2888:3888\n".formatted(frontend.address().host()),
-        "frontend.port=%d\n".formatted(frontend.address().port()));
-    System.setProperty("parley.home", folder.toString());
-    assertThat(CommandRun.of("post", "--create", "ann", "hello").exitCode()).isZero();
-    assertThat(cluster.texts("ann")).containsExactly("hello");
-    assertThat(CommandRun.of("users").out()).isEqualTo("ann\n");
-    assertThat(CommandRun.of("wait").exitCode()).isZero();
-    assertThat(CommandRun.of("check").out()).startsWith("PARLEY").contains("of 1 hosts");
-    assertThat(CommandRun.of("status").out()).contains(frontend.address().host());
   }
 }

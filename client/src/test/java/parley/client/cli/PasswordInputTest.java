@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import parley.client.cli.shared.UserError;
 
+/** A piped password is the same however an editor saved it. */
 class PasswordInputTest {
 
   private final InputStream before = System.in;

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.client.ServerAddress;
 
+/** An entry of the registry gives an address, or the client leaves it out. */
 class RegistryEntryTest {
 
   @Test

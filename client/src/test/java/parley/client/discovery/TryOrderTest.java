@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import parley.client.ServerAddress;
 
+/** Channels spread evenly over the frontends, and each keeps its own order of them. */
 class TryOrderTest {
   private static final int CHANNELS = 6_000;
   private static final List<FrontendAddress> THREE =

@@ -3,11 +3,16 @@ package parley.client.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.MoreCollectors;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.stub.MetadataUtils;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -24,11 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.client.FrontendProxy;
 import parley.client.ServerAddress;
-import parley.client.v1.FakeCluster;
-import parley.client.v1.FakeParley;
-import parley.proto.v1.ListUsersRequest;
-import parley.proto.v1.ParleyGrpc;
 
 /** Plain gRPC channels that know a target and nothing else. */
 class ZkNameResolverTest {
@@ -37,8 +40,7 @@ class ZkNameResolverTest {
       Pattern.compile("parley-discovery|Curator|SendThread|EventThread");
 
   @TempDir private Path folder;
-  private final FakeCluster cluster = new FakeCluster();
-  private final Map<Integer, FakeParley> frontends = new HashMap<>();
+  private final Map<Integer, FrontendProxy> frontends = new HashMap<>();
   private final List<ManagedChannel> channels = new ArrayList<>();
   private TestRegistry registry;
 
@@ -50,7 +52,7 @@ class ZkNameResolverTest {
   @AfterEach
   void clean() {
     channels.forEach(ManagedChannel::shutdownNow);
-    frontends.values().forEach(FakeParley::close);
+    frontends.values().forEach(FrontendProxy::close);
     registry.close();
   }
 
@@ -84,7 +86,7 @@ class ZkNameResolverTest {
   void asksWhicheverZooKeeperAnswers() throws Exception {
     registry.start();
     startFrontend(1);
-    FakeParley missing = new FakeParley(cluster);
+    FrontendProxy missing = new FrontendProxy();
     missing.kill();
     String working = registry.address();
     for (String servers :
@@ -145,7 +147,7 @@ class ZkNameResolverTest {
     assertThat(answering(before.keySet())).containsExactlyElementsOf(before.values());
 
     unregisterAll();
-    for (FakeParley frontend : frontends.values()) {
+    for (FrontendProxy frontend : frontends.values()) {
       frontend.kill();
     }
     for (int host = 1; host <= 3; host++) {
@@ -175,7 +177,7 @@ class ZkNameResolverTest {
     registry.register(1, new ServerAddress("no-such-host.invalid", 3055));
     awaitFailure(channel, "resolved here: no-such-host.invalid:3055");
 
-    FakeParley local = new FakeParley(cluster, "127.0.0.1", InsecureServerCredentials.create());
+    FrontendProxy local = new FrontendProxy("127.0.0.1", InsecureServerCredentials.create());
     frontends.put(2, local);
     registry.register(2, new ServerAddress("localhost", local.address().port()));
     assertThat(answering(channel)).isEqualTo(2);
@@ -227,7 +229,7 @@ class ZkNameResolverTest {
   }
 
   private void startFrontend(int host) throws Exception {
-    frontends.put(host, new FakeParley(cluster));
+    frontends.put(host, new FrontendProxy());
     registry.register(host, frontends.get(host).address());
   }
 
@@ -250,24 +252,24 @@ class ZkNameResolverTest {
 
   /** Waits until a call on this channel is answered, and returns the host that did it. */
   private int answering(ManagedChannel channel) {
-    Map<Integer, Integer> before = new HashMap<>();
-    frontends.forEach((host, frontend) -> before.put(host, frontend.calls().size()));
-    ParleyGrpc.newBlockingStub(channel)
+    AtomicReference<Metadata> headers = new AtomicReference<>();
+    stub(channel)
         .withWaitForReady()
-        .withDeadlineAfter(CALL_S, TimeUnit.SECONDS)
-        .listUsers(ListUsersRequest.getDefaultInstance());
-    List<Integer> answered =
-        frontends.keySet().stream()
-            .filter(host -> frontends.get(host).calls().size() > before.get(host))
-            .toList();
-    assertThat(answered).hasSize(1);
-    return answered.get(0);
+        .withInterceptors(
+            MetadataUtils.newCaptureMetadataInterceptor(headers, new AtomicReference<>()))
+        .check(HealthCheckRequest.getDefaultInstance());
+    String name = headers.get().get(FrontendProxy.HOST);
+    return frontends.keySet().stream()
+        .filter(host -> frontends.get(host).name().equals(name))
+        .collect(MoreCollectors.onlyElement());
   }
 
   private static void call(ManagedChannel channel) {
-    ParleyGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(CALL_S, TimeUnit.SECONDS)
-        .listUsers(ListUsersRequest.getDefaultInstance());
+    stub(channel).check(HealthCheckRequest.getDefaultInstance());
+  }
+
+  private static HealthGrpc.HealthBlockingStub stub(ManagedChannel channel) {
+    return HealthGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_S, TimeUnit.SECONDS);
   }
 
   private static ConditionFactory eventually() {

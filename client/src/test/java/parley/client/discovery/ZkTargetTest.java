@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.client.ServerAddress;
 
+/** A {@code zk:} target names ZooKeeper's servers and a path, or is refused with an example. */
 class ZkTargetTest {
 
   @ParameterizedTest

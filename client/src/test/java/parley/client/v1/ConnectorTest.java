@@ -3,13 +3,17 @@ package parley.client.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import parley.client.FrontendProxy;
 
 /** A client's one connection while frontends lose and find their primary. */
 @Timeout(60)
@@ -24,13 +28,16 @@ class ConnectorTest {
   private static final long NEVER = 600_000;
 
   private final Loop loop = new Loop();
-  @AutoClose private final FakeFrontends frontends = new FakeFrontends();
-  private final List<FakeParley> servers = frontends.servers();
-  private final FakeParley first = servers.get(0);
-  private final FakeParley second = servers.get(1);
-  private final FakeParley third = servers.get(2);
+  @AutoClose private final FrontendProxy first = new FrontendProxy();
+  @AutoClose private final FrontendProxy second = new FrontendProxy();
+  @AutoClose private final FrontendProxy third = new FrontendProxy();
   private final List<ConnectionEvent> events = new CopyOnWriteArrayList<>();
   private Connector connector;
+
+  @BeforeAll
+  static void waitLongEnoughForABusyMachine() {
+    Awaitility.setDefaultTimeout(Duration.ofSeconds(40));
+  }
 
   @BeforeEach
   void letOnlyTheFirstServe() {
@@ -52,7 +59,7 @@ class ConnectorTest {
     connector =
         new Connector(
             loop,
-            new KnownFrontends(servers.stream().map(FakeParley::address).toList()),
+            new KnownFrontends(List.of(first.address(), second.address(), third.address())),
             new FrontendRace.Timing(NEVER, graceMs, NEVER),
             Connector.backoff(),
             ClientOptions.DEFAULT,

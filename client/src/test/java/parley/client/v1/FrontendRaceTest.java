@@ -3,15 +3,19 @@ package parley.client.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import parley.client.FrontendProxy;
 import parley.client.ServerAddress;
 
 /** A search among frontends of which some do not serve yet. */
@@ -29,9 +33,8 @@ class FrontendRaceTest {
   private static final String ROUND_OVER = "the round is over";
 
   private final Loop loop = new Loop();
-  @AutoClose private final FakeFrontends frontends = new FakeFrontends();
-  private final FakeParley first = frontends.servers().get(0);
-  private final FakeParley second = frontends.servers().get(1);
+  @AutoClose private final FrontendProxy first = new FrontendProxy();
+  @AutoClose private final FrontendProxy second = new FrontendProxy();
 
   /** All reports of the search: a frontend that was found, the end of a round, or a failure. */
   private final BlockingQueue<Object> told = new LinkedBlockingQueue<>();
@@ -57,13 +60,18 @@ class FrontendRaceTest {
         }
       };
 
+  @BeforeAll
+  static void waitLongEnoughForABusyMachine() {
+    Awaitility.setDefaultTimeout(Duration.ofSeconds(40));
+  }
+
   @AfterEach
   void stop() {
     loop.execute(() -> frontendRace.close());
     loop.close();
   }
 
-  private void search(FrontendRace.Timing timing, boolean oneInUse, FakeParley... among) {
+  private void search(FrontendRace.Timing timing, boolean oneInUse, FrontendProxy... among) {
     loop.execute(
         () -> {
           frontendRace =
@@ -78,16 +86,16 @@ class FrontendRaceTest {
         });
   }
 
-  private void searchWithTime(FakeParley... among) {
+  private void searchWithTime(FrontendProxy... among) {
     search(new FrontendRace.Timing(NEVER, NEVER, NEVER), false, among);
   }
 
-  private static List<ServerAddress> addresses(FakeParley... servers) {
-    return Stream.of(servers).map(FakeParley::address).toList();
+  private static List<ServerAddress> addresses(FrontendProxy... servers) {
+    return Stream.of(servers).map(FrontendProxy::address).toList();
   }
 
-  private void awaitConnections(int each, FakeParley... servers) {
-    for (FakeParley server : servers) {
+  private void awaitConnections(int each, FrontendProxy... servers) {
+    for (FrontendProxy server : servers) {
       await().until(() -> server.connections() == each);
     }
   }

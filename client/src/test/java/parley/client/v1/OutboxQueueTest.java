@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/** An outbox numbers its posts so that each is committed once and in order, whatever breaks. */
 class OutboxQueueTest {
 
   private final OutboxQueue queue = new OutboxQueue();

@@ -41,7 +41,9 @@ public final class FakeCluster implements AutoCloseable {
    */
   public static final int CLIENT_ANSWER_MS = 3_600_000;
 
-  private static final String OPERATOR_KEY = "for-tests";
+  /** The key with which all frontends know an operator. */
+  public static final String OPERATOR_KEY = "for-tests";
+
   private static final int CALLS_MEANWHILE = 100;
 
   private final Settings settings;

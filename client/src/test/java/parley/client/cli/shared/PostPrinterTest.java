@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import parley.client.v1.Post;
 
+/** A printed post shows its time, author and text, and never drives the terminal. */
 class PostPrinterTest {
 
   private static final Instant TIME = Instant.parse("2026-03-01T10:20:30Z");

@@ -12,6 +12,7 @@ import java.io.Writer;
 import org.junit.jupiter.api.Test;
 import parley.client.cli.shared.LineQueue;
 
+/** The shell reads lines from an input that is no terminal. */
 class PipedLinesTest {
 
   private final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());

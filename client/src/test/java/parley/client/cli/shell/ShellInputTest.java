@@ -7,6 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.client.v1.Reaction;
 
+/** The shell tells commands from posts, and says what is wrong with a line. */
 class ShellInputTest {
 
   @Test

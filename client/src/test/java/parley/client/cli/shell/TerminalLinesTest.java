@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.client.cli.CommandRun;
 
+/** People type and paste lines at a terminal while posts arrive. */
 class TerminalLinesTest {
 
   private static final String CTRL_C = "\u0003";

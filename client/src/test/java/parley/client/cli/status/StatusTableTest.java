@@ -15,6 +15,7 @@ import parley.client.ClusterStatus.Replica;
 import parley.client.ServerAddress;
 import parley.client.cli.shared.Style;
 
+/** The state of a cluster is a table for people, and JSON for programs. */
 class StatusTableTest {
 
   private static final Replica PRIMARY =

@@ -1,19 +1,26 @@
-package parley.client.v1;
+package parley.client;
 
 import static io.grpc.Metadata.ASCII_STRING_MARSHALLER;
 
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import io.grpc.Attributes;
-import io.grpc.Context;
-import io.grpc.Contexts;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -28,20 +35,28 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import parley.client.ServerAddress;
+import parley.client.v1.ConnectionEvent;
+import parley.proto.v1.ParleyGrpc;
 
 /**
- * Serves a {@link FakeCluster} through a real gRPC server on this machine. Tests can kill it, hang
- * it, and let it lose answers. Several of them may share one cluster. Thread-safe; one thread runs
- * all calls.
+ * Stands in front of a frontend, so that tests can kill it, hang it, and let it lose answers. It
+ * passes all messages of parley.v1 on unread, and answers only questions about its health itself.
+ * Tests of connections need no frontend behind it.
+ *
+ * <p>Thread-safe; one thread runs all calls.
  */
-public final class FakeParley implements AutoCloseable {
+public final class FrontendProxy implements AutoCloseable {
+
+  /** The header in which a frontend names its host. */
+  public static final Metadata.Key<String> HOST =
+      Metadata.Key.of("parley-host", ASCII_STRING_MARSHALLER);
 
   private static final long END_S = 20;
 
@@ -49,31 +64,33 @@ public final class FakeParley implements AutoCloseable {
   // at once. NIO waits for the thread's next select, and a restart would find the port taken.
   private static final EventLoopGroup THREADS =
       new MultiThreadIoEventLoopGroup(
-          1, new DefaultThreadFactory("fake-parley-io", true), EpollIoHandler.newFactory());
+          1, new DefaultThreadFactory("frontend-proxy-io", true), EpollIoHandler.newFactory());
 
   private final Gate gate = new Gate();
-  private final FakeParleyService service;
   private final HealthStatusManager health = new HealthStatusManager();
   private final AtomicInteger connections = new AtomicInteger();
   private final AtomicInteger connectionsEver = new AtomicInteger();
+  private final AtomicInteger answers = new AtomicInteger();
+  private final List<String> calls = new CopyOnWriteArrayList<>();
+  private final List<Long> refusedAt = new CopyOnWriteArrayList<>();
+  private final Multiset<MethodDescriptor<?, ?>> answersToLose = ConcurrentHashMultiset.create();
+  private final Set<PassedCall<?, ?>> open = ConcurrentHashMap.newKeySet();
 
   private final String host;
   private final int port;
-  private final List<Long> refusedAt = new CopyOnWriteArrayList<>();
-  private volatile Status refusal = Status.OK;
-  private volatile String operatorKey = "";
-  private Server server;
-
   private final ServerCredentials credentials;
+  private Server server;
+  private volatile Optional<ManagedChannel> behind = Optional.empty();
+  private volatile Status refusal = Status.UNIMPLEMENTED;
+  private volatile boolean dropsAcknowledgements;
 
   /** Begins to serve in plaintext, at an address of its own. */
-  public FakeParley(FakeCluster cluster) {
-    this(cluster, ownHost(), InsecureServerCredentials.create());
+  public FrontendProxy() {
+    this(ownHost(), InsecureServerCredentials.create());
   }
 
   /** Begins to serve at a free port. */
-  public FakeParley(FakeCluster cluster, String host, ServerCredentials credentials) {
-    service = new FakeParleyService(cluster, cluster.addHost(host), gate);
+  public FrontendProxy(String host, ServerCredentials credentials) {
     this.host = host;
     this.credentials = credentials;
     serving(true);
@@ -88,14 +105,15 @@ public final class FakeParley implements AutoCloseable {
   }
 
   private Server start(int port) {
+    var parley = ServerServiceDefinition.builder(ParleyGrpc.SERVICE_NAME);
+    ParleyGrpc.getServiceDescriptor().getMethods().forEach(method -> add(parley, method));
     try {
       return NettyServerBuilder.forAddress(new InetSocketAddress(host, port), credentials)
           .channelType(EpollServerSocketChannel.class)
           .bossEventLoopGroup(THREADS)
           .workerEventLoopGroup(THREADS)
           .executor(gate)
-          .addService(
-              ServerInterceptors.intercept(service.definition(), new Refusing(), new Identifying()))
+          .addService(parley.build())
           .addService(ServerInterceptors.intercept(health.getHealthService(), new Named()))
           .addTransportFilter(new Counting())
           .permitKeepAliveTime(1, TimeUnit.SECONDS)
@@ -107,19 +125,45 @@ public final class FakeParley implements AutoCloseable {
     }
   }
 
+  private <Q, A> void add(ServerServiceDefinition.Builder service, MethodDescriptor<Q, A> method) {
+    service.addMethod(
+        method,
+        (call, headers) -> {
+          Status status = refusal;
+          if (status.isOk()) {
+            calls.add(method.getBareMethodName());
+            return new PassedCall<>(call).start(headers);
+          }
+          refusedAt.add(System.nanoTime());
+          call.close(status, new Metadata());
+          return new ServerCall.Listener<>() {};
+        });
+  }
+
+  /** Passes calls to the frontend at this port of 127.0.0.1. Until then it knows no call. */
+  public void passTo(int frontendPort) {
+    behind =
+        Optional.of(
+            Grpc.newChannelBuilderForAddress(
+                    "127.0.0.1", frontendPort, InsecureChannelCredentials.create())
+                .executor(gate)
+                .build());
+    refusal = Status.OK;
+  }
+
   /** Returns the address, also after {@link #kill}. */
   public ServerAddress address() {
     return new ServerAddress(host, port);
   }
 
   /** Returns the event of a client that has connected to it. */
-  ConnectionEvent.Connected connected(boolean again) {
+  public ConnectionEvent.Connected connected(boolean again) {
     return new ConnectionEvent.Connected(address(), Optional.of(name()), again);
   }
 
   /** Returns the name of its host. */
   public String name() {
-    return "host-of-" + port;
+    return "host-at-" + host + "-" + port;
   }
 
   /** Sets the answer of its health service. */
@@ -135,6 +179,7 @@ public final class FakeParley implements AutoCloseable {
     }
     gate.drop();
     gate.goOn();
+    breakCalls();
   }
 
   /** Serves again after {@link #kill}, at the same port, with the same health. */
@@ -157,37 +202,35 @@ public final class FakeParley implements AutoCloseable {
     refusal = status;
   }
 
-  /** Sets the operator's key. Other frontends do not know it. */
-  public void operatorKey(String key) {
-    operatorKey = key;
-  }
-
   /** Returns the times of all refused calls, by the monotonic clock, in order. */
   public List<Long> refusedAt() {
     return refusedAt;
   }
 
-  /**
-   * Does not acknowledge the next posts of StreamPosts. Ends the stream after the last of them, as
-   * if the connection had broken.
-   */
-  public void dropAcknowledgements(int posts) {
-    service.dropAcknowledgements(posts);
+  /** Sets whether the answers of StreamPosts vanish, while their streams stay open. */
+  public void dropAcknowledgements(boolean drops) {
+    dropsAcknowledgements = drops;
   }
 
-  /** Executes the next unary calls, but answers UNAVAILABLE. */
-  public void loseAnswers(int calls) {
-    service.loseAnswers(calls);
+  /** Loses the next answers of a method. Each ends its call as a broken connection does. */
+  public void loseAnswers(MethodDescriptor<?, ?> method, int count) {
+    answersToLose.setCount(method, count);
   }
 
-  /** Ends all open streams. */
-  public void breakStreams(Status status) {
-    service.breakStreams(status);
+  /** Ends all open calls as a broken connection does. */
+  public void breakCalls() {
+    List<PassedCall<?, ?>> broken = List.copyOf(open);
+    gate.execute(() -> broken.forEach(PassedCall::breakOff));
   }
 
-  /** Returns the names of all called methods in order, without those of the health service. */
+  /** Returns the names of the methods of all passed calls, in order. */
   public List<String> calls() {
-    return service.calls();
+    return calls;
+  }
+
+  /** Returns how many answers it has passed to clients. */
+  public int answers() {
+    return answers.get();
   }
 
   /** Returns how many connections are open. */
@@ -203,39 +246,76 @@ public final class FakeParley implements AutoCloseable {
   @Override
   public void close() {
     server.shutdownNow();
+    behind.ifPresent(ManagedChannel::shutdownNow);
     gate.close();
   }
 
-  /** Refuses calls before they reach the service. */
-  private final class Refusing implements ServerInterceptor {
-    @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(
-        ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-      Status status = refusal;
-      if (status.isOk()) {
-        return next.startCall(call, headers);
-      }
-      refusedAt.add(System.nanoTime());
-      call.close(status, new Metadata());
-      return new ServerCall.Listener<>() {};
-    }
-  }
+  /** Joins a client's call with its copy at the frontend. Neither side waits for the other. */
+  private final class PassedCall<Q, A> extends ClientCall.Listener<A> {
+    private final ServerCall<Q, A> client;
+    private final MethodDescriptor<Q, A> method;
+    private final ClientCall<Q, A> frontend;
 
-  /** Passes the caller's authorization to the service. */
-  private final class Identifying implements ServerInterceptor {
+    PassedCall(ServerCall<Q, A> client) {
+      this.client = client;
+      this.method = client.getMethodDescriptor();
+      this.frontend = behind.orElseThrow().newCall(method, CallOptions.DEFAULT);
+    }
+
+    ServerCall.Listener<Q> start(Metadata headers) {
+      open.add(this);
+      frontend.start(this, headers);
+      frontend.request(Integer.MAX_VALUE);
+      client.request(Integer.MAX_VALUE);
+      // If the client cancels, gRPC's context cancels the copy.
+      return new ServerCall.Listener<>() {
+        @Override
+        public void onMessage(Q request) {
+          ifOpen(() -> frontend.sendMessage(request));
+        }
+
+        @Override
+        public void onHalfClose() {
+          ifOpen(frontend::halfClose);
+        }
+      };
+    }
+
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(
-        ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-      String shown =
-          Objects.requireNonNullElse(
-              headers.get(Metadata.Key.of("authorization", ASCII_STRING_MARSHALLER)), "");
-      boolean operator = !operatorKey.isEmpty() && shown.equals("Operator " + operatorKey);
-      return Contexts.interceptCall(
-          Context.current()
-              .withValue(FakeParleyService.CALLER, operator ? FakeAccounts.OPERATOR : shown),
-          call,
-          headers,
-          next);
+    public void onHeaders(Metadata headers) {
+      ifOpen(() -> client.sendHeaders(headers));
+    }
+
+    @Override
+    public void onMessage(A answer) {
+      ifOpen(() -> pass(answer));
+    }
+
+    private void pass(A answer) {
+      if (answersToLose.remove(method)) {
+        breakOff();
+      } else if (!(dropsAcknowledgements && method.equals(ParleyGrpc.getStreamPostsMethod()))) {
+        client.sendMessage(answer);
+        answers.incrementAndGet();
+      }
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      if (open.remove(this)) {
+        client.close(status, trailers);
+      }
+    }
+
+    void breakOff() {
+      onClose(Status.UNAVAILABLE.withDescription("the test broke the call"), new Metadata());
+      frontend.cancel("the test broke the call", null);
+    }
+
+    private void ifOpen(Runnable step) {
+      if (open.contains(this)) {
+        step.run();
+      }
     }
   }
 
@@ -248,7 +328,7 @@ public final class FakeParley implements AutoCloseable {
           new SimpleForwardingServerCall<>(call) {
             @Override
             public void sendHeaders(Metadata answer) {
-              answer.put(Metadata.Key.of("parley-host", ASCII_STRING_MARSHALLER), name());
+              answer.put(HOST, name());
               super.sendHeaders(answer);
             }
           },

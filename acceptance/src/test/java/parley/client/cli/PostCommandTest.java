@@ -21,14 +21,15 @@ import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
+import parley.proto.v1.ParleyGrpc;
 
 /** Posts are made as typed and exactly once, and are removed by their indexes. */
-class PostCommandTest extends CommandTest {
+class PostCommandTest extends ClusterCommandTest {
   private static final String TOO_LONG = "x".repeat(4_097);
 
   @BeforeEach
   void addAuthor() {
-    cluster.addUsers("alice");
+    store.createUsers("alice");
   }
 
   @Test
@@ -71,7 +72,7 @@ class PostCommandTest extends CommandTest {
 
   @Test
   void textBehindTheAuthorIsPostedAsTyped() throws IOException {
-    cluster.addUsers("@bob");
+    store.createUsers("@bob");
     String file = "@" + Files.writeString(folder.resolve("file"), "secret");
     List<String> text =
         List.of("use", "--json", "-h", "", "--create", file, "--", "\"for\"", "-", "post");
@@ -162,15 +163,15 @@ class PostCommandTest extends CommandTest {
 
   @Test
   void goesOnAtAnotherFrontendWithoutDoublingAPost() {
-    frontend.dropAcknowledgements(1);
-    other.dropAcknowledgements(1);
+    frontend.loseAnswers(ParleyGrpc.getStreamPostsMethod(), 1);
+    other.loseAnswers(ParleyGrpc.getStreamPostsMethod(), 1);
     lines("post alice once");
     assertThat(cluster.texts("alice")).containsExactly("once");
   }
 
   @Test
   void ctrlCEndsAWaitForLostAcknowledgements() {
-    frontend.dropAcknowledgements(Integer.MAX_VALUE);
+    frontend.dropAcknowledgements(true);
     CommandRun run = start("post", "--server", frontend.address().toString(), "alice", "hello");
     CommandRun.soon().until(() -> !cluster.texts("alice").isEmpty());
     run.pressCtrlC();
@@ -180,7 +181,7 @@ class PostCommandTest extends CommandTest {
 
   @Test
   void givesUpWhenNothingIsAcknowledged() throws InterruptedException, ParleyException {
-    frontend.dropAcknowledgements(Integer.MAX_VALUE);
+    frontend.dropAcknowledgements(true);
     try (ParleyClient client = ParleyClient.connect(frontend.address().toString());
         Outbox outbox = client.outbox("alice");
         Receipts receipts = new Receipts()) {
@@ -194,9 +195,9 @@ class PostCommandTest extends CommandTest {
 
   @Test
   void postsAreRemovedByTheirIndexes() {
-    long first = cluster.post("alice", "first");
-    cluster.post("alice", "second");
-    long third = cluster.post("alice", "third");
+    long first = store.post("alice", "first");
+    store.post("alice", "second");
+    long third = store.post("alice", "third");
     assertThat(lines("remove alice " + first + " " + third))
         .containsExactly(
             "deleted post " + first + " by alice", "deleted post " + third + " by alice");

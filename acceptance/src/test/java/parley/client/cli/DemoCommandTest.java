@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class DemoCommandTest extends CommandTest {
+/** The demo fills an empty cluster once, and leaves any other one alone. */
+class DemoCommandTest extends ClusterCommandTest {
 
   @Test
   void usersOfANewClusterFollowEachOtherAndTalkOnce() {
@@ -28,7 +29,7 @@ class DemoCommandTest extends CommandTest {
 
   @Test
   void usersWhoAreThereStayAmongThemselves() {
-    cluster.addUsers("dora");
+    store.createUsers("dora");
 
     assertThat(lines("demo")).isEmpty();
 

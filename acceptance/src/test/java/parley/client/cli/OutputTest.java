@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.common.terminal.CheckedOutput;
 
 /** Commands whose output nobody can read. */
-class OutputTest extends CommandTest {
+class OutputTest extends ClusterCommandTest {
   private static final String DISK_FULL = "No space left on device";
   private static final String READER_ENDED = "Broken pipe";
 
@@ -24,9 +24,9 @@ class OutputTest extends CommandTest {
 
   @BeforeEach
   void post() {
-    cluster.addUsers("alice", "bob");
-    cluster.follow("alice", "bob");
-    cluster.post("bob", "hello");
+    store.createUsers("alice", "bob");
+    store.follow("alice", "bob");
+    store.post("bob", "hello");
   }
 
   @ParameterizedTest
@@ -66,7 +66,7 @@ class OutputTest extends CommandTest {
 
   @Test
   void listEndsWithItsReader() {
-    cluster.addUsers(IntStream.range(0, 2_000).mapToObj(i -> "u" + i).toArray(String[]::new));
+    store.createUsers(IntStream.range(0, 2_000).mapToObj(i -> "u" + i).toArray(String[]::new));
     assertThat(runInto(READER_ENDED, "users SERVER")).isZero();
     assertThat(frontend.calls()).containsOnlyOnce("ListUsers");
   }

@@ -5,51 +5,67 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import javax.imageio.ImageIO;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import parley.client.FrontendProxy;
 import parley.client.v1.ParleyException.Kind;
+import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.Photos;
+import parley.frontend.pictures.PictureFile;
+import parley.log.Command;
+import parley.proto.v1.ParleyGrpc;
 
 /** A picture is uploaded once, whatever breaks, or the user learns why not. */
 @Timeout(60)
 class PicturesTest {
-  private static final String PASSWORD = "correct horse";
+  private static final int SMALL = 2_000;
+  private static final int SIDE = 200;
 
   /** More than the network's buffers hold. */
   private static final int LARGE = 7 << 20;
 
   @TempDir private Path folder;
-  @AutoClose private final FakeFrontends frontends = new FakeFrontends();
-  private final FakeCluster cluster = frontends.cluster();
+  @AutoClose private final ThreeFrontends frontends = new ThreeFrontends();
+  private final FakeStore store = frontends.cluster().store();
   private ParleyClient client;
   private Pictures pictures;
 
   @BeforeEach
-  void signIn() throws Exception {
-    cluster.accounts().protect("bob", PASSWORD);
-    String token = get(frontends.connect().accounts().signIn("bob", PASSWORD, "test"));
+  void signIn() {
+    String token = store.signUp("carol");
     client = frontends.connect(ClientOptions.DEFAULT.withToken(token), frontends.servers());
-    pictures = client.pictures("bob");
+    pictures = client.pictures("carol");
   }
 
   @Test
   void uploadedPictureIsShownInPostsAndInTheProfile() throws Exception {
     List<Long> progress = new CopyOnWriteArrayList<>();
-    byte[] file = jpeg(100_000);
+    byte[] file = noise();
     Picture cat = get(pictures.upload(file, "A black cat", progress::add));
-    Picture dog = get(pictures.upload(Files.write(folder.resolve("dog.jpg"), file), ""));
-    assertThat(cluster.pictures().files()).containsOnly(ByteString.copyFrom(file)).hasSize(2);
-    assertThat(progress).isSorted().endsWith(100_000L);
+    Picture dog = get(pictures.upload(Files.write(folder.resolve("dog.png"), file), ""));
+    assertThat(uploads()).isEqualTo(2);
+    assertThat(pixels(stored(cat))).isEqualTo(pixels(stored(dog))).isEqualTo(pixels(file));
+    assertThat(progress).isSorted().endsWith((long) file.length).hasSizeGreaterThan(1);
 
     NewPost content =
         NewPost.of("Look").withWarning("pets").asSensitive().asUnlisted().inLanguage("en");
@@ -63,28 +79,28 @@ class PicturesTest {
         .returns("en", PostDetails::language);
 
     Accounts accounts = client.accounts();
-    get(accounts.showPicture("bob", Optional.of(cat)));
-    assertThat(get(accounts.describe("bob", "Bob", "")).picture()).contains(cat);
-    assertThat(get(accounts.showPicture("bob", Optional.empty())))
-        .isEqualTo(new Accounts.Account("bob", "Bob", "", true));
+    get(accounts.showPicture("carol", Optional.of(cat)));
+    assertThat(get(accounts.describe("carol", "Carol", "")).picture()).contains(cat);
+    assertThat(get(accounts.showPicture("carol", Optional.empty())))
+        .isEqualTo(new Accounts.Account("carol", "Carol", "", true));
   }
 
   @Test
   void uploadGoesOnAtAnotherFrontendUntilAllWasSent() throws Exception {
-    FakeParley first = frontends.used(client);
+    FrontendProxy first = frontends.used(client);
     first.hang();
     CompletableFuture<Picture> upload = pictures.upload(jpeg(LARGE), "");
     first.kill();
     assertThat(get(upload).width()).isPositive();
-    assertThat(cluster.uploads()).isOne();
+    assertThat(uploads()).isOne();
   }
 
   @Test
-  void fileThatWasSentIsNeverSentAgain() {
-    frontends.used(client).loseAnswers(1);
-    assertRefused(pictures.upload(jpeg(10), ""), Kind.UNREACHABLE)
+  void fileThatWasSentIsNeverSentAgain() throws IOException {
+    frontends.used(client).loseAnswers(ParleyGrpc.getAddPictureMethod(), 1);
+    assertRefused(pictures.upload(jpeg(SMALL), ""), Kind.UNREACHABLE)
         .hasMessageContaining("may not have been stored");
-    assertThat(cluster.uploads()).isOne();
+    assertThat(uploads()).isOne();
   }
 
   @Test
@@ -99,19 +115,49 @@ class PicturesTest {
     assertRefused(pictures.upload(new byte[10], ""), Kind.INVALID)
         .hasMessageContaining("cannot read this file");
 
-    cluster.addUsers("anybody");
-    assertRefused(client.pictures("anybody").upload(jpeg(10), ""), Kind.REFUSED)
+    store.createUsers("anybody");
+    assertRefused(client.pictures("anybody").upload(jpeg(SMALL), ""), Kind.REFUSED)
         .hasMessageContaining("password");
     frontends
         .servers()
         .forEach(server -> server.refuse(Status.RESOURCE_EXHAUSTED.withDescription("disks full")));
-    assertRefused(pictures.upload(jpeg(10), ""), Kind.REFUSED).hasMessage("disks full");
+    assertRefused(pictures.upload(jpeg(SMALL), ""), Kind.REFUSED).hasMessage("disks full");
   }
 
-  private static byte[] jpeg(int size) {
-    byte[] file = new byte[size];
-    FakePictures.JPEG.copyTo(file, 0);
-    return file;
+  /** Returns a picture, with so many zeros behind its end that the file has this size. */
+  private static byte[] jpeg(int size) throws IOException {
+    return Arrays.copyOf(Photos.jpeg(64, 48), size);
+  }
+
+  /** Returns a transparent PNG of noise. It has many pieces, and hosts keep each of its pixels. */
+  private static byte[] noise() throws IOException {
+    BufferedImage image = new BufferedImage(SIDE, SIDE, BufferedImage.TYPE_INT_ARGB);
+    int[] pixels = new Random(1).ints(SIDE * SIDE).map(pixel -> pixel | 0xff000000).toArray();
+    pixels[0] = 0;
+    image.setRGB(0, 0, SIDE, SIDE, pixels, 0, SIDE);
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    ImageIO.write(image, "png", file);
+    return file.toByteArray();
+  }
+
+  private static int[] pixels(byte[] file) throws IOException {
+    return ImageIO.read(new ByteArrayInputStream(file)).getRGB(0, 0, SIDE, SIDE, null, 0, SIDE);
+  }
+
+  private byte[] stored(Picture picture) {
+    ByteString file =
+        IntStream.rangeClosed(1, 3)
+            .mapToObj(host -> store.pictureFile(host, picture.name()))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElseThrow();
+    return PictureFile.large(file.toByteArray());
+  }
+
+  private long uploads() {
+    return LongStream.rangeClosed(1, store.index())
+        .filter(index -> store.command(index) instanceof Command.AddPicture)
+        .count();
   }
 
   private static AbstractThrowableAssert<?, ? extends Throwable> assertRefused(

@@ -2,13 +2,15 @@ package parley.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.InsecureServerCredentials;
 import io.grpc.Status;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
+import parley.client.FrontendProxy;
 import picocli.CommandLine;
 
 /** People, monitors and scripts learn how each host is. */
-class StatusCommandTest extends CommandTest {
+class StatusCommandTest extends ClusterCommandTest {
 
   private final String first = frontend.address().host();
   private final String second = other.address().host();
@@ -27,10 +29,15 @@ class StatusCommandTest extends CommandTest {
 
   @Test
   void silentHostIsSpokenForByAnotherOne() {
-    other.hang();
-    assertThat(run("status --timeout 5").out())
-        .containsPattern("2 +" + second + " +standby")
-        .contains("host 2: its frontend: no answer within 5.0 s");
+    // The others know a host by the address of its timeline service.
+    String host = store.addresses().get(1).getHostString();
+    try (FrontendProxy silent = new FrontendProxy(host, InsecureServerCredentials.create())) {
+      silent.hang();
+      assertThat(
+              run("status --timeout 5 --server " + silent.address() + "," + other.address()).out())
+          .containsPattern("1 +" + host + " +primary")
+          .contains("host 1: its frontend: no answer within 5.0 s");
+    }
   }
 
   @Test
@@ -40,7 +47,9 @@ class StatusCommandTest extends CommandTest {
         folder.resolve("parley.conf"), "frontend.port=" + frontend.address().port() + "\n");
     CommandRun run = CommandRun.of("status", "--conf", folder.toString());
     assertThat(run.exitCode()).isZero();
-    assertThat(run.out()).containsPattern("1 +" + first + " +primary").contains("Host 1 leads");
+    assertThat(run.out())
+        .containsPattern("1 +" + first + " +primary")
+        .contains("Host 1 became primary");
     CommandRun.of("status", "--conf", folder.resolve("none").toString()).assertSays(1, "none");
   }
 
@@ -65,11 +74,13 @@ class StatusCommandTest extends CommandTest {
 
   @Test
   void checkWarnsOfAProblemAndIsCriticalWhereNobodyCanPost() throws Exception {
-    cluster.haveProblem("the disk is full");
+    store.stop(2);
     CommandRun warning = run("check");
     assertThat(warning.out())
         .startsWith(
-            "PARLEY WARNING - 2 of 2 hosts accept posts; " + first + ": the disk is full | ");
+            "PARLEY WARNING - 2 of 2 hosts accept posts; "
+                + second
+                + ": its timeline service does not answer host 2 | ");
     assertThat(warning.exitCode()).isEqualTo(1);
 
     frontend.refuse(Status.UNAVAILABLE.withDescription("no primary has answered within 9 ms"));

@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
-class ReplayCommandTest extends CommandTest {
+/** A file of recorded activity becomes users, follows and posts. */
+class ReplayCommandTest extends ClusterCommandTest {
   private static final String ACTIVITY =
       "src dst time\n1 2 100\n# a remark\n2 1 100\n\n1 3 101\n3 3 102\n";
 

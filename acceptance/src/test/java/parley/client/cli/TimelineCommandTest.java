@@ -6,14 +6,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import parley.client.v1.FakeParley;
+import parley.client.FrontendProxy;
+import parley.log.Command.Post;
 
-class TimelineCommandTest extends CommandTest {
+/** People read and search timelines, also live while a frontend dies. */
+class TimelineCommandTest extends ClusterCommandTest {
 
   @BeforeEach
   void follow() {
-    cluster.addUsers("alice", "bob");
-    cluster.follow("alice", "bob");
+    store.createUsers("alice", "bob");
+    store.follow("alice", "bob");
   }
 
   @Test
@@ -27,28 +29,28 @@ class TimelineCommandTest extends CommandTest {
 
   @Test
   void showsPostsFromBeforeTheirAuthorWasFollowed() {
-    cluster.addUsers("carl");
-    cluster.post("bob", "early");
+    store.createUsers("carl");
+    store.post("bob", "early");
     lines("follow carl bob");
     assertThat(lines("timeline carl")).containsExactly("bob: early");
   }
 
   @Test
   void searchFindsAllWordsWhateverTheirCaseTheNewestLast() {
-    cluster.post("bob", "The White Rabbit");
-    cluster.post("alice", "white rabbits, too");
-    cluster.post("bob", "a white horse");
+    store.post("bob", "The White Rabbit");
+    store.post("alice", "white rabbits, too");
+    store.post("bob", "a white horse");
     assertThat(lines("search rabbit WHITE"))
         .containsExactly("bob: The White Rabbit", "alice: white rabbits, too");
     assertThat(lines("search --by bob white rabbit")).containsExactly("bob: The White Rabbit");
-    cluster.post("bob", "it is -5 °C --json");
+    store.post("bob", "it is -5 °C --json");
     assertThat(lines("search -5 -n1")).containsExactly("bob: it is -5 °C --json");
     assertThat(lines("search -- --json")).containsExactly("bob: it is -5 °C --json");
   }
 
   @Test
   void printsAnObjectForEachPost() {
-    long index = cluster.post("bob", "say \"hi\"");
+    long index = store.commit(new Post("bob", "say \"hi\"", 0, 0, true));
     assertThat(lines("timeline alice --json"))
         .containsExactly(
             "{\"author\":\"bob\",\"text\":\"say \\\"hi\\\"\",\"time\":\"1970-01-01T00:00:00Z\",\"index\":%d}"
@@ -78,7 +80,7 @@ class TimelineCommandTest extends CommandTest {
     CommandRun.soon().until(() -> run.lines().equals(posts(2, 5)));
     post(5, 10);
     CommandRun.soon().until(() -> run.lines().equals(posts(2, 10)));
-    FakeParley used = used();
+    FrontendProxy used = used();
     used.kill();
     post(10, 20);
     CommandRun.soon().until(() -> run.lines().equals(posts(2, 20)));
@@ -90,12 +92,12 @@ class TimelineCommandTest extends CommandTest {
 
   @Test
   void liveSaysWhatWasRemoved() {
-    long early = cluster.post("bob", "early");
-    cluster.post("bob", "kept");
+    long early = store.post("bob", "early");
+    store.post("bob", "kept");
     CommandRun people = start("timeline alice -n 1 --live");
     CommandRun programs = start("timeline alice --live --json");
     CommandRun.soon().until(() -> !people.lines().isEmpty() && !programs.out().isEmpty());
-    long late = cluster.post("bob", "late");
+    long late = store.post("bob", "late");
     lines("remove bob " + early + " " + late);
     lines("account bob --remove");
     CommandRun.soon().until(() -> people.lines().size() == 4 && programs.lines().size() == 6);
@@ -113,7 +115,7 @@ class TimelineCommandTest extends CommandTest {
   }
 
   private void post(int from, int to) {
-    IntStream.range(from, to).forEach(i -> cluster.post("bob", "post " + i));
+    IntStream.range(from, to).forEach(i -> store.post("bob", "post " + i));
   }
 
   private static List<String> posts(int from, int to) {

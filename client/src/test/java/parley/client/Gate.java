@@ -1,4 +1,4 @@
-package parley.client.v1;
+package parley.client;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -7,15 +7,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Runs all calls of a fake frontend on one thread. It can stop as SIGSTOP stops a process: all
- * tasks then wait.
+ * Runs all calls of a {@link FrontendProxy} on one thread. It can stop as SIGSTOP stops a process:
+ * all tasks then wait.
  */
 final class Gate implements Executor, AutoCloseable {
 
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
           task -> {
-            Thread worker = new Thread(task, "fake-parley");
+            Thread worker = new Thread(task, "frontend-proxy");
             worker.setDaemon(true);
             return worker;
           });

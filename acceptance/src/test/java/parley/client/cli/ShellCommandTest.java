@@ -12,13 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import parley.client.v1.FakeParley;
+import parley.client.FrontendProxy;
 
-class ShellCommandTest extends CommandTest {
+/** The shell runs scripts and piped input, and its chat survives a lost frontend. */
+class ShellCommandTest extends ClusterCommandTest {
 
   @Test
   void scriptRunsItsCommandsAndPostsEveryLineAfterChat() throws IOException {
-    cluster.addUsers("bob", "carl");
+    store.createUsers("bob", "carl");
     List<String> posts = IntStream.range(0, 2_000).mapToObj(i -> "post " + i).toList();
     CommandRun run =
         script("JOIN bob\nLIST\nJoin carl\nLeave carl\nCHAT\n" + String.join("\n", posts) + "\n");
@@ -39,7 +40,7 @@ class ShellCommandTest extends CommandTest {
 
   @Test
   void scriptStopsAtAMistakeOrRefusalAndNamesItsLine() throws IOException {
-    cluster.addUsers("bob", "carl");
+    store.createUsers("bob", "carl");
     script("JOIN bob\nHELLO\nJOIN carl\n").assertSays(1, "line 2", "HELLO");
     script("JOIN nobody\nCHAT\nhello\n").assertSays(1, "line 1", "'nobody'");
     assertThat(cluster.followees("alice")).containsExactly("bob");
@@ -97,7 +98,7 @@ class ShellCommandTest extends CommandTest {
 
   @Test
   void listIsBounded() throws IOException {
-    cluster.addUsers(IntStream.range(0, 500).mapToObj(i -> "u" + i).toArray(String[]::new));
+    store.createUsers(IntStream.range(0, 500).mapToObj(i -> "u" + i).toArray(String[]::new));
     assertThat(script("LIST\n").out())
         .contains(
             "You follow: no one yet", "All users: u0, u1, ", "u99, … (parley users lists more)")
@@ -106,9 +107,9 @@ class ShellCommandTest extends CommandTest {
 
   @Test
   void chatShowsOldPostsThenLiveOnesAndGoesOnWhenTheFrontendDies() throws Exception {
-    cluster.addUsers("alice", "bob");
-    cluster.follow("alice", "bob");
-    cluster.post("bob", "old");
+    store.createUsers("alice", "bob");
+    store.follow("alice", "bob");
+    store.post("bob", "old");
     InputStream before = System.in;
     PipedOutputStream keyboard = new PipedOutputStream();
     try {
@@ -116,14 +117,14 @@ class ShellCommandTest extends CommandTest {
       CommandRun run = start("shell alice");
       type(keyboard, "CHAT");
       CommandRun.soon().until(() -> run.lines().contains("bob: old"));
-      cluster.post("bob", "live");
+      store.post("bob", "live");
       CommandRun.soon().until(() -> run.lines().contains("bob: live"));
 
-      FakeParley used = used();
-      FakeParley left = used == frontend ? other : frontend;
+      FrontendProxy used = used();
+      FrontendProxy left = used == frontend ? other : frontend;
       used.kill();
       type(keyboard, "typed meanwhile");
-      cluster.post("bob", "posted meanwhile");
+      store.post("bob", "posted meanwhile");
       CommandRun.soon().until(() -> run.lines().contains("bob: posted meanwhile"));
       CommandRun.soon().until(() -> cluster.texts("alice").contains("typed meanwhile"));
       CommandRun.soon()

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import parley.client.FrontendProxy;
 import parley.client.ServerAddress;
 import parley.common.Backoff;
 
@@ -30,14 +31,14 @@ class ReconnectionTest {
   private static final FrontendRace.Timing ONE_AFTER_THE_OTHER =
       new FrontendRace.Timing(600_000, 600_000, 600_000);
 
-  private final FakeFrontends frontends = new FakeFrontends();
-  private final List<FakeParley> servers = frontends.servers();
+  private final ThreeFrontends frontends = new ThreeFrontends();
+  private final List<FrontendProxy> servers = frontends.servers();
   private final Loop loop = new Loop();
   private final List<Connector> connectors = new ArrayList<>();
 
   /** Stops or restores a frontend. */
   private interface Stop {
-    void accept(FakeParley frontend) throws Exception;
+    void accept(FrontendProxy frontend) throws Exception;
   }
 
   @AfterEach
@@ -49,12 +50,12 @@ class ReconnectionTest {
 
   @Test
   void aKilledFrontendCostsWellUnderASecond() throws Exception {
-    assertGoesOnWithin(WELL_UNDER_A_SECOND, FakeParley::kill, FakeParley::restart);
+    assertGoesOnWithin(WELL_UNDER_A_SECOND, FrontendProxy::kill, FrontendProxy::restart);
   }
 
   @Test
   void aFrontendThatHangsCostsSeconds() throws Exception {
-    assertGoesOnWithin(SECONDS, FakeParley::hang, FakeParley::resume);
+    assertGoesOnWithin(SECONDS, FrontendProxy::hang, FrontendProxy::resume);
   }
 
   // Passes if one of some attempts is quick enough: a busy machine may delay the others.
@@ -64,7 +65,7 @@ class ReconnectionTest {
     ParleyClient.await(outbox.post("first").committed());
     List<Duration> pauses = new ArrayList<>();
     do {
-      FakeParley left = frontends.used(client);
+      FrontendProxy left = frontends.used(client);
       long from = System.nanoTime();
       stop.accept(left);
       ParleyClient.await(outbox.post("next").committed());
@@ -76,7 +77,7 @@ class ReconnectionTest {
 
   @Test
   void clientsOfALostFrontendSpreadOverTheOthers() throws Exception {
-    FakeParley first = servers.get(0);
+    FrontendProxy first = servers.get(0);
     servers.get(1).serving(false);
     servers.get(2).serving(false);
     List<ParleyClient> many = Stream.generate(frontends::connect).limit(20).toList();
@@ -109,7 +110,7 @@ class ReconnectionTest {
 
   private List<ConnectionEvent> connector(long pauseMs) {
     List<ConnectionEvent> events = new CopyOnWriteArrayList<>();
-    List<ServerAddress> known = servers.stream().map(FakeParley::address).limit(2).toList();
+    List<ServerAddress> known = servers.stream().map(FrontendProxy::address).limit(2).toList();
     Connector connector =
         new Connector(
             loop,
@@ -124,14 +125,14 @@ class ReconnectionTest {
     return events;
   }
 
-  private static boolean uses(ParleyClient client, FakeParley server) {
+  private static boolean uses(ParleyClient client, FrontendProxy server) {
     return client.frontend().stream().allMatch(server.address()::equals);
   }
 
   @Test
   void postsThatAreRefusedForNowAreSentAgainAfterGrowingPauses() throws Exception {
     ParleyClient client = frontends.connect();
-    FakeParley used = frontends.used(client);
+    FrontendProxy used = frontends.used(client);
     used.refuse(Status.RESOURCE_EXHAUSTED.withDescription("too many calls"));
     Outbox outbox = client.outbox("alice");
     List<PendingPost> posts = new ArrayList<>();

@@ -2,34 +2,31 @@ package parley.client.v1;
 
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
+import parley.client.FrontendProxy;
 import parley.client.ServerAddress;
+import parley.client.TestCluster;
 
-/** Three frontends of one fake cluster, which has the users alice and bob, and their clients. */
-final class FakeFrontends implements AutoCloseable {
+/** Three frontends of one cluster, which has the users alice and bob, and their clients. */
+final class ThreeFrontends implements AutoCloseable {
 
-  private final FakeCluster cluster = new FakeCluster();
-  private final List<FakeParley> servers =
-      Stream.generate(() -> new FakeParley(cluster)).limit(3).toList();
+  private final List<FrontendProxy> servers = Stream.generate(FrontendProxy::new).limit(3).toList();
+  private final TestCluster cluster = new TestCluster(servers);
   private final List<ParleyClient> clients = new ArrayList<>();
 
-  FakeFrontends() {
-    // Long enough for a busy machine.
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(40));
-    cluster.addUsers("alice", "bob");
+  ThreeFrontends() {
+    cluster.store().createUsers("alice", "bob");
   }
 
-  FakeCluster cluster() {
+  TestCluster cluster() {
     return cluster;
   }
 
-  List<FakeParley> servers() {
+  List<FrontendProxy> servers() {
     return servers;
   }
 
@@ -37,14 +34,14 @@ final class FakeFrontends implements AutoCloseable {
     return connect(ClientOptions.DEFAULT, servers);
   }
 
-  ParleyClient connect(ClientOptions options, List<FakeParley> to) {
+  ParleyClient connect(ClientOptions options, List<FrontendProxy> to) {
     return connect(target(to), options);
   }
 
   /** The target that names some of them. */
-  static String target(List<FakeParley> some) {
+  static String target(List<FrontendProxy> some) {
     return some.stream()
-        .map(FakeParley::address)
+        .map(FrontendProxy::address)
         .map(ServerAddress::toString)
         .collect(Collectors.joining(","));
   }
@@ -60,7 +57,7 @@ final class FakeFrontends implements AutoCloseable {
   }
 
   /** The server that a client uses, waiting for it to use one. */
-  FakeParley used(ParleyClient client) {
+  FrontendProxy used(ParleyClient client) {
     ServerAddress address = await().until(client::frontend, Optional::isPresent).orElseThrow();
     return servers.stream()
         .filter(server -> server.address().equals(address))
@@ -71,6 +68,6 @@ final class FakeFrontends implements AutoCloseable {
   @Override
   public void close() {
     clients.forEach(ParleyClient::close);
-    servers.forEach(FakeParley::close);
+    cluster.close();
   }
 }

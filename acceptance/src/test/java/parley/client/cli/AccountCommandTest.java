@@ -2,6 +2,7 @@ package parley.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,13 +11,14 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import parley.client.TestCluster;
 import parley.common.config.HostFolder;
-import parley.common.config.OperatorKey;
+import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.Photos;
 
 /** A password protects a name. Its owner types it once on each machine. */
-class AccountCommandTest extends CommandTest {
+class AccountCommandTest extends ClusterCommandTest {
   private static final String PASSWORD = "correct horse\n";
-  private static final byte[] JPEG = {(byte) 0xff, (byte) 0xd8, (byte) 0xff};
 
   @BeforeEach
   void sitAtOneMachine() {
@@ -39,7 +41,7 @@ class AccountCommandTest extends CommandTest {
     lines("post alice mine");
 
     sitAt("desk");
-    cluster.addUsers("bob");
+    store.createUsers("bob");
     for (String command : List.of("post alice forged", "follow alice bob", "timeline alice")) {
       run(command)
           .assertSays(
@@ -77,19 +79,20 @@ class AccountCommandTest extends CommandTest {
         .containsExactly(
             "{\"name\":\"alice\",\"displayName\":\"Älis"
                 + " 🦊\",\"about\":\"three\",\"hasPassword\":true}");
-    cluster.addUsers("anybodys");
+    store.createUsers("anybodys");
     lines("account anybodys --about us");
   }
 
   @Test
   void showsWhereAUserIsSignedInAndEndsIt() {
     pipe(PASSWORD, "account alice");
+    store.setTime(TestCluster.NOW_MS + 1_000);
     sitAt("desk");
     pipe(PASSWORD, "account alice");
     List<String> tokens = lines("account alice --list-tokens");
     assertThat(tokens).hasSize(2).first().asString().contains("(this one)");
 
-    lines("account alice --sign-out " + tokens.get(1).split(" ")[0]);
+    lines("account alice --sign-out=" + tokens.get(1).split(" ")[0]);
     lines("post alice from the desk");
     sitAt("laptop");
     run("post alice from the laptop").assertSays(1, "sign in");
@@ -115,7 +118,7 @@ class AccountCommandTest extends CommandTest {
 
   @Test
   void onlyAnOperatorOfAHostGivesTheFirstOrALostPassword() throws IOException {
-    cluster.addUsers("alice");
+    store.createUsers("alice");
     pipe(PASSWORD, "account alice").assertSays(1, "Only an operator", "on a host");
 
     String data = operate();
@@ -129,12 +132,13 @@ class AccountCommandTest extends CommandTest {
 
   @Test
   void anOperatorRemovesWhatOthersMayNot() throws IOException {
-    cluster.addUser("alice", PASSWORD);
-    long post = cluster.post("alice", "rude");
+    store.signUp("alice");
+    long post = store.post("alice", "rude");
     run("remove alice " + post).assertSays(1, "sign in");
     run("account alice --remove").assertSays(1, "sign in");
 
     String data = operate();
+    other.refuse(Status.PERMISSION_DENIED.withDescription("this host has another operator key"));
     lines("remove --data " + data + " alice " + post);
     assertThat(cluster.texts("alice")).isEmpty();
     assertThat(lines("account alice --remove --data " + data))
@@ -145,29 +149,30 @@ class AccountCommandTest extends CommandTest {
   @Test
   void picturesAreShownInPostsAndBesideTheName() throws IOException {
     pipe(PASSWORD, "account alice");
-    String cat = Files.write(folder.resolve("cat.jpg"), JPEG).toString();
+    String cat = cat();
     assertThat(
             lines("post", "alice", "--picture", cat, "--describe", "A cat", "--picture", cat, "Hi"))
         .singleElement()
         .asString()
         .matches("[1-9]\\d*");
     assertThat(run("post alice --json --picture=" + cat).out())
-        .matches(".*\"text\":\"\",.*\"pictures\":\\[\\{\"id\":3000,\"name\":\"0{60}0bb8\",.*\\R");
+        .matches(
+            ".*\"text\":\"\",.*\"pictures\":\\[\\{\"id\":\\d+,\"name\":\"[0-9a-f]{64}\",.*\\R");
 
     assertThat(lines("timeline --public"))
         .containsExactly("alice: Hi [picture: A cat] [picture]", "alice: [picture]");
     assertThat(run("timeline --public --json").out())
         .contains("\"width\":640,\"height\":480,\"description\":\"A cat\"}");
     assertThat(run("account alice --json --picture " + cat).out())
-        .contains("\"picture\":{\"id\":4000,");
+        .contains("\"picture\":{\"id\":%d,".formatted(store.index() - 1));
     assertThat(run("account alice --no-picture --json").out()).doesNotContain("picture");
   }
 
   @Test
   void pictureThatCannotBeUploadedIsNamedAndNothingIsPosted() throws IOException {
     pipe(PASSWORD, "account alice");
-    cluster.addUsers("anybodys");
-    String cat = Files.write(folder.resolve("cat.jpg"), JPEG).toString();
+    store.createUsers("anybodys");
+    String cat = cat();
     String text = Files.writeString(folder.resolve("cat.txt"), "meow").toString();
     run("post alice --picture " + cat + " --picture " + text + " Look")
         .assertSays(1, text + ": Parley cannot read this file; send JPEG, PNG or WebP");
@@ -181,10 +186,11 @@ class AccountCommandTest extends CommandTest {
   @Test
   void anOperatorRemovesAPictureWithAllPostsThatShowIt() throws IOException {
     pipe(PASSWORD, "account alice");
-    String cat = Files.write(folder.resolve("cat.jpg"), JPEG).toString();
+    String cat = cat();
     lines("post alice --picture " + cat + " Look");
     lines("post alice harmless");
-    String address = "http://talk.example.org/media/%064x/small".formatted(1_000);
+    String name = cluster.posts("alice").get(0).getPictures(0).getName();
+    String address = "http://talk.example.org/media/%s/small".formatted(name);
     run("remove --picture " + address).assertSays(1, "only an operator", "on a host");
 
     String remove = "remove --data " + operate() + " --picture " + address;
@@ -203,11 +209,16 @@ class AccountCommandTest extends CommandTest {
     }
   }
 
+  private String cat() throws IOException {
+    return Files.write(folder.resolve("cat.jpg"), Photos.jpeg(640, 480)).toString();
+  }
+
   /** Returns the data folder of a host. Its frontend knows the key in there. */
   private String operate() throws IOException {
     HostFolder host = new HostFolder(folder.resolve("data/host1"));
     Files.createDirectories(host.run());
-    frontend.operatorKey(OperatorKey.renew(host, frontend.address().toString()).key());
+    Files.writeString(
+        host.run().resolve("operator.key"), frontend.address() + " " + FakeCluster.OPERATOR_KEY);
     return folder.resolve("data").toString();
   }
 }

@@ -7,11 +7,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** People find each other, and decide whose posts they get. */
-class FollowCommandsTest extends CommandTest {
+class FollowCommandsTest extends ClusterCommandTest {
 
   @BeforeEach
   void addUsers() {
-    cluster.addUsers("alice", "bob");
+    store.createUsers("alice", "bob");
   }
 
   @Test
@@ -30,13 +30,13 @@ class FollowCommandsTest extends CommandTest {
   @Test
   void usersAreListedOverAllPagesInOrder() {
     String[] names = IntStream.range(0, 1_500).mapToObj(i -> "user" + i).toArray(String[]::new);
-    cluster.addUsers(names);
+    store.createUsers(names);
     assertThat(lines("users")).startsWith("alice", "bob").endsWith(names).hasSize(1_502);
   }
 
   @Test
   void noNameDrivesTheTerminalOrBreaksJson() {
-    cluster.addUsers("al\"ice", "\u001b[2J");
+    store.createUsers("al\"ice", "\u001b[2J");
     assertThat(lines("users --json"))
         .contains("{\"name\":\"al\\\"ice\"}")
         .noneMatch(line -> line.contains("\u001b"));

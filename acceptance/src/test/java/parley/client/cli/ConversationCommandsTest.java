@@ -6,21 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import parley.client.v1.Reaction;
+import parley.client.TestCluster;
+import parley.log.Command.Mute;
+import parley.log.Command.React;
+import parley.log.Command.Unfollow;
 
 /** People answer, like and mute each other, and find what belongs together. */
-class ConversationCommandsTest extends CommandTest {
+class ConversationCommandsTest extends ClusterCommandTest {
 
   @BeforeEach
   void addUsers() {
-    cluster.addUsers("alice", "bob", "carol");
-    cluster.follow("bob", "alice");
-    cluster.follow("bob", "carol");
+    store.createUsers("alice", "bob", "carol");
+    store.follow("bob", "alice");
+    store.follow("bob", "carol");
   }
 
   @Test
   void indexesAndWhomAPostAnswersAreShownOnlyToThoseWhoAsk() {
-    long question = cluster.post("alice", "Who has the key?");
+    long question = store.post("alice", "Who has the key?");
     long answer = Long.parseLong(lines("post carol --reply-to " + question + " I have").get(0));
     long hint = Long.parseLong(lines("post --warning Spoiler alice It opens").get(0));
 
@@ -46,8 +49,8 @@ class ConversationCommandsTest extends CommandTest {
 
   @Test
   void replyToNothingIsNotPosted() {
-    run("post carol --reply-to 5 I have")
-        .assertSays(1, "this was not posted: there is no post at index 5");
+    run("post carol --reply-to 500 I have")
+        .assertSays(1, "this was not posted: there is no post at index 500");
     for (String wrong :
         List.of(
             "post carol --reply-to abc I have", "like carol abc", "thread abc", "remove x abc")) {
@@ -59,7 +62,7 @@ class ConversationCommandsTest extends CommandTest {
 
   @Test
   void reactionsAndMutesSayWhetherAnythingChangedAndCanBeUndone() {
-    long post = cluster.post("alice", "Tea?");
+    long post = store.post("alice", "Tea?");
     assertThat(lines("like bob " + post)).containsExactly("bob now likes post " + post);
     assertThat(lines("like bob " + post)).containsExactly("bob already likes post " + post);
     assertThat(lines("like bob --undo " + post))
@@ -70,18 +73,20 @@ class ConversationCommandsTest extends CommandTest {
             "{\"user\":\"bob\",\"reaction\":\"BOOKMARK\",\"index\":%d,\"changed\":true}"
                 .formatted(post));
     assertThat(lines("mute bob alice")).containsExactly("bob now mutes alice");
-    assertThat(lines("mute bob alice --seconds 0.5")).containsExactly("bob now mutes alice");
-    assertThat(cluster.muteSeconds("bob", "alice")).isEqualTo(1);
-    assertThat(run("mute bob alice --seconds 9 --undo").exitCode()).isEqualTo(2);
     assertThat(lines("timeline bob")).isEmpty();
+    assertThat(lines("mute bob alice --seconds 0.5")).containsExactly("bob now mutes alice");
+    assertThat(((Mute) store.command(store.index())).untilMs() - TestCluster.NOW_MS)
+        .as("a whole second, by a frontend's clock that may be ahead")
+        .isBetween(1_000L, 60_000L);
+    assertThat(run("mute bob alice --seconds 9 --undo").exitCode()).isEqualTo(2);
     assertThat(lines("mute bob alice --undo")).containsExactly("bob no longer mutes alice");
     assertThat(lines("timeline bob")).containsExactly("alice: Tea?");
   }
 
   @Test
   void boostsComeOnlyToThoseWhoAskAndGoWhenTheyAreTakenBack() {
-    cluster.unfollow("bob", "alice");
-    long post = cluster.post("alice", "Tea?");
+    store.commit(new Unfollow("bob", "alice"));
+    long post = store.post("alice", "Tea?");
     lines("boost carol " + post);
     assertThat(lines("timeline bob")).isEmpty();
     assertThat(lines("timeline bob --boosts")).containsExactly("alice, boosted by carol: Tea?");
@@ -92,42 +97,42 @@ class ConversationCommandsTest extends CommandTest {
 
   @Test
   void jsonHasOnlyThoseFieldsThatSaySomething() {
-    long question = cluster.post("alice", "plain");
-    cluster.reply("carol", question, "@bob #Tea");
-    cluster.react("bob", Reaction.LIKE, question, false);
+    long question = store.post("alice", "plain");
+    long answer = store.reply("carol", "@bob #Tea", question, "bob");
+    store.react("bob", React.Kind.LIKE, question);
     assertThat(lines("timeline bob --json"))
         .containsExactly(
             """
-            {"author":"alice","text":"plain","time":"1970-01-01T00:00:00Z","index":%d,\
+            {"author":"alice","text":"plain","index":%d,\
             "replyCount":1,"likeCount":1,"viewerReactions":["LIKE"]}\
             """
                 .formatted(question),
             """
-            {"author":"carol","text":"@bob #Tea","time":"1970-01-01T00:00:00Z","index":%d,\
+            {"author":"carol","text":"@bob #Tea","index":%d,\
             "replyTo":%d,"replyToAuthor":"alice","mentions":["bob"],"tags":["tea"]}\
             """
-                .formatted(question + 3, question));
+                .formatted(answer, question));
   }
 
   @Test
   void threadHasWhatAPostAnswersAboveItAndAllRepliesBelow() {
-    long question = cluster.post("alice", "Who has the key?");
-    long answer = cluster.reply("carol", question, "I have");
+    long question = store.post("alice", "Who has the key?");
+    long answer = store.reply("carol", "I have", question);
     List<String> expected =
         new ArrayList<>(
             List.of(question + " alice: Who has the key?", answer + " carol, to alice: I have"));
-    for (int i = 0; i < 25; i++) {
-      expected.add("  " + cluster.reply("bob", answer, "Me " + i) + " bob, to carol: Me " + i);
+    for (int i = 0; i < 1_025; i++) {
+      expected.add("  " + store.reply("bob", "Me " + i, answer) + " bob, to carol: Me " + i);
     }
     assertThat(lines("thread " + answer)).isEqualTo(expected);
-    assertThat(lines("thread " + answer + " --json")).hasSize(27);
+    assertThat(lines("thread " + answer + " --json")).hasSize(1_027);
   }
 
   @Test
   void tagsAreFoundAsTagsAndTogetherWithWords() {
-    cluster.post("alice", "green #tea");
-    cluster.post("alice", "green #teapot");
-    cluster.post("alice", "black #Tea");
+    store.post("alice", "green #tea");
+    store.post("alice", "green #teapot");
+    store.post("alice", "black #Tea");
     assertThat(lines("search #TEA")).containsExactly("alice: green #tea", "alice: black #Tea");
     assertThat(lines("search green #tea")).containsExactly("alice: green #tea");
     assertThat(lines("search --by alice #teapot")).containsExactly("alice: green #teapot");
@@ -135,17 +140,17 @@ class ConversationCommandsTest extends CommandTest {
 
   @Test
   void notificationsTellOnOneLineWhoLikesAPostAndGoOnLive() {
-    cluster.addUsers("dora", "erin");
-    long post = cluster.post("bob", "Thanks");
-    cluster.react("dora", Reaction.LIKE, post, false);
-    cluster.reply("alice", post, "Any time");
-    cluster.react("carol", Reaction.LIKE, post, false);
+    store.createUsers("dora", "erin");
+    long post = store.post("bob", "Thanks");
+    store.react("dora", React.Kind.LIKE, post);
+    store.reply("alice", "Any time", post);
+    store.react("carol", React.Kind.LIKE, post);
 
     CommandRun live = start("notifications bob --live -n 2");
     CommandRun.soon().until(() -> used().calls().contains("WatchHomeTimeline"));
-    cluster.react("erin", Reaction.BOOST, post, false);
-    cluster.follow("erin", "bob");
-    cluster.post("erin", "Hello @bob");
+    store.react("erin", React.Kind.BOOST, post);
+    lines("follow erin bob");
+    lines("post erin Hello @bob");
     CommandRun.soon().until(() -> live.lines().size() == 5);
     live.pressCtrlC();
     assertThat(live.exitCode()).isZero();
@@ -163,7 +168,7 @@ class ConversationCommandsTest extends CommandTest {
 
   @Test
   void shellAnswersLikesAndShowsThreads() {
-    long post = cluster.post("alice", "Tea?");
+    long post = store.post("alice", "Tea?");
     CommandRun shell =
         pipe(
             "LIKE %1$d\nUNLIKE %1$d\nBOOST it\nREPLY %1$d Yes\nTHREAD %1$d\nMUTE carol\nNOTIFICATIONS\nHELP\n"

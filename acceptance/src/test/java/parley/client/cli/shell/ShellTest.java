@@ -8,24 +8,27 @@ import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.jline.reader.impl.completer.NullCompleter;
 import org.jline.terminal.impl.ExternalTerminal;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import parley.client.FrontendProxy;
+import parley.client.TestCluster;
 import parley.client.cli.shared.PostPrinter;
 import parley.client.cli.shared.Style;
-import parley.client.v1.FakeCluster;
-import parley.client.v1.FakeParley;
 import parley.client.v1.ParleyClient;
 
 /** The shell as a person sees it. */
 class ShellTest {
 
-  private final FakeCluster cluster = new FakeCluster();
+  private final FrontendProxy frontend = new FrontendProxy();
+  @AutoClose private final TestCluster cluster = new TestCluster(List.of(frontend));
   private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
 
   @Test
   void chatSaysHowToLeaveItAndTakesCommandsBehindASlashOnly() throws Exception {
-    cluster.addUsers("bob");
+    cluster.store().createUsers("bob");
     type(
         "CHAT\r"
             + "QUIT\r"
@@ -70,8 +73,7 @@ class ShellTest {
 
   private void type(byte[] keys) throws Exception {
     PipedOutputStream keyboard = new PipedOutputStream();
-    try (FakeParley frontend = new FakeParley(cluster);
-        ParleyClient client = ParleyClient.connect(frontend.address().toString());
+    try (ParleyClient client = ParleyClient.connect(frontend.address().toString());
         LineSource lineSource =
             TerminalLines.on(
                 new ExternalTerminal(

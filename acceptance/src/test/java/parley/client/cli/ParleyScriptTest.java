@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code scripts/parley} as a process, with locales, variables, signals and locks. */
-class ParleyScriptTest extends CommandTest {
+class ParleyScriptTest extends ClusterCommandTest {
   private static final long END_S = 120;
 
   private Process process;
@@ -70,16 +70,16 @@ class ParleyScriptTest extends CommandTest {
         export JAVA_TOOL_OPTIONS='-XX:+UseParallelGC -Dfile.encoding=ISO-8859-1'
         export _JAVA_OPTIONS=-Xmx1m JDK_JAVA_OPTIONS=-javaagent:missing.jar
         mv typed größe
-        bash scripts/parley shell jörg --server SERVERS --script größe
+        bash scripts/parley shell jorg --server SERVERS --script größe
         export PARLEY_JAVA_OPTIONS='-XX:+UseParallelGC -XX:OnError="echo a b" -XX:+PrintCommandLineFlags'
-        bash scripts/parley post --server SERVERS jörg Grüße
+        bash scripts/parley post --json --server SERVERS jorg Grüße
         """,
         StandardCharsets.UTF_8);
     assertThat(exitCode()).as(output()).isZero();
-    assertThat(cluster.users()).containsExactly("jörg");
-    assertThat(cluster.texts("jörg")).containsExactly("üß 🚀", "Grüße");
+    assertThat(cluster.users()).containsExactly("jorg");
+    assertThat(cluster.texts("jorg")).containsExactly("üß 🚀", "Grüße");
     assertThat(output())
-        .contains("Welcome, jörg!", "UseParallelGC", "echo a b")
+        .contains("Welcome, jorg!", "Grüße", "UseParallelGC", "echo a b")
         .doesNotContain("Picked up");
     assertThat(output().lines().filter(line -> line.contains("-XX:"))).hasSize(1);
   }
@@ -87,7 +87,8 @@ class ParleyScriptTest extends CommandTest {
   @Test
   void argumentThatIsNotUtf8IsRefusedAndNotReplaced() throws Exception {
     begin(
-        "bash scripts/parley post --create --server SERVERS jörg hi", StandardCharsets.ISO_8859_1);
+        "bash scripts/parley post --create --server SERVERS jorg Grüße",
+        StandardCharsets.ISO_8859_1);
     assertThat(exitCode()).isEqualTo(2);
     assertThat(cluster.users()).isEmpty();
     assertThat(output()).contains("not UTF-8").hasLineCount(1);

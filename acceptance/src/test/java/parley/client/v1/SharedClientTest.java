@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import parley.client.FrontendProxy;
 
 /** One client, one outbox, many threads. */
 @Timeout(60)
@@ -26,7 +27,7 @@ class SharedClientTest {
   private static final int THREADS = 8;
   private static final int POSTS = 300;
 
-  private final FakeFrontends frontends = new FakeFrontends();
+  private final ThreeFrontends frontends = new ThreeFrontends();
   private final ExecutorService threads = Executors.newFixedThreadPool(2 * THREADS);
 
   @AfterEach
@@ -45,7 +46,7 @@ class SharedClientTest {
     CountDownLatch halfway = new CountDownLatch(THREADS);
     List<Future<?>> work = new ArrayList<>();
     for (int thread = 0; thread < THREADS; thread++) {
-      String name = "thread " + thread;
+      String name = "thread-" + thread;
       work.add(threads.submit(running(() -> post(outbox, name, halfway, committed))));
       work.add(threads.submit(running(() -> askAndWatch(client, name))));
     }
@@ -58,13 +59,13 @@ class SharedClientTest {
     }
     ParleyClient.await(outbox.flushed());
     Map<String, Long> stored =
-        frontends.cluster().postsOf("alice", false).stream()
+        frontends.cluster().posts("alice").stream()
             .collect(
                 Collectors.toMap(parley.proto.v1.Post::getText, parley.proto.v1.Post::getIndex));
     assertThat(stored).hasSize(THREADS * POSTS).isEqualTo(committed);
     List<String> texts = frontends.cluster().texts("alice");
     for (int thread = 0; thread < THREADS; thread++) {
-      String name = "thread " + thread;
+      String name = "thread-" + thread;
       assertThat(texts).containsSubsequence(texts(name));
     }
   }
@@ -72,7 +73,7 @@ class SharedClientTest {
   @Test
   void closingEndsWhatOtherThreadsWaitFor() throws Exception {
     ParleyClient client = frontends.connect();
-    for (FakeParley server : frontends.servers()) {
+    for (FrontendProxy server : frontends.servers()) {
       server.hang();
     }
     Outbox outbox = client.outbox("alice");
@@ -119,9 +120,9 @@ class SharedClientTest {
 
   private static void askAndWatch(ParleyClient client, String name) throws Exception {
     for (int i = 0; i < 20; i++) {
-      ParleyClient.await(client.createUser(name + " " + i)); // False after a lost answer.
+      ParleyClient.await(client.createUser(name + "-" + i)); // False after a lost answer.
       Subscription watch = client.watch("bob", Optional.of(cursor(client)), ignored -> {});
-      assertThat(ParleyClient.await(client.userExists(name + " " + i))).isTrue();
+      assertThat(ParleyClient.await(client.userExists(name + "-" + i))).isTrue();
       watch.close();
       ParleyClient.await(watch.ended());
     }

@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Test;
-import parley.client.v1.FakeParley;
+import parley.client.FrontendProxy;
 
-class LoadCommandTest extends CommandTest {
+/** A load reports what was delivered and how fast, and cleans up after itself. */
+class LoadCommandTest extends ClusterCommandTest {
   private static final String WRITER = "load-writer-1";
 
   @Test
   void reportsLatenciesAndLeavesNothingButUsers() {
-    cluster.addUsers(WRITER, "load-follower-1");
-    cluster.post(WRITER, "mine");
-    cluster.follow("load-follower-1", WRITER);
+    store.createUsers(WRITER, "load-follower-1");
+    store.post(WRITER, "mine");
+    store.follow("load-follower-1", WRITER);
     CommandRun run = run("load --writers 2 --followers 3 --rate 100 --likes 30 --seconds 1");
     assertThat(run.exitCode()).isZero();
     assertThat(run.out())
@@ -42,13 +43,13 @@ class LoadCommandTest extends CommandTest {
   @Test
   void everythingIsDeliveredAlthoughTheFrontendDies() throws Exception {
     // Without acknowledgements, the command cannot end before its frontend dies.
-    frontend.dropAcknowledgements(Integer.MAX_VALUE);
-    other.dropAcknowledgements(Integer.MAX_VALUE);
+    frontend.dropAcknowledgements(true);
+    other.dropAcknowledgements(true);
     CommandRun run = start("load --writers 2 --followers 2 --rate 200 --seconds 1 --json");
     awaitPosts(20);
-    FakeParley used = used();
-    FakeParley left = used == frontend ? other : frontend;
-    left.dropAcknowledgements(0);
+    FrontendProxy used = used();
+    FrontendProxy left = used == frontend ? other : frontend;
+    left.dropAcknowledgements(false);
     used.kill();
     assertThat(run.exitCode()).isZero();
     JsonNode report = new ObjectMapper().readTree(run.out());

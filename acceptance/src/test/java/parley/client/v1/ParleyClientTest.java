@@ -19,17 +19,23 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.client.FrontendProxy;
+import parley.client.TestCluster;
+import parley.frontend.fake.FakeStore;
+import parley.proto.v1.ParleyGrpc;
 
+/** Calls, outboxes and subscriptions keep their promises while frontends die or hang. */
 @Timeout(60)
 class ParleyClientTest {
 
   private static final ClientOptions OPTIONS = ClientOptions.DEFAULT;
 
-  @AutoClose private final FakeFrontends frontends = new FakeFrontends();
-  private final FakeCluster cluster = frontends.cluster();
-  private final List<FakeParley> servers = frontends.servers();
+  @AutoClose private final ThreeFrontends frontends = new ThreeFrontends();
+  private final TestCluster cluster = frontends.cluster();
+  private final FakeStore store = cluster.store();
+  private final List<FrontendProxy> servers = frontends.servers();
 
-  private ParleyClient connect(ClientOptions options, List<FakeParley> to) {
+  private ParleyClient connect(ClientOptions options, List<FrontendProxy> to) {
     return frontends.connect(options, to);
   }
 
@@ -37,7 +43,7 @@ class ParleyClientTest {
     return frontends.connect();
   }
 
-  private FakeParley used(ParleyClient client) {
+  private FrontendProxy used(ParleyClient client) {
     return frontends.used(client);
   }
 
@@ -82,7 +88,7 @@ class ParleyClientTest {
   void timelinesComeInPagesNewestFirst() throws Exception {
     ParleyClient client = connect();
     ParleyClient.await(client.follow("alice", "bob"));
-    numbered(1, 3).forEach(text -> cluster.post("bob", text));
+    numbered(1, 3).forEach(text -> store.post("bob", text));
 
     HomeTimeline home = ParleyClient.await(client.homeTimeline("alice", PageRequest.first(2)));
     Page<Post> posts = ParleyClient.await(client.posts("bob", PageRequest.first(3)));
@@ -122,7 +128,7 @@ class ParleyClientTest {
   @Test
   void aLostAnswerIsAskedForAgain() throws Exception {
     ParleyClient client = connect();
-    used(client).loseAnswers(2);
+    used(client).loseAnswers(ParleyGrpc.getFollowUserMethod(), 2);
 
     ParleyClient.await(client.follow("alice", "bob"));
 
@@ -132,7 +138,7 @@ class ParleyClientTest {
   @Test
   void aCallIsMadeAgainThroughAnotherFrontendWhenItsOwnIsKilled() throws Exception {
     ParleyClient client = connect();
-    FakeParley first = used(client);
+    FrontendProxy first = used(client);
     first.hang();
     CompletableFuture<Boolean> call = client.follow("alice", "bob");
     first.kill();
@@ -233,9 +239,9 @@ class ParleyClientTest {
     ParleyClient client = connect();
     Outbox outbox = client.outbox("alice");
     post(outbox, 1, 100);
-    used(client).dropAcknowledgements(7);
+    used(client).loseAnswers(ParleyGrpc.getStreamPostsMethod(), 2);
     post(outbox, 101, 200);
-    used(client).breakStreams(Status.UNAVAILABLE);
+    used(client).breakCalls();
     post(outbox, 201, 300);
     used(client).kill();
     post(outbox, 301, 400);
@@ -279,7 +285,7 @@ class ParleyClientTest {
     Outbox outbox = connect().outbox("alice");
     post(outbox, 1, 10);
     outbox.flushed().get();
-    cluster.forgetWriters();
+    store.forgetWriters();
 
     post(outbox, 11, 20);
     outbox.flushed().get();
@@ -293,12 +299,12 @@ class ParleyClientTest {
     Outbox outbox = client.outbox("alice");
     post(outbox, 1, 1);
     outbox.flushed().get();
-    FakeParley first = used(client);
-    first.dropAcknowledgements(1);
+    FrontendProxy first = used(client);
+    first.loseAnswers(ParleyGrpc.getStreamPostsMethod(), 1);
     servers.forEach(server -> server.refuse(Status.UNAVAILABLE));
     PendingPost doubtful = outbox.post("doubtful");
     await().until(() -> cluster.texts("alice").size() == 2);
-    cluster.forgetWriters();
+    store.forgetWriters();
     servers.forEach(server -> server.refuse(Status.OK));
 
     assertThat(kind(doubtful.committed())).isEqualTo(ParleyException.Kind.REFUSED);
@@ -309,7 +315,7 @@ class ParleyClientTest {
     ParleyClient client = connect(OPTIONS.withOutboxPosts(3), servers);
     Outbox outbox = client.outbox("alice");
     used(client);
-    servers.forEach(FakeParley::hang);
+    servers.forEach(FrontendProxy::hang);
     post(outbox, 1, 3);
     CountDownLatch begun = new CountDownLatch(1);
     Thread poster =
@@ -327,7 +333,7 @@ class ParleyClientTest {
     await().until(() -> poster.getState() == Thread.State.WAITING);
     assertThat(outbox.pending()).isEqualTo(3);
 
-    servers.forEach(FakeParley::resume);
+    servers.forEach(FrontendProxy::resume);
 
     poster.join();
     outbox.flushed().get();
@@ -338,7 +344,7 @@ class ParleyClientTest {
   void closingAnOutboxGivesUpWhatIsPending() throws Exception {
     ParleyClient client = connect();
     used(client);
-    servers.forEach(FakeParley::hang);
+    servers.forEach(FrontendProxy::hang);
     Outbox outbox = client.outbox("alice");
     PendingPost post = outbox.post("given up");
     assertThat(post.state()).isEqualTo(new PostState.Pending());
@@ -357,18 +363,18 @@ class ParleyClientTest {
   @Test
   void aSubscriptionGoesOnWhereItWasWhateverBreaks() throws Exception {
     ParleyClient client = connect();
-    cluster.follow("alice", "bob");
+    store.follow("alice", "bob");
     List<String> seen = new CopyOnWriteArrayList<>();
     Subscription subscription =
         client.watch("alice", Optional.empty(), post -> seen.add(post.text()));
     subscription.started().get();
-    numbered(1, 100).forEach(text -> cluster.post("bob", text));
-    used(client).breakStreams(Status.UNAVAILABLE);
-    numbered(101, 200).forEach(text -> cluster.post("bob", text));
+    numbered(1, 100).forEach(text -> store.post("bob", text));
+    used(client).breakCalls();
+    numbered(101, 200).forEach(text -> store.post("bob", text));
     used(client).kill();
-    numbered(201, 300).forEach(text -> cluster.post("bob", text));
+    numbered(201, 300).forEach(text -> store.post("bob", text));
     used(client).hang();
-    numbered(301, 400).forEach(text -> cluster.post("bob", text));
+    numbered(301, 400).forEach(text -> store.post("bob", text));
 
     await().until(() -> seen.size() >= 400);
 
@@ -378,7 +384,7 @@ class ParleyClientTest {
   @Test
   void aSubscriptionTellsWhatWasRemoved() throws Exception {
     ParleyClient client = connect();
-    cluster.follow("alice", "bob");
+    store.follow("alice", "bob");
     List<String> told = new CopyOnWriteArrayList<>();
     TimelineListener listener =
         new TimelineListener() {
@@ -399,7 +405,8 @@ class ParleyClientTest {
         };
     client.watch("alice", Optional.empty(), listener).started().get();
 
-    long index = cluster.post("bob", "secret");
+    long index = store.post("bob", "secret");
+    await().until(() -> told.size() == 1);
     assertThat(ParleyClient.await(client.deletePost("bob", index))).isTrue();
     assertThat(ParleyClient.await(client.deleteUser("bob"))).isTrue();
 
@@ -410,18 +417,18 @@ class ParleyClientTest {
   @Test
   void subscriptionContinuesAPageOrAnotherSubscription() throws Exception {
     ParleyClient client = connect();
-    cluster.follow("alice", "bob");
-    cluster.post("bob", "on the page");
+    store.follow("alice", "bob");
+    store.post("bob", "on the page");
     HomeTimeline page = ParleyClient.await(client.homeTimeline("alice", PageRequest.first(10)));
-    numbered(1, 5).forEach(text -> cluster.post("bob", text));
-    Optional<String> fifth = Optional.of(Long.toString(cluster.lastIndex()));
+    numbered(1, 5).forEach(text -> store.post("bob", text));
+    Optional<String> fifth = Optional.of(cluster.cursor("alice"));
     List<String> seen = new CopyOnWriteArrayList<>();
     Subscription first =
         client.watch("alice", Optional.of(page.cursor()), post -> seen.add(post.text()));
     await().until(() -> first.cursor().equals(fifth));
     first.close();
     first.ended().get();
-    numbered(6, 10).forEach(text -> cluster.post("bob", text));
+    numbered(6, 10).forEach(text -> store.post("bob", text));
 
     connect().watch("alice", first.cursor(), post -> seen.add(post.text()));
 
@@ -432,7 +439,7 @@ class ParleyClientTest {
   @Test
   void aListenerThatBlocksHoldsPostsUpAndNothingElse() throws Exception {
     ParleyClient client = connect();
-    cluster.follow("alice", "bob");
+    store.follow("alice", "bob");
     CountDownLatch mayGoOn = new CountDownLatch(1);
     List<String> seen = new CopyOnWriteArrayList<>();
     Subscription subscription =
@@ -448,8 +455,8 @@ class ParleyClientTest {
               seen.add(post.text());
             });
     subscription.started().get();
-    numbered(1, 600).forEach(text -> cluster.post("bob", text));
-    used(client).breakStreams(Status.UNAVAILABLE);
+    numbered(1, 600).forEach(text -> store.post("bob", text));
+    used(client).breakCalls();
     assertThat(ParleyClient.await(client.userExists("bob"))).isTrue();
     used(client).kill();
     assertThat(ParleyClient.await(client.userExists("bob"))).isTrue();
@@ -463,14 +470,14 @@ class ParleyClientTest {
   @Test
   void aFrontendThatHangsIsLeftAlsoWhileItsOldPostsAreBeingRead() throws Exception {
     ParleyClient client = connect();
-    cluster.follow("alice", "bob");
+    store.follow("alice", "bob");
     Semaphore mayRead = new Semaphore(0);
     Subscription subscription =
         client.watch("alice", Optional.empty(), post -> mayRead.acquireUninterruptibly());
     subscription.started().get();
-    numbered(1, 600).forEach(text -> cluster.post("bob", text));
-    FakeParley first = used(client);
-    await().until(() -> mayRead.hasQueuedThreads());
+    numbered(1, 600).forEach(text -> store.post("bob", text));
+    FrontendProxy first = used(client);
+    await().until(() -> mayRead.hasQueuedThreads() && first.answers() > 600);
     first.hang();
 
     // One of the posts that have arrived is read at each look.
@@ -487,7 +494,7 @@ class ParleyClientTest {
   @Test
   void aListenerThatFailsEndsItsSubscription() throws Exception {
     ParleyClient client = connect();
-    cluster.follow("alice", "bob");
+    store.follow("alice", "bob");
     Subscription subscription =
         client.watch(
             "alice",
@@ -496,7 +503,7 @@ class ParleyClientTest {
               throw new IllegalStateException("cannot print");
             });
     subscription.started().get();
-    cluster.post("bob", "hello");
+    store.post("bob", "hello");
 
     assertThatThrownBy(() -> ParleyClient.await(subscription.ended()))
         .isInstanceOf(ParleyException.class)
@@ -516,9 +523,9 @@ class ParleyClientTest {
   @Test
   void failureOfTheClientItselfEndsAllCallsWithTheReason() throws Exception {
     Loop loop = new Loop();
-    ParleyClient client = frontends.connect(FakeFrontends.target(servers), OPTIONS, loop);
+    ParleyClient client = frontends.connect(ThreeFrontends.target(servers), OPTIONS, loop);
     used(client);
-    servers.forEach(FakeParley::hang);
+    servers.forEach(FrontendProxy::hang);
     CompletableFuture<Boolean> call = client.userExists("alice");
     PendingPost post = client.outbox("alice").post("pending");
     Subscription subscription = client.watch("alice", Optional.empty(), p -> {});
@@ -539,7 +546,7 @@ class ParleyClientTest {
   @Test
   void aClosedClientTakesNothingMoreAndLeavesNoConnection() {
     ParleyClient client = connect();
-    FakeParley server = used(client);
+    FrontendProxy server = used(client);
     client.close();
     await().until(() -> server.connections() == 0);
 

@@ -11,29 +11,30 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.client.FrontendProxy;
 import parley.client.TestCertificate;
+import parley.client.TestCluster;
 import parley.client.cli.shared.ExitCode;
-import parley.client.v1.FakeCluster;
-import parley.client.v1.FakeParley;
 
 /** Every kind of command speaks TLS with a frontend that serves nothing else. */
 class TlsOptionTest {
   @TempDir private static Path folder;
   private static String authority;
-  private static FakeParley frontend;
+  private static FrontendProxy frontend;
+  private static TestCluster cluster;
 
   @BeforeAll
   static void start() throws Exception {
     TestCertificate certificate = TestCertificate.in(folder);
     authority = certificate.pem().toString();
-    FakeCluster cluster = new FakeCluster();
-    cluster.addUsers("ann");
-    frontend = new FakeParley(cluster, TestCertificate.ADDRESS, certificate.forServer());
+    frontend = new FrontendProxy(TestCertificate.ADDRESS, certificate.forServer());
+    cluster = new TestCluster(List.of(frontend));
+    cluster.store().createUsers("ann");
   }
 
   @AfterAll
   static void stop() {
-    frontend.close();
+    cluster.close();
   }
 
   private static CommandRun run(String... command) {

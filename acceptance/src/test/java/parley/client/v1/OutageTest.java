@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.client.FrontendProxy;
+import parley.client.TestCluster;
+import parley.frontend.fake.FakeStore;
 
 /**
  * Outboxes, subscriptions and calls continue after an outage of any length. The test moves the
@@ -26,15 +29,15 @@ class OutageTest {
 
   private static final ClientOptions OPTIONS =
       ClientOptions.DEFAULT.withCallTimeout(Duration.ofHours(1));
-  private static final String BEGINNING = "0";
   private static final Duration MOMENT = Duration.ofMillis(10);
 
   /** The longest time until everything continues, after an outage of any length. */
   private static final Duration BACK_WITHIN = Duration.ofSeconds(10);
 
-  private final FakeFrontends frontends = new FakeFrontends();
-  private final FakeCluster cluster = frontends.cluster();
-  private final List<FakeParley> servers = frontends.servers();
+  private final ThreeFrontends frontends = new ThreeFrontends();
+  private final TestCluster cluster = frontends.cluster();
+  private final FakeStore store = cluster.store();
+  private final List<FrontendProxy> servers = frontends.servers();
   private final DrivenThread time = new DrivenThread();
   private final List<String> seen = new CopyOnWriteArrayList<>();
   private final FakeNames names = new FakeNames();
@@ -46,7 +49,7 @@ class OutageTest {
 
   @BeforeEach
   void makeUsersKnown() {
-    cluster.follow("bob", "alice");
+    store.follow("bob", "alice");
   }
 
   @AfterEach
@@ -58,8 +61,8 @@ class OutageTest {
   @ParameterizedTest
   @ValueSource(longs = {15, 60, 300})
   void allGoesOnWhenTheOnlyFrontendIsBack(long seconds) throws Exception {
-    FakeParley only = servers.get(0);
-    use(FakeFrontends.target(List.of(only)));
+    FrontendProxy only = servers.get(0);
+    use(ThreeFrontends.target(List.of(only)));
 
     only.kill();
     endure(Duration.ofSeconds(seconds));
@@ -71,7 +74,7 @@ class OutageTest {
   @ParameterizedTest
   @ValueSource(longs = {15, 60, 300})
   void allGoesOnWhenAFrontendIsBackOfThoseThatWereAllGone(long seconds) throws Exception {
-    use(FakeFrontends.target(servers));
+    use(ThreeFrontends.target(servers));
 
     killAll();
     endure(Duration.ofSeconds(seconds));
@@ -118,7 +121,7 @@ class OutageTest {
 
   @Test
   void closingTheClientInAnOutageGivesUpPendingWork() throws Exception {
-    use(FakeFrontends.target(servers));
+    use(ThreeFrontends.target(servers));
     killAll();
     endure(Duration.ofSeconds(15));
 
@@ -131,7 +134,7 @@ class OutageTest {
   private void connect(String target) {
     client = frontends.connect(target, OPTIONS, new Loop(time));
     outbox = client.outbox("alice");
-    watch = client.watch("bob", Optional.of(BEGINNING), post -> seen.add(post.text()));
+    watch = client.watch("bob", Optional.of(cluster.cursor("bob")), post -> seen.add(post.text()));
   }
 
   private void use(String target) throws Exception {
@@ -147,7 +150,7 @@ class OutageTest {
   }
 
   private void killAll() throws Exception {
-    for (FakeParley server : servers) {
+    for (FrontendProxy server : servers) {
       server.kill();
     }
   }

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
+import parley.client.FrontendProxy;
 
 /**
  * Replaces a name service, which may be away. It knows one target, {@link #TARGET}, and answers
@@ -20,7 +21,7 @@ final class FakeNames extends NameResolverProvider implements AutoCloseable {
 
   static final String TARGET = "fake-names:///frontends";
 
-  private volatile List<FakeParley> known = List.of();
+  private volatile List<FrontendProxy> known = List.of();
 
   /** Registers this name service for all clients of this JVM. */
   FakeNames() {
@@ -28,7 +29,7 @@ final class FakeNames extends NameResolverProvider implements AutoCloseable {
   }
 
   /** Sets the frontends of the target. None means that the service is away. */
-  void set(List<FakeParley> frontends) {
+  void set(List<FrontendProxy> frontends) {
     known = List.copyOf(frontends);
   }
 
@@ -66,7 +67,7 @@ final class FakeNames extends NameResolverProvider implements AutoCloseable {
     };
   }
 
-  private static StatusOr<List<EquivalentAddressGroup>> answer(List<FakeParley> frontends) {
+  private static StatusOr<List<EquivalentAddressGroup>> answer(List<FrontendProxy> frontends) {
     return frontends.isEmpty()
         ? StatusOr.fromStatus(Status.UNAVAILABLE.withDescription("the name service is away"))
         : StatusOr.fromValue(
@@ -74,7 +75,7 @@ final class FakeNames extends NameResolverProvider implements AutoCloseable {
   }
 
   // With a name that can't be looked up: a client must use the address.
-  private static InetSocketAddress socket(FakeParley frontend) {
+  private static InetSocketAddress socket(FrontendProxy frontend) {
     try {
       byte[] numeric = InetAddress.getByName(frontend.address().host()).getAddress();
       return new InetSocketAddress(

@@ -15,37 +15,49 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import parley.client.FrontendProxy;
+import parley.client.TestCluster;
 import parley.client.v1.Conversations.Filter;
 import parley.client.v1.Conversations.Notification;
 import parley.client.v1.Conversations.PostThread;
 import parley.client.v1.Conversations.Unread;
+import parley.frontend.fake.FakeStore;
+import parley.log.Command;
+import parley.log.EntryCodec;
 
 /** Replies have all promises of an outbox, and people see the whole conversation around a post. */
 @Timeout(60)
 class ConversationsTest {
   private static final PageRequest ALL = PageRequest.first(0);
+  private static final int MORE_THAN_A_PAGE = 1_025;
+  private static final int REPLY_COUNT_MAX = 1_000;
 
-  @AutoClose private final FakeFrontends frontends = new FakeFrontends();
-  private final FakeCluster cluster = frontends.cluster();
+  @AutoClose private final ThreeFrontends frontends = new ThreeFrontends();
+  private final TestCluster cluster = frontends.cluster();
+  private final FakeStore store = cluster.store();
 
   @BeforeEach
   void addUsers() {
-    cluster.addUsers("carol");
-    cluster.follow("bob", "alice");
-    cluster.follow("bob", "carol");
+    store.createUsers("carol");
+    store.follow("bob", "alice");
+    store.follow("bob", "carol");
   }
 
   @Test
   void repliesKeepTheirOrderAmongPostsAndAreMadeOnceWhateverBreaks() throws Exception {
-    long question = cluster.post("alice", "Who has the key for room 3?");
+    long question = store.post("alice", "Who has the key for room 3?");
     ParleyClient client = frontends.connect();
     Outbox outbox = client.outbox("bob");
     outbox.post("first").committed().get();
-    frontends.used(client).dropAcknowledgements(3);
+    FrontendProxy used = frontends.used(client);
+    used.dropAcknowledgements(true);
     outbox.post("second");
     NewPost answer = NewPost.of("I have").inReplyTo(question).withWarning("keys");
     outbox.post(answer.asUnlisted().inLanguage("en"));
     outbox.post("fourth");
+    await().until(() -> cluster.texts("bob").size() == 4);
+    used.breakCalls();
+    used.dropAcknowledgements(false);
     outbox.flushed().get();
 
     assertThat(cluster.texts("bob")).containsExactly("first", "second", "I have", "fourth");
@@ -60,13 +72,13 @@ class ConversationsTest {
 
   @Test
   void replyToAPostThatIsGoneFailsAlone() throws Exception {
-    long question = cluster.post("alice", "Who has the key for room 3?");
+    long question = store.post("alice", "Who has the key for room 3?");
     ParleyClient client = frontends.connect();
     Outbox outbox = client.outbox("bob");
     outbox.post("before");
-    PendingPost reply = outbox.post(NewPost.of("I have").inReplyTo(question + 1));
+    PendingPost reply = outbox.post(NewPost.of("I have").inReplyTo(question + 1_000));
     outbox.post("between");
-    PendingPost other = outbox.post(NewPost.of("me, too").inReplyTo(question + 2));
+    PendingPost other = outbox.post(NewPost.of("me, too").inReplyTo(question + 2_000));
     outbox.post("after");
     outbox.flushed().get();
 
@@ -83,10 +95,11 @@ class ConversationsTest {
   @Test
   void noPostIsTakenForARefusedReplyThatComesThroughLate() throws Exception {
     Outbox outbox = frontends.connect().outbox("bob");
-    outbox.post("before");
-    outbox.post(NewPost.of("I have").inReplyTo(7));
+    long before = get(outbox.post("before").committed());
+    outbox.post(NewPost.of("I have").inReplyTo(before + 1_000));
     outbox.flushed().get();
-    cluster.postLate("bob", "I have");
+    long writer = ((Command.Post) store.command(before)).key().writer();
+    store.commit(new Command.Post("bob", "I have", 0, 0, false, new Command.PostKey(writer, 2)));
     outbox.post("after");
     outbox.flushed().get();
 
@@ -95,33 +108,36 @@ class ConversationsTest {
 
   @Test
   void duringAnUpgradeOnlyRepliesFail() throws Exception {
-    long question = cluster.post("alice", "Who has the key for room 3?");
-    cluster.beUpgraded();
-    Outbox outbox = frontends.connect().outbox("bob");
-    outbox.post("before");
-    PendingPost reply = outbox.post(NewPost.of("I have").inReplyTo(question));
-    outbox.post("after");
-    outbox.flushed().get();
+    FrontendProxy frontend = new FrontendProxy();
+    try (var mixed = new TestCluster(List.of(frontend), EntryCodec.CONVERSATION_FORMAT - 1)) {
+      mixed.store().createUsers("alice", "bob");
+      long question = mixed.store().post("alice", "Who has the key for room 3?");
+      Outbox outbox = frontends.connect(ClientOptions.DEFAULT, List.of(frontend)).outbox("bob");
+      outbox.post("before");
+      PendingPost reply = outbox.post(NewPost.of("I have").inReplyTo(question));
+      outbox.post("after");
+      outbox.flushed().get();
 
-    assertThatThrownBy(() -> get(reply.committed())).hasMessageContaining("not all hosts");
-    assertThat(cluster.texts("bob")).containsExactly("before", "after");
+      assertThatThrownBy(() -> get(reply.committed())).hasMessageContaining("not all hosts");
+      assertThat(mixed.texts("bob")).containsExactly("before", "after");
+    }
   }
 
   @Test
   void threadHasThePostsAboveAndAllPagesOfRepliesBelow() throws Exception {
-    long question = cluster.post("alice", "Who has the key?");
-    long answer = cluster.reply("bob", question, "I have");
+    long question = store.post("alice", "Who has the key?");
+    long answer = store.reply("bob", "I have", question);
     List<String> texts = new ArrayList<>();
-    for (int i = 0; i < 25; i++) {
+    for (int i = 0; i < MORE_THAN_A_PAGE; i++) {
       texts.add("thanks " + i);
-      cluster.reply("alice", answer, "thanks " + i);
+      store.reply("alice", "thanks " + i, answer);
     }
     Conversations anybody = frontends.connect().conversations("");
     PostThread page = get(anybody.thread(answer, ""));
     assertThat(page.ancestors())
         .extracting(each -> each.post().text())
         .containsExactly("Who has the key?");
-    assertThat(page.post()).get().returns(25, PostDetails::replyCount);
+    assertThat(page.post()).get().returns(REPLY_COUNT_MAX, PostDetails::replyCount);
     List<PostDetails> replies = new ArrayList<>(page.replies());
     while (page.next().isPresent()) {
       page = get(anybody.thread(answer, page.next().get()));
@@ -132,9 +148,9 @@ class ConversationsTest {
 
   @Test
   void reactionsCountOnceAndBoostsComeOnlyToThoseWhoAskForThem() throws Exception {
-    cluster.unfollow("bob", "alice");
-    long post = cluster.post("alice", "Green #tea for @bob and @nobody");
+    store.commit(new Command.Unfollow("bob", "alice"));
     ParleyClient client = frontends.connect();
+    long post = get(client.outbox("alice").post("Green #tea for @bob and @nobody").committed());
     Conversations carol = client.conversations("carol");
     Conversations bob = client.conversations("bob");
     List<String> live = new CopyOnWriteArrayList<>();
@@ -168,13 +184,13 @@ class ConversationsTest {
 
   @Test
   void notificationsTellWhatOthersDidUntilTheyAreReadOrMuted() throws Exception {
-    long post = cluster.post("bob", "Tea?");
+    long post = store.post("bob", "Tea?");
     ParleyClient client = frontends.connect();
     Conversations bob = client.conversations("bob");
     List<Unread> unread = new CopyOnWriteArrayList<>();
     bob.watchUnread(unread::add).started().get();
-    long reply = cluster.reply("alice", post, "Yes, please");
-    cluster.react("carol", Reaction.LIKE, post, false);
+    long reply = store.reply("alice", "Yes, please", post);
+    store.react("carol", Command.React.Kind.LIKE, post);
 
     await().until(() -> unread.stream().anyMatch(each -> each.count() == 2));
     List<Notification> all = get(bob.notifications(ALL)).items();
