@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.io.IOException;
+import java.net.SocketException;
 import java.util.Set;
 import javax.security.sasl.SaslException;
 
@@ -17,6 +18,7 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
 
   private static final String LEARNER = "org.apache.zookeeper.server.quorum.Learner";
   private static final String LEADER = "org.apache.zookeeper.server.quorum.Leader";
+  private static final String CRITICAL = "org.apache.zookeeper.server.ZooKeeperCriticalThread";
   private static final String CLIENT = "org.apache.zookeeper.server.NIOServerCnxn";
   private static final String CURATOR = "org.apache.curator.framework.imps.CuratorFrameworkImpl";
   private static final String LATCH = "org.apache.curator.framework.recipes.leader.LeaderLatch";
@@ -38,6 +40,10 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
           case LEARNER -> cause(event) instanceof IOException;
           // A client has asked a peer that ended meanwhile.
           case CLIENT -> cause(event) instanceof IOException;
+          // A peer was stopped in the moment in which it began to lead, and to accept followers.
+          case CRITICAL ->
+              cause(event) instanceof SocketException closed
+                  && "Socket is closed".equals(closed.getMessage());
           // HostAddresses reports strangers.
           case LEADER -> cause(event) instanceof SaslException;
           // A call got no answer, although it was repeated. The recipes begin again when the

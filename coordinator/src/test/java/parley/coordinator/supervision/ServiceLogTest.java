@@ -9,6 +9,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator.ExecutionStatus;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,8 +88,11 @@ class ServiceLogTest {
     curator.error("Background retry gave up", new KeeperException.SessionExpiredException());
     Logger latch = logging.getLogger("org.apache.curator.framework.recipes.leader.LeaderLatch");
     latch.error("[id={}] failed to find our node; resetting (index: {})", "3", -1);
+    Logger critical = logging.getLogger("org.apache.zookeeper.server.ZooKeeperCriticalThread");
+    critical.error("Severe unrecoverable error", new SocketException("Socket is closed"));
     assertEquals("", Files.readString(file));
 
+    critical.error("Severe unrecoverable error", new SocketException("Too many open files"));
     learner.error("Not able to truncate the log 0x{}", "17");
     logging.getLogger("org.apache.zookeeper.server.ZooKeeperServer").error("Severe.");
     curator.error("Refused", new KeeperException.NoAuthException());
@@ -100,6 +104,7 @@ class ServiceLogTest {
             .toList();
     assertEquals(
         List.of(
+            "Severe unrecoverable error",
             "Not able to truncate the log 0x17",
             "Severe.",
             "Refused",
