@@ -1,8 +1,10 @@
 package parley.log;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;
+import parley.proto.store.Posts;
 
 /** A request to change the timeline. */
 public sealed interface Command {
@@ -47,6 +49,20 @@ public sealed interface Command {
     R of(AddPicture add);
 
     R of(RemovePicture remove);
+
+    R of(Block block);
+
+    R of(SetCommunity set);
+
+    R of(SetStanding set);
+
+    R of(AddLinks add);
+
+    R of(RemoveLinks remove);
+
+    R of(Report report);
+
+    R of(CloseReport close);
   }
 
   /** Returns the answer for this kind of command. */
@@ -54,6 +70,15 @@ public sealed interface Command {
 
   /** Returns the users in the command, in the order of its components. */
   List<String> users();
+
+  /**
+   * Returns the first user: the one who acts, or for whom an administrator acts. Empty if the
+   * command has no user.
+   */
+  default String user() {
+    List<String> users = users();
+    return users.isEmpty() ? "" : users.get(0);
+  }
 
   /**
    * Returns the same command with the time at which the primary received it, see {@link Post}.
@@ -104,9 +129,27 @@ public sealed interface Command {
    * Creates a user.
    *
    * @param password as in {@link SetPassword}
+   * @param link the digest of the link that lets the user in; empty for none
+   * @param told as in {@link Report}, if an administrator must approve the user
    * @param timeMs as in {@link Post}
    */
-  record CreateUser(String name, Profile profile, String password, long timeMs) implements Command {
+  record CreateUser(
+      String name,
+      Profile profile,
+      String password,
+      ByteString link,
+      List<String> told,
+      long timeMs)
+      implements Command {
+    public CreateUser {
+      told = List.copyOf(told);
+    }
+
+    /** Creates a user who has no link, and of whom nobody is told. */
+    public CreateUser(String name, Profile profile, String password, long timeMs) {
+      this(name, profile, password, ByteString.EMPTY, List.of(), timeMs);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
@@ -119,7 +162,7 @@ public sealed interface Command {
 
     @Override
     public Command at(long newTimeMs) {
-      return new CreateUser(name, profile, password, newTimeMs);
+      return new CreateUser(name, profile, password, link, told, newTimeMs);
     }
 
     @Override
@@ -316,8 +359,21 @@ public sealed interface Command {
    * Replaces a user's password, and ends all tokens.
    *
    * @param password a bcrypt hash; empty for none: then anyone can post as this user
+   * @param link the digest of a link for this user, in place of any other proof; empty for none
+   * @param timeMs as in {@link Post}; 0 without a link
    */
-  record SetPassword(String name, String password) implements Command {
+  record SetPassword(String name, String password, ByteString link, long timeMs)
+      implements Command {
+    /** Creates the command without a link. */
+    public SetPassword(String name, String password) {
+      this(name, password, ByteString.EMPTY, 0);
+    }
+
+    @Override
+    public Command at(long newTimeMs) {
+      return link.isEmpty() ? this : new SetPassword(name, password, link, newTimeMs);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
@@ -550,6 +606,172 @@ public sealed interface Command {
     @Override
     public List<String> users() {
       return List.of(name);
+    }
+  }
+
+  /** Hides two users from each other and ends their follows, or, if {@code off}, ends the block. */
+  record Block(String name, String blocked, boolean off) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of(name, blocked);
+    }
+  }
+
+  /**
+   * Replaces all settings of the community.
+   *
+   * @param replaces the index of the settings that the sender has changed; 0 for the first ones.
+   *     The outcome is {@link Outcome#OUT_OF_SEQUENCE} if there are newer ones
+   */
+  record SetCommunity(CommunitySettings settings, long replaces) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of();
+    }
+  }
+
+  /** Approves, suspends or promotes a user, or takes that back. Nobody can be made to wait. */
+  record SetStanding(String name, Standing standing) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of(name);
+    }
+  }
+
+  /**
+   * Adds an invitation: links that are listed and withdrawn together.
+   *
+   * @param digests one SHA-256 for each link. Only the invited person has the link itself
+   * @param forUser the user who gets a new password by the only link; empty for new members
+   * @param people how many people each link lets in; 0 for any number
+   * @param untilMs when the links end, by the cluster's clock since 1970; 0 for never
+   */
+  record AddLinks(List<ByteString> digests, String forUser, int people, long untilMs)
+      implements Command {
+    /** The most links of one command. */
+    public static final int LINKS_MAX = 1_000;
+
+    public AddLinks {
+      digests = List.copyOf(digests);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of();
+    }
+  }
+
+  /** Withdraws all links of the {@link AddLinks} at this index. */
+  record RemoveLinks(long index) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of();
+    }
+  }
+
+  /**
+   * A text for administrators about a user. It is open until one of them closes it.
+   *
+   * @param posts the indexes of the reported posts
+   * @param copy these posts as they were, see {@link #copyOf}. Otherwise their author could end
+   *     each report by removing the posts
+   * @param told the administrators who get a notification
+   * @param timeMs as in {@link Post}
+   */
+  record Report(
+      String name,
+      String about,
+      List<Long> posts,
+      String text,
+      ByteString copy,
+      List<String> told,
+      long timeMs)
+      implements Command {
+    /** The most posts of one report. */
+    public static final int POSTS_MAX = 10;
+
+    /** The longest copy. */
+    public static final int COPY_BYTES_MAX = 64 << 10;
+
+    /** The longest text, in characters. */
+    public static final int TEXT_CHARS_MAX = 1_000;
+
+    /** The most administrators that one command notifies. */
+    public static final int TOLD_MAX = 20;
+
+    public Report {
+      posts = List.copyOf(posts);
+      told = List.copyOf(told);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    /** Encodes posts as a copy. */
+    public static ByteString copyOf(List<Post> posts) {
+      return Posts.newBuilder()
+          .addAllPosts(posts.stream().map(EntryCodec::message).toList())
+          .build()
+          .toByteString();
+    }
+
+    /** Returns the copied posts, in the order of their indexes; none once they are overwritten. */
+    public List<Post> copied() {
+      try {
+        return Posts.parseFrom(copy).getPostsList().stream().map(EntryCodec::post).toList();
+      } catch (InvalidProtocolBufferException overwritten) {
+        return List.of();
+      }
+    }
+
+    @Override
+    public Command at(long newTimeMs) {
+      return new Report(name, about, posts, text, copy, told, newTimeMs);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of(name, about);
+    }
+  }
+
+  /** Closes the {@link Report} at this index, which erases its text and its copy. */
+  record CloseReport(long index) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of();
     }
   }
 

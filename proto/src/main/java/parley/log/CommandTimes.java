@@ -14,10 +14,12 @@ import parley.proto.store.Entry;
 import parley.proto.store.Follow;
 import parley.proto.store.Post;
 import parley.proto.store.React;
+import parley.proto.store.Report;
+import parley.proto.store.SetPassword;
 
 /**
- * Writes the cluster's time into encoded commands. The sender has reserved a field of fixed size
- * for it, so nothing is encoded again.
+ * Writes the cluster's time into encoded commands and deeds. The sender has reserved a field of
+ * fixed size for it, so nothing is encoded again.
  */
 final class CommandTimes {
 
@@ -29,9 +31,13 @@ final class CommandTimes {
           Entry.ADD_TOKEN_FIELD_NUMBER,
           Entry.FOLLOW_FIELD_NUMBER,
           Entry.REACT_FIELD_NUMBER,
-          Entry.ADD_PICTURE_FIELD_NUMBER);
+          Entry.ADD_PICTURE_FIELD_NUMBER,
+          Entry.SET_PASSWORD_FIELD_NUMBER,
+          Entry.REPORT_FIELD_NUMBER);
 
   private static final int TIME_TAG = Post.TIME_MS_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_FIXED64;
+  private static final int DEED_TIME_TAG =
+      Entry.TIME_MS_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_FIXED64;
 
   static {
     List<Integer> others =
@@ -40,7 +46,9 @@ final class CommandTimes {
             AddToken.TIME_MS_FIELD_NUMBER,
             Follow.TIME_MS_FIELD_NUMBER,
             React.TIME_MS_FIELD_NUMBER,
-            AddPicture.TIME_MS_FIELD_NUMBER);
+            AddPicture.TIME_MS_FIELD_NUMBER,
+            SetPassword.TIME_MS_FIELD_NUMBER,
+            Report.TIME_MS_FIELD_NUMBER);
     if (others.stream().anyMatch(number -> number != Post.TIME_MS_FIELD_NUMBER)) {
       throw new AssertionError("time_ms has different numbers in log.proto");
     }
@@ -62,6 +70,9 @@ final class CommandTimes {
             write(in, bytes, bounds[i], timeMs);
             in.popLimit(limit);
           } else {
+            if (tag == DEED_TIME_TAG) {
+              put(bytes, bounds[i] + in.getTotalBytesRead(), timeMs);
+            }
             in.skipField(tag);
           }
         }
@@ -75,11 +86,13 @@ final class CommandTimes {
       throws IOException {
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       if (tag == TIME_TAG) {
-        ByteBuffer.wrap(bytes)
-            .order(ByteOrder.LITTLE_ENDIAN)
-            .putLong(start + in.getTotalBytesRead(), timeMs);
+        put(bytes, start + in.getTotalBytesRead(), timeMs);
       }
       in.skipField(tag);
     }
+  }
+
+  private static void put(byte[] bytes, int at, long timeMs) {
+    ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putLong(at, timeMs);
   }
 }

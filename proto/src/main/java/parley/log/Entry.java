@@ -7,11 +7,22 @@ package parley.log;
  * @param sequence numbers the producer's entries without gaps from 1 (R12); 0 only for a {@code
  *     Register} or {@code RaiseFormat}
  * @param authenticated whether the caller has proved with a password or a token to be the acting
- *     user
+ *     user, or the sender of the deed. An operator's key proves this for any name
  */
-public record Entry(long producerId, long sequence, boolean authenticated, Command command) {
+public record Entry(
+    long producerId, long sequence, boolean authenticated, Deed deed, Command command) {
+  /** Creates an entry that is no deed. */
+  public Entry(long producerId, long sequence, boolean authenticated, Command command) {
+    this(producerId, sequence, authenticated, Deed.NONE, command);
+  }
+
   /** Creates an entry whose caller has not proved to be the acting user. */
   public Entry(long producerId, long sequence, Command command) {
     this(producerId, sequence, false, command);
+  }
+
+  /** Returns whether an administrator or a host has sent the entry for others. */
+  public boolean isAdministration() {
+    return !deed.isNone() && Deed.isPossibleFor(command);
   }
 }

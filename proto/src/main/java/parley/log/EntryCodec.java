@@ -1,13 +1,14 @@
 package parley.log;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import parley.proto.store.Entries;
+import parley.proto.store.Mute;
 import parley.proto.store.Post;
 import parley.proto.store.React;
+import parley.proto.store.Report;
 
 /**
  * Encodes and decodes entries as the log and the wire hold them ({@code parley/store/log.proto}),
@@ -20,9 +21,10 @@ public final class EntryCodec {
    * The newest format of the log that this release knows. A release that adds a command or a field,
    * or changes the effect of one, adds 1 here. No host may propose it before {@link
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0, 2 is
-   * {@link #CONVERSATION_FORMAT}, 3 is {@link #PICTURE_FORMAT}, and 4 is {@link #AUDIENCE_FORMAT}.
+   * {@link #CONVERSATION_FORMAT}, 3 is {@link #PICTURE_FORMAT}, 4 is {@link #AUDIENCE_FORMAT}, and
+   * 5 is {@link #COMMUNITY_FORMAT}.
    */
-  public static final int FORMAT = 4;
+  public static final int FORMAT = 5;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -37,17 +39,11 @@ public final class EntryCodec {
    */
   public static final int AUDIENCE_FORMAT = 4;
 
+  /** The first format with the settings of a community, standings, links, blocks and reports. */
+  public static final int COMMUNITY_FORMAT = 5;
+
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;
-
-  private static final int DISPLAY_NAME_CHARS_MAX = 200;
-  private static final int ABOUT_CHARS_MAX = 1_000;
-  private static final int DEVICE_CHARS_MAX = 200;
-
-  /** Longer than any bcrypt hash. */
-  private static final int PASSWORD_CHARS_MAX = 100;
-
-  private static final int SHA256_BYTES = 32;
 
   /** Selects commands of a batch by their position and user. */
   @FunctionalInterface
@@ -124,7 +120,7 @@ public final class EntryCodec {
             "command %d of producer %x was to come, not %d of producer %x"
                 .formatted(sequence, producerId, entry.sequence(), entry.producerId()));
       }
-      checkSizes(entry.command());
+      EntryLimits.check(entry);
       sequence++;
     }
   }
@@ -136,70 +132,6 @@ public final class EntryCodec {
    */
   public static void writeTimes(byte[] bytes, long timeMs) {
     CommandTimes.write(bytes, timeMs);
-  }
-
-  private static void checkSizes(Command command) {
-    if (command instanceof Command.Post post) {
-      check(post.more());
-    } else if (command instanceof Command.CreateUser create) {
-      checkSize("a user's name", create.name().length(), NAME_CHARS_MAX);
-      checkSizes(create.profile());
-      checkSize("a password's hash", create.password().length(), PASSWORD_CHARS_MAX);
-    } else if (command instanceof Command.SetProfile set) {
-      checkSizes(set.profile());
-    } else if (command instanceof Command.AddPicture add) {
-      check(add.picture());
-    } else if (command instanceof Command.SetPassword set) {
-      checkSize("a password's hash", set.password().length(), PASSWORD_CHARS_MAX);
-    } else if (command instanceof Command.AddToken add) {
-      checkSize("the name of a device", add.token().device().length(), DEVICE_CHARS_MAX);
-      if (add.token().digest().size() != SHA256_BYTES) {
-        throw new MalformedEntries(
-            "%d bytes are no SHA-256 of a token".formatted(add.token().digest().size()));
-      }
-    }
-  }
-
-  private static void check(ByteString more) {
-    try {
-      More whole = More.decodeWhole(more);
-      checkSize("a post", whole.mentions().size(), "mentions", TextLinks.EACH_MAX);
-      checkSize("a post", whole.pictures().size(), "pictures", Picture.EACH_MAX);
-      More.Flaw flaw = whole.flaw().orElse(null);
-      if (flaw != null) {
-        throw new MalformedEntries("the %s of a post %s".formatted(flaw.field(), flaw.reason()));
-      }
-      whole.pictures().forEach(EntryCodec::check);
-    } catch (InvalidProtocolBufferException e) {
-      throw new MalformedEntries("what belongs to a post cannot be decoded", e);
-    }
-  }
-
-  private static void check(Picture picture) {
-    checkSize("a picture's description", picture.about().length(), Picture.ABOUT_CHARS_MAX);
-    checkSize("a picture's preview", picture.blurhash().length(), Picture.BLURHASH_CHARS_MAX);
-    if (picture.file().size() != Picture.FILE_BYTES) {
-      throw new MalformedEntries(
-          "%d bytes are no SHA-256 of a picture".formatted(picture.file().size()));
-    }
-  }
-
-  private static void checkSizes(Command.Profile profile) {
-    if (!profile.picture().isNone()) {
-      check(profile.picture());
-    }
-    checkSize("a display name", profile.displayName().length(), DISPLAY_NAME_CHARS_MAX);
-    checkSize("what a user tells of itself", profile.about().length(), ABOUT_CHARS_MAX);
-  }
-
-  private static void checkSize(String what, int characters, int max) {
-    checkSize(what, characters, "characters", max);
-  }
-
-  private static void checkSize(String what, int size, String unit, int max) {
-    if (size > max) {
-      throw new MalformedEntries("%s has %d %s, more than %d".formatted(what, size, unit, max));
-    }
   }
 
   /** Decodes only the entry at this position, from 0. */
@@ -264,6 +196,9 @@ public final class EntryCodec {
         message.getProducerId(),
         message.getSequence(),
         message.getAuthenticated(),
+        message.getBy().isEmpty()
+            ? Deed.NONE
+            : new Deed(message.getBy(), message.getRule(), message.getTimeMs()),
         command(message));
   }
 
@@ -279,6 +214,8 @@ public final class EntryCodec {
               new Command.Profile(
                   message.getCreateUser().getDisplayName(), message.getCreateUser().getAbout()),
               message.getCreateUser().getPassword(),
+              message.getCreateUser().getLink(),
+              message.getCreateUser().getToldList(),
               message.getCreateUser().getTimeMs());
       case FOLLOW ->
           new Command.Follow(
@@ -307,7 +244,10 @@ public final class EntryCodec {
                   Picture.decode(message.getSetProfile().getPicture())));
       case SET_PASSWORD ->
           new Command.SetPassword(
-              message.getSetPassword().getName(), message.getSetPassword().getPassword());
+              message.getSetPassword().getName(),
+              message.getSetPassword().getPassword(),
+              message.getSetPassword().getLink(),
+              message.getSetPassword().getTimeMs());
       case ADD_TOKEN ->
           new Command.AddToken(
               message.getAddToken().getName(),
@@ -337,12 +277,24 @@ public final class EntryCodec {
       case REMOVE_PICTURE ->
           new Command.RemovePicture(
               message.getRemovePicture().getName(), message.getRemovePicture().getIndex());
-      case MUTE ->
-          new Command.Mute(
-              message.getMute().getName(),
-              message.getMute().getMuted(),
-              message.getMute().getOff(),
-              message.getMute().getUntilMs());
+      case MUTE -> muteOrBlock(message.getMute());
+      case SET_COMMUNITY ->
+          new Command.SetCommunity(
+              CommunitySettings.of(message.getSetCommunity()),
+              message.getSetCommunity().getReplaces());
+      case SET_STANDING ->
+          new Command.SetStanding(
+              message.getSetStanding().getName(),
+              Standing.of(message.getSetStanding().getStandingValue()));
+      case ADD_LINKS ->
+          new Command.AddLinks(
+              message.getAddLinks().getDigestsList(),
+              message.getAddLinks().getFor(),
+              message.getAddLinks().getPeople(),
+              message.getAddLinks().getUntilMs());
+      case REMOVE_LINKS -> new Command.RemoveLinks(message.getRemoveLinks().getIndex());
+      case REPORT -> report(message.getReport());
+      case CLOSE_REPORT -> new Command.CloseReport(message.getCloseReport().getIndex());
       case COMMAND_NOT_SET ->
           throw new MalformedEntries(
               "entry "
@@ -351,6 +303,24 @@ public final class EntryCodec {
                   + Long.toHexString(message.getProducerId())
                   + " holds no command that this release knows");
     };
+  }
+
+  private static Command muteOrBlock(Mute message) {
+    return message.getBlock()
+        ? new Command.Block(message.getName(), message.getMuted(), message.getOff())
+        : new Command.Mute(
+            message.getName(), message.getMuted(), message.getOff(), message.getUntilMs());
+  }
+
+  private static Command report(Report message) {
+    return new Command.Report(
+        message.getName(),
+        message.getAbout(),
+        message.getPostsList(),
+        message.getText(),
+        message.getCopy(),
+        message.getToldList(),
+        message.getTimeMs());
   }
 
   /** Converts a message to a reaction. */

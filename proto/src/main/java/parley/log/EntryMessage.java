@@ -1,8 +1,10 @@
 package parley.log;
 
 import com.google.protobuf.ByteString;
+import parley.proto.store.AddLinks;
 import parley.proto.store.AddPicture;
 import parley.proto.store.AddToken;
+import parley.proto.store.CloseReport;
 import parley.proto.store.CreateUser;
 import parley.proto.store.Entry;
 import parley.proto.store.Follow;
@@ -11,12 +13,15 @@ import parley.proto.store.Mute;
 import parley.proto.store.Post;
 import parley.proto.store.RaiseFormat;
 import parley.proto.store.Register;
+import parley.proto.store.RemoveLinks;
 import parley.proto.store.RemovePicture;
 import parley.proto.store.RemovePost;
 import parley.proto.store.RemoveToken;
 import parley.proto.store.RemoveUser;
+import parley.proto.store.Report;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetProfile;
+import parley.proto.store.SetStanding;
 import parley.proto.store.Unfollow;
 
 /** Writes one entry as a message, in one format of the log. Use it once. */
@@ -31,6 +36,10 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
             .setProducerId(entry.producerId())
             .setSequence(entry.sequence())
             .setAuthenticated(entry.authenticated());
+    Deed deed = entry.deed();
+    if (!deed.isNone()) {
+      message.setBy(deed.by()).setRule(deed.rule()).setTimeMs(deed.timeMs());
+    }
   }
 
   @Override
@@ -52,6 +61,8 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
             .setDisplayName(create.profile().displayName())
             .setAbout(create.profile().about())
             .setPassword(create.password())
+            .setLink(create.link())
+            .addAllTold(create.told())
             .setTimeMs(create.timeMs()));
   }
 
@@ -112,8 +123,12 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
 
   @Override
   public Entry.Builder of(Command.SetPassword set) {
-    return message.setSetPassword(
-        SetPassword.newBuilder().setName(set.name()).setPassword(set.password()));
+    SetPassword.Builder password =
+        SetPassword.newBuilder().setName(set.name()).setPassword(set.password());
+    if (!set.link().isEmpty()) {
+      password.setLink(set.link()).setTimeMs(set.timeMs());
+    }
+    return message.setSetPassword(password);
   }
 
   @Override
@@ -178,5 +193,59 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
   public Entry.Builder of(Command.RemovePicture remove) {
     return message.setRemovePicture(
         RemovePicture.newBuilder().setName(remove.name()).setIndex(remove.index()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.Block block) {
+    return message.setMute(
+        Mute.newBuilder()
+            .setName(block.name())
+            .setMuted(block.blocked())
+            .setOff(block.off())
+            .setBlock(true));
+  }
+
+  @Override
+  public Entry.Builder of(Command.SetCommunity set) {
+    return message.setSetCommunity(set.settings().message(set.replaces()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.SetStanding set) {
+    return message.setSetStanding(
+        SetStanding.newBuilder().setName(set.name()).setStanding(set.standing().message()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.AddLinks add) {
+    return message.setAddLinks(
+        AddLinks.newBuilder()
+            .addAllDigests(add.digests())
+            .setFor(add.forUser())
+            .setPeople(add.people())
+            .setUntilMs(add.untilMs()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.RemoveLinks remove) {
+    return message.setRemoveLinks(RemoveLinks.newBuilder().setIndex(remove.index()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.Report report) {
+    return message.setReport(
+        Report.newBuilder()
+            .setName(report.name())
+            .setAbout(report.about())
+            .addAllPosts(report.posts())
+            .setText(report.text())
+            .setCopy(report.copy())
+            .addAllTold(report.told())
+            .setTimeMs(report.timeMs()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.CloseReport close) {
+    return message.setCloseReport(CloseReport.newBuilder().setIndex(close.index()));
   }
 }

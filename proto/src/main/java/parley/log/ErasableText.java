@@ -13,12 +13,14 @@ import parley.proto.store.CreateUser;
 import parley.proto.store.Entry;
 import parley.proto.store.Picture;
 import parley.proto.store.Post;
+import parley.proto.store.Report;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetProfile;
 
 /**
  * The place of a text in an encoded batch that can be overwritten there. Such texts are those of
- * posts, profiles, password hashes, names of devices, and descriptions and previews of pictures.
+ * posts, profiles, password hashes, names of devices, reports, and descriptions and previews of
+ * pictures.
  *
  * @param tagAt the offset of the last byte of the field's tag
  * @param erasedTag the tag that marks an erased text; the present one if the command has no mark
@@ -86,6 +88,7 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
           Set.of(AddPicture.ABOUT_FIELD_NUMBER, AddPicture.REMOVED_ABOUT_FIELD_NUMBER);
       case Entry.SET_PASSWORD_FIELD_NUMBER -> Set.of(SetPassword.PASSWORD_FIELD_NUMBER);
       case Entry.ADD_TOKEN_FIELD_NUMBER -> Set.of(AddToken.DEVICE_FIELD_NUMBER);
+      case Entry.REPORT_FIELD_NUMBER -> Set.of(Report.TEXT_FIELD_NUMBER, Report.COPY_FIELD_NUMBER);
       default -> Set.of();
     };
   }

@@ -10,24 +10,39 @@ public enum Outcome {
    * All commands except CreateUser: the user does not exist, was deleted, or is the acting user.
    */
   INVALID_USER,
-  /** Follow: the follow exists already. */
+  /** Follow, Mute, Block, SetStanding: it was so before. */
   ALREADY_FOLLOWING,
-  /** Unfollow: there is no such follow. */
+  /** Unfollow, and the end of a mute or block: there is none. */
   NOT_FOLLOWING,
-  /** Post with a key: the writer's post with this sequence, or a later one, has taken effect. */
+  /**
+   * Post with a key: the writer's post with this sequence, or a later one, has taken effect.
+   * AddLinks: one of the links exists.
+   */
   ALREADY_POSTED,
-  /** Post with a key: the writer's post before it is missing, or the writer was forgotten. */
+  /**
+   * Post with a key: the writer's post before it is missing, or the writer was forgotten.
+   * SetCommunity: there are newer settings than those that it replaces.
+   */
   OUT_OF_SEQUENCE,
-  /** RemovePost, React, pictures: there is nothing at this index, or it was deleted. */
+  /** All commands that name an index: there is nothing at this index, or no longer. */
   NO_SUCH_POST,
   /** CreateUser, RemoveUser: a user of this name was deleted. */
   USER_REMOVED,
-  /** The acting user has a password, and the entry is not {@link Entry#authenticated}. */
+  /**
+   * The sender may not do this. The entry must be {@link Entry#authenticated}, or a {@link Deed},
+   * or its user waits or is suspended.
+   */
   NOT_PROVEN,
   /** CreateUser: the name of another user differs only in case. */
   NAME_TOO_SIMILAR,
   /** RemoveToken: there is no such token. */
-  NO_SUCH_TOKEN;
+  NO_SUCH_TOKEN,
+  /** CreateUser, SetPassword: the command needs a link that works, and has none. */
+  NOT_INVITED,
+  /**
+   * CreateUser, AddLinks, Report: too many users wait, links work, or reports of the user are open.
+   */
+  TOO_MANY;
 
   private static final Outcome[] ALL = values();
 

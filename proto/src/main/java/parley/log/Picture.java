@@ -45,8 +45,6 @@ public record Picture(
   /** The length of the longest blurhash, which has 9 × 9 components. */
   static final int BLURHASH_CHARS_MAX = 166;
 
-  static final int FILE_BYTES = 32;
-
   /** Creates a still picture without a preview. */
   public Picture(long upload, ByteString file, int width, int height, String about, int bytes) {
     this(upload, file, width, height, about, bytes, "", false);
@@ -71,6 +69,9 @@ public record Picture(
   public static List<Picture> shownBy(Command command) {
     if (command instanceof Command.Post post) {
       return More.decode(post.more()).pictures();
+    }
+    if (command instanceof Command.Report report) {
+      return report.copied().stream().flatMap(post -> shownBy(post).stream()).toList();
     }
     return command instanceof Command.SetProfile set && !set.profile().picture().isNone()
         ? List.of(set.profile().picture())

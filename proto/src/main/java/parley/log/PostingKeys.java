@@ -19,11 +19,23 @@ public final class PostingKeys {
   private PostingKeys() {}
 
   /**
-   * Returns the keys of all lists for a command that took effect, each once.
+   * Returns the keys of all lists for an entry that took effect, each once.
    *
    * @param ids returns the id of a user, also of a deleted one; -1 for any other name
    */
-  public static long[] of(Command command, ToIntFunction<String> ids) {
+  public static long[] of(Entry entry, ToIntFunction<String> ids) {
+    long[] keys = of(entry.command(), ids);
+    if (entry.deed().isNone()) {
+      return keys;
+    }
+    LongStream ofDeed =
+        LongStream.concat(
+            LongStream.of(PostingKind.DEEDS.key(PostingKind.EVERYBODY)),
+            notices(moderated(entry), ids));
+    return LongStream.concat(Arrays.stream(keys), ofDeed).toArray();
+  }
+
+  private static long[] of(Command command, ToIntFunction<String> ids) {
     if (command instanceof Command.Post post) {
       return ofPost(post, ids);
     }
@@ -40,17 +52,35 @@ public final class PostingKeys {
         PostingKind.UPLOADS.key(PostingKind.EVERYBODY)
       };
     }
-    return command instanceof Command.SetProfile
-        ? picturesOf(command).toArray()
-        : noticesOf(command, ids).toArray();
+    return LongStream.concat(picturesOf(command), noticesOf(command, ids)).distinct().toArray();
   }
 
   private static LongStream picturesOf(Command command) {
     return Picture.shownBy(command).stream().map(Picture::file).mapToLong(PostingKind::picture);
   }
 
-  /** Returns the users that a command notifies, without the acting user. */
-  public static List<String> noticed(Command command) {
+  /** Returns the users that an entry notifies, without the user who has sent it. */
+  public static List<String> noticed(Entry entry) {
+    List<String> moderated = moderated(entry);
+    return moderated.isEmpty() ? noticed(entry.command()) : moderated;
+  }
+
+  /** Returns the author of a post that somebody else has removed. */
+  private static List<String> moderated(Entry entry) {
+    return !entry.deed().isNone()
+            && entry.command() instanceof Command.RemovePost remove
+            && !remove.author().equals(entry.deed().by())
+        ? List.of(remove.author())
+        : List.of();
+  }
+
+  private static List<String> noticed(Command command) {
+    if (command instanceof Command.Report report) {
+      return report.told().stream().filter(name -> !name.equals(report.name())).toList();
+    }
+    if (command instanceof Command.CreateUser create) {
+      return create.told();
+    }
     if (command instanceof Command.Post post) {
       return post.more().isEmpty() ? List.of() : addressed(post);
     }
@@ -77,7 +107,11 @@ public final class PostingKeys {
   }
 
   private static LongStream noticesOf(Command command, ToIntFunction<String> ids) {
-    return noticed(command).stream()
+    return notices(noticed(command), ids);
+  }
+
+  private static LongStream notices(List<String> users, ToIntFunction<String> ids) {
+    return users.stream()
         .mapToInt(ids)
         .filter(user -> user != NOBODY)
         .mapToLong(PostingKind.NOTICES::key);

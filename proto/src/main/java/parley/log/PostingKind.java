@@ -15,7 +15,10 @@ public enum PostingKind {
   POSTS,
   /** The replies to the post at an index. */
   REPLIES,
-  /** The notifications of a user: replies, mentions, likes, boosts and follows. */
+  /**
+   * The notifications of a user: replies, mentions, likes, boosts, follows, and posts that an
+   * administrator has removed. Administrators also have reports, and users who wait.
+   */
   NOTICES,
   /** The likes of the post at an index, ended ones included. */
   LIKES,
@@ -39,10 +42,14 @@ public enum PostingKind {
   BOOKMARKED,
   /** The listed posts with a hashtag. The id is a hash of {@link TextLinks#tag}. */
   TAG,
-  /** The uploads of a file, and the posts and profiles that show it. See {@link #picture}. */
+  /**
+   * The uploads of a file, and the posts, profiles and reports that show it. See {@link #picture}.
+   */
   PICTURE,
   /** The uploads of a user, or, under {@link #EVERYBODY}, of all users. */
-  UPLOADS;
+  UPLOADS,
+  /** Under {@link #EVERYBODY}: all entries with a {@link Deed}. */
+  DEEDS;
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;

@@ -15,7 +15,7 @@ class PostingKeysTest {
   private static final List<String> USERS = List.of("alice", "bob", "carol");
 
   private static long[] of(Command command) {
-    return PostingKeys.of(command, USERS::indexOf);
+    return PostingKeys.of(new Entry(1, 1, command), USERS::indexOf);
   }
 
   private static Command.Post post(String author, String text, More more) {
@@ -77,7 +77,7 @@ class PostingKeysTest {
 
   @Test
   void aPictureStandsWhereItWasUploadedAndIsShown() {
-    byte[] sha256 = new byte[Picture.FILE_BYTES];
+    byte[] sha256 = new byte[32];
     Arrays.fill(sha256, 0, 9, (byte) 0xAB);
     Picture cat = new Picture(0, ByteString.copyFrom(sha256), 640, 480, "a cat", 9);
     long shown = PostingKind.picture(cat.name());

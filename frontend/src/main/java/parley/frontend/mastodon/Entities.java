@@ -394,7 +394,9 @@ record Entities(String origin, Map<String, User> users) {
       case LIKED -> "favourite";
       case BOOSTED -> "reblog";
       case FOLLOWED -> "follow";
-      case KIND_UNSPECIFIED, UNRECOGNIZED ->
+      case WAITS -> "admin.sign_up";
+      case REPORTED -> "admin.report";
+      case MODERATED, KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("Mastodon has no such notifications: " + kind);
     };
   }

@@ -62,7 +62,7 @@ public final class EventDecoder {
     try {
       for (Entry entry : entries) {
         events.add(event(entry.command(), users));
-        addNoticed(entry.command(), noticed);
+        addNoticed(entry, noticed);
       }
     } catch (NoSuchElementException e) {
       throw new IllegalArgumentException("a run names too few users", e);
@@ -75,8 +75,9 @@ public final class EventDecoder {
     return new AppliedRun(applied.getFirstIndex(), events, noticed);
   }
 
-  private static void addNoticed(Command command, Set<String> noticed) {
-    noticed.addAll(PostingKeys.noticed(command));
+  private static void addNoticed(Entry entry, Set<String> noticed) {
+    Command command = entry.command();
+    noticed.addAll(PostingKeys.noticed(entry));
     if (command instanceof Command.React react && react.isEnd()) {
       noticed.add(react.author());
     } else if (command instanceof Command.Unfollow unfollow) {

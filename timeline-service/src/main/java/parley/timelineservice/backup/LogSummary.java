@@ -10,9 +10,11 @@ import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Picture;
+import parley.log.Standing;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
+import parley.timelineservice.state.Community;
 import parley.timelineservice.state.StateMachine;
 
 /**
@@ -72,11 +74,24 @@ final class LogSummary implements SlotReceiver {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%s and %s, up to index %d%s",
+        "%s and %s, up to index %d%s%s",
         count(timeline.graph().presentUsers(), "user"),
         count(timeline.graph().posts(), "post"),
         timeline.appliedIndex(),
-        newestMs == 0 ? "" : ", the newest post of " + time(newestMs));
+        newestMs == 0 ? "" : ", the newest post of " + time(newestMs),
+        community());
+  }
+
+  /** Says who could read after a restore. The community may have been closed since the backup. */
+  private String community() {
+    Community community = timeline.graph().community();
+    if (!community.isClosed()) {
+      return "; open to everybody";
+    }
+    int suspended = community.users(Standing.SUSPENDED).size();
+    int members =
+        timeline.graph().presentUsers() - suspended - community.users(Standing.WAITING).size();
+    return "; closed, %s, %d suspended".formatted(count(members, "member"), suspended);
   }
 
   static String count(long number, String what) {

@@ -33,11 +33,11 @@ final class HistoryQuery {
   /** The author or the reader; {@link SocialGraph#UNKNOWN} if everybody's posts are wanted. */
   private final int user;
 
-  HistoryQuery(HistoryRequest request, TimelineReads reads) {
+  HistoryQuery(HistoryRequest request, TimelineReads reads, Visibility visibility) {
     this.request = request;
     this.reads = reads;
     graph = reads.graph();
-    visibility = Visibility.of(graph, request.getViewer(), request.getNowMs());
+    this.visibility = visibility;
     user = graph.id(request.hasReader() ? request.getReader() : request.getAuthor());
   }
 
@@ -45,7 +45,7 @@ final class HistoryQuery {
     if (request.getEverybody()) {
       return posts(Optional.empty()).build();
     }
-    if (user == SocialGraph.UNKNOWN) {
+    if (!visibility.knows(user)) {
       return HistoryReply.newBuilder().setUnknownUser(true).build();
     }
     return posts(Optional.of(authors())).setHasPassword(graph.account(user).hasPassword()).build();
@@ -103,7 +103,7 @@ final class HistoryQuery {
     }
     // Hidden users are not among the authors, but an author may have boosted their posts.
     if (!visibility.isWhole() && (request.getEverybody() || request.getWithBoosts())) {
-      filters.add(post -> visibility.shows(post.post()));
+      filters.add(post -> visibility.shows(graph.idEver(post.post().author())));
     }
     return filters.stream().reduce(Predicate::and);
   }

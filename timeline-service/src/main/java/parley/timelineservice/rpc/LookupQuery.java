@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import parley.log.Command;
+import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.PostingKind;
@@ -55,10 +56,10 @@ final class LookupQuery {
   /** The lowest index of a command that did not fit. */
   private long cutAt = Long.MAX_VALUE;
 
-  LookupQuery(LookupRequest request, TimelineReads reads) {
+  LookupQuery(LookupRequest request, TimelineReads reads, Visibility visibility) {
     this.request = request;
     this.reads = reads;
-    visibility = Visibility.of(reads.graph(), request.getViewer(), request.getNowMs());
+    this.visibility = visibility;
   }
 
   /** Refuses a question whose answer could be too large. */
@@ -168,12 +169,12 @@ final class LookupQuery {
   /**
    * Adds the commands at some indexes.
    *
-   * @param evenHidden whether to add them even if the viewer has muted their users
+   * @param evenMuted whether to add them even if the viewer has muted their users
    * @param next returns the index to which a command leads, or 0
    * @return the indexes to which these commands lead
    */
   private SortedSet<Long> add(
-      SortedSet<Long> indexes, boolean evenHidden, ToLongFunction<Command> next) {
+      SortedSet<Long> indexes, boolean evenMuted, ToLongFunction<Command> next) {
     SortedSet<Long> leadTo = new TreeSet<>();
     Iterator<Long> left = indexes.iterator();
     while (left.hasNext()) {
@@ -182,9 +183,10 @@ final class LookupQuery {
         some.add(left.next());
       }
       for (TimelineReads.IndexedEntry found : reads.commands(some.headSet(cutAt))) {
-        Command command = found.entry().command();
-        leadTo.add(next.applyAsLong(command));
-        if (found.index() < cutAt && (evenHidden || visibility.shows(command))) {
+        Entry entry = found.entry();
+        leadTo.add(next.applyAsLong(entry.command()));
+        if (found.index() < cutAt
+            && (evenMuted ? visibility.mayRead(entry) : visibility.shows(entry))) {
           add(found);
         }
       }

@@ -16,7 +16,7 @@ import parley.timelineservice.state.TimelineReads;
  * <ul>
  *   <li>UNAVAILABLE and FAILED_PRECONDITION: try another host, or this one later.
  *   <li>RESOURCE_EXHAUSTED: try later.
- *   <li>INVALID_ARGUMENT: do not try again.
+ *   <li>INVALID_ARGUMENT and PERMISSION_DENIED: do not try again.
  *   <li>INTERNAL: this host has a problem of its own.
  * </ul>
  */
@@ -76,6 +76,12 @@ final class RpcErrors {
   static StatusRuntimeException notOperator(int host) {
     return Status.PERMISSION_DENIED
         .withDescription("The log of host " + host + " is for those alone who operate it")
+        .asRuntimeException();
+  }
+
+  static StatusRuntimeException notMember() {
+    return Status.PERMISSION_DENIED
+        .withDescription("Only members can read here")
         .asRuntimeException();
   }
 

@@ -11,6 +11,7 @@ import parley.log.Picture;
 import parley.proto.store.AccountReply;
 import parley.proto.store.Applied;
 import parley.proto.store.Claimed;
+import parley.proto.store.CommunityReply;
 import parley.proto.store.FrontendMessage;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.IndexedPost;
@@ -28,6 +29,7 @@ import parley.timelineservice.primary.PrimaryService;
 import parley.timelineservice.primary.ToFrontend;
 import parley.timelineservice.replica.ReplicaStatus;
 import parley.timelineservice.state.Account;
+import parley.timelineservice.state.Invitations;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 
@@ -211,6 +213,19 @@ final class StoreCodec {
   }
 
   /** Converts an account. Leaves out its user. */
+  static CommunityReply.Invitation toProto(Invitations.Invitation invitation) {
+    return CommunityReply.Invitation.newBuilder()
+        .setIndex(invitation.index())
+        .setBy(invitation.deed().by())
+        .setTimeMs(invitation.deed().timeMs())
+        .setFor(invitation.links().forUser())
+        .setLinks(invitation.links().digests().size())
+        .setPeople(invitation.links().people())
+        .setUntilMs(invitation.links().untilMs())
+        .setUsed(invitation.used())
+        .build();
+  }
+
   static AccountReply.Builder toProto(Account account) {
     AccountReply.Builder reply =
         AccountReply.newBuilder()

@@ -23,6 +23,8 @@ import java.util.function.Supplier;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
 import parley.proto.store.Applied;
+import parley.proto.store.CommunityReply;
+import parley.proto.store.CommunityRequest;
 import parley.proto.store.CopyLogRequest;
 import parley.proto.store.FollowRequest;
 import parley.proto.store.FolloweesReply;
@@ -225,6 +227,11 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
   @Override
   public void followees(FolloweesRequest request, StreamObserver<FolloweesReply> responses) {
     answer((ServerCallStreamObserver<FolloweesReply>) responses, () -> queries.followees(request));
+  }
+
+  @Override
+  public void community(CommunityRequest request, StreamObserver<CommunityReply> responses) {
+    answer((ServerCallStreamObserver<CommunityReply>) responses, () -> queries.community(request));
   }
 
   @Override

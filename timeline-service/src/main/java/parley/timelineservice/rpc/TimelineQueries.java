@@ -2,14 +2,19 @@ package parley.timelineservice.rpc;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import parley.log.Standing;
 import parley.log.WordMatcher;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
+import parley.proto.store.CommunityReply;
+import parley.proto.store.CommunityRequest;
 import parley.proto.store.FolloweesReply;
 import parley.proto.store.FolloweesRequest;
 import parley.proto.store.HistoryReply;
@@ -21,6 +26,7 @@ import parley.proto.store.ProfilesReply;
 import parley.proto.store.ProfilesRequest;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
+import parley.timelineservice.state.Community;
 import parley.timelineservice.state.Mutes;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
@@ -36,6 +42,7 @@ final class TimelineQueries {
   static final int MAX_FOLLOWEES = 100_000;
   static final int MAX_NAMES = 10_000;
   static final int MAX_PROFILES = 1_000;
+  private static final int MAX_REPORTS = 10_000;
 
   /**
    * How many searches for words may run at once. Posts on their way need most of the few readers.
@@ -57,7 +64,9 @@ final class TimelineQueries {
     if (request.getBehindIndex() < 0) {
       throw RpcErrors.invalid("no post has an index as high as behind_index");
     }
-    HistoryQuery query = new HistoryQuery(request, reads);
+    HistoryQuery query =
+        new HistoryQuery(
+            request, reads, admit(request.getCaller(), request.getViewer(), request.getNowMs()));
     if (request.getWords().isBlank()) {
       return query.answer();
     }
@@ -74,7 +83,9 @@ final class TimelineQueries {
   LookupReply lookup(LookupRequest request) {
     LookupQuery.requireBounds(request);
     requireApplied(Math.max(request.getAppliedIndex(), request.getUpToIndex()));
-    return new LookupQuery(request, reads).answer();
+    return new LookupQuery(
+            request, reads, admit(request.getCaller(), request.getViewer(), request.getNowMs()))
+        .answer();
   }
 
   UsersReply users(UsersRequest request) {
@@ -84,24 +95,46 @@ final class TimelineQueries {
       throw RpcErrors.invalid("no user has an id as high as from");
     }
     SocialGraph graph = reads.graph();
-    int followee = graph.id(request.getFollowee());
-    int mutedBy = graph.id(request.getMutedBy());
-    if (followee == SocialGraph.UNKNOWN && !request.getFollowee().isEmpty()
-        || mutedBy == SocialGraph.UNKNOWN && !request.getMutedBy().isEmpty()) {
+    Visibility visibility = admit(request.getCaller(), request.getViewer(), request.getNowMs());
+    if (Stream.of(request.getFollowee(), request.getMutedBy(), request.getBlockedBy())
+        .anyMatch(name -> !name.isEmpty() && !visibility.knows(graph.id(name)))) {
       return UsersReply.newBuilder().setUnknownUser(true).build();
     }
     Predicate<String> called =
         request.getContaining().isBlank() ? name -> true : new WordMatcher(request.getContaining());
-    Visibility ofMuting = Visibility.of(graph, request.getMutedBy(), request.getNowMs());
-    IntPredicate among = mutedBy == SocialGraph.UNKNOWN ? id -> true : id -> !ofMuting.shows(id);
     SocialGraph.Page page =
-        graph.page(followee, among, called, request.getFrom(), request.getLimit());
+        graph.page(
+            graph.id(request.getFollowee()),
+            among(request, visibility),
+            called,
+            request.getFrom(),
+            request.getLimit());
     UsersReply.Builder reply = UsersReply.newBuilder().setNext(page.next()).setMore(page.more());
     page.ids().forEach(id -> reply.addNames(graph.name(id)));
     if (request.getWithProfiles()) {
-      reply.addAllProfiles(profiles(page.ids(), request.getViewer(), request.getNowMs()));
+      reply.addAllProfiles(profiles(page.ids(), request.getViewer(), visibility));
     }
     return reply.build();
+  }
+
+  /** Returns which users a request wants, of those whom its caller knows. */
+  private IntPredicate among(UsersRequest request, Visibility visibility) {
+    IntPredicate among = visibility::knows;
+    if (request.hasStanding()) {
+      among = among.and(id -> visibility.standing(id).message() == request.getStanding());
+    } else {
+      among = among.and(id -> visibility.standing(id) != Standing.WAITING);
+    }
+    if (!request.getMutedBy().isEmpty()) {
+      among =
+          among.and(admit(request.getCaller(), request.getMutedBy(), request.getNowMs())::isMuted);
+    }
+    if (!request.getBlockedBy().isEmpty()) {
+      among =
+          among.and(
+              admit(request.getCaller(), request.getBlockedBy(), request.getNowMs())::isBlocked);
+    }
+    return among;
   }
 
   ProfilesReply profiles(ProfilesRequest request) {
@@ -112,23 +145,23 @@ final class TimelineQueries {
     }
     requireApplied(request.getAppliedIndex());
     SocialGraph graph = reads.graph();
+    Visibility visibility = admit(request.getCaller(), request.getViewer(), request.getNowMs());
     ToIntFunction<String> ids = request.getAnyCase() ? graph::idInAnyCase : graph::id;
     List<Integer> found =
         IntStream.concat(
                 request.getNamesList().stream().mapToInt(ids),
                 request.getIdsList().stream().mapToInt(id -> id))
-            .filter(graph::isThere)
+            .filter(visibility::knows)
             .boxed()
             .toList();
     return ProfilesReply.newBuilder()
-        .addAllProfiles(profiles(found, request.getViewer(), request.getNowMs()))
+        .addAllProfiles(profiles(found, request.getViewer(), visibility))
         .build();
   }
 
-  private List<Profile> profiles(List<Integer> ids, String viewerName, long nowMs) {
+  private List<Profile> profiles(List<Integer> ids, String viewerName, Visibility visibility) {
     SocialGraph graph = reads.graph();
     int viewer = graph.id(viewerName);
-    Visibility visibility = Visibility.of(graph, viewerName, nowMs);
     return ids.stream()
         .map(
             id ->
@@ -136,8 +169,10 @@ final class TimelineQueries {
                     .setPosts(graph.posts(id))
                     .setFollowedByViewer(follows(viewer, id))
                     .setFollowsViewer(follows(id, viewer))
-                    .setMutedByViewer(!visibility.shows(id))
-                    .setMutedUntilMs(visibility.hiddenUntilMs(id))
+                    .setMutedByViewer(visibility.isMuted(id))
+                    .setMutedUntilMs(visibility.mutedUntilMs(id))
+                    .setBlockedByViewer(visibility.isBlocked(id))
+                    .setStanding(visibility.standing(id).message())
                     .build())
         .toList();
   }
@@ -151,9 +186,14 @@ final class TimelineQueries {
   AccountReply account(AccountRequest request) {
     requireApplied(request.getAppliedIndex());
     int user = reads.graph().id(request.getName());
+    Community.Status status = reads.graph().community().status(request.getName());
     return user == SocialGraph.UNKNOWN
         ? AccountReply.newBuilder().setUnknownUser(true).build()
-        : StoreCodec.toProto(reads.graph().account(user)).setUser(user).build();
+        : StoreCodec.toProto(reads.graph().account(user))
+            .setUser(user)
+            .setStanding(status.standing().message())
+            .setRule(status.rule())
+            .build();
   }
 
   FolloweesReply followees(FolloweesRequest request) {
@@ -162,12 +202,13 @@ final class TimelineQueries {
     FolloweesReply.Builder reply = FolloweesReply.newBuilder().setIndex(reads.appliedIndex());
     SocialGraph graph = reads.graph();
     int user = graph.id(request.getUser());
-    if (user == SocialGraph.UNKNOWN) {
+    Visibility visibility = admit(request.getCaller(), "", 0);
+    if (!visibility.knows(user)) {
       return reply.setUnknownUser(true).build();
     }
     // Ask for one more than wanted, to see whether there are more.
     SocialGraph.Followees found =
-        graph.followees(user, request.getBehindIndex(), request.getLimit() + 1);
+        graph.followees(user, request.getBehindIndex(), request.getLimit() + 1, visibility::knows);
     int count = Math.min(found.ids().length, request.getLimit());
     for (int i = 0; i < count; i++) {
       reply.addIds(found.ids()[i]).addSince(found.since()[i]);
@@ -179,12 +220,63 @@ final class TimelineQueries {
       Mutes mutes = graph.mutes(user);
       Arrays.stream(mutes.ids()).forEach(reply::addMuted);
       Arrays.stream(mutes.untilMs()).forEach(reply::addMutedUntilMs);
+      if (visibility.isOwn(request.getUser())) {
+        reply.addAllBlocked(ids(graph.community().blockedBy(request.getUser())));
+        reply.addAllBlockedBy(ids(graph.community().blockersOf(request.getUser())));
+      }
     }
     return reply
         .setUser(user)
         .setMore(count < found.ids().length)
         .setHasPassword(graph.account(user).hasPassword())
         .build();
+  }
+
+  private List<Integer> ids(Set<String> users) {
+    return users.stream().map(reads.graph()::idEver).sorted().toList();
+  }
+
+  /** Anybody gets the settings, and the invitation of a link that the caller has. */
+  CommunityReply community(CommunityRequest request) {
+    requireApplied(request.getAppliedIndex());
+    SocialGraph graph = reads.graph();
+    Community community = graph.community();
+    Visibility visibility = Visibility.of(graph, request.getCaller(), "", request.getNowMs());
+    Community.Settings inForce = community.settings();
+    CommunityReply.Builder reply =
+        CommunityReply.newBuilder().setSettings(inForce.settings().message(inForce.index()));
+    community
+        .invitations()
+        .ofLink(request.getLink(), request.getNowMs())
+        .map(StoreCodec::toProto)
+        .ifPresent(reply::setOfLink);
+    if (visibility.admits()) {
+      community.users(Standing.ADMINISTRATOR).stream()
+          .map(graph::id)
+          .filter(visibility::knows)
+          .sorted()
+          .forEach(id -> reply.addAdministrators(graph.name(id)));
+    }
+    if (visibility.administers()) {
+      community
+          .invitations()
+          .working(request.getNowMs())
+          .forEach(one -> reply.addInvitations(StoreCodec.toProto(one)));
+      reply
+          .addAllReports(community.reports(MAX_REPORTS))
+          .setWaiting(community.users(Standing.WAITING).size())
+          .setSuspended(community.users(Standing.SUSPENDED).size());
+    }
+    return reply.build();
+  }
+
+  /** Returns the rule for a question, or refuses a caller who may read nothing. */
+  private Visibility admit(String caller, String viewer, long nowMs) {
+    Visibility visibility = Visibility.of(reads.graph(), caller, viewer, nowMs);
+    if (!visibility.admits()) {
+      throw RpcErrors.notMember();
+    }
+    return visibility;
   }
 
   private void requireApplied(long index) {

@@ -86,6 +86,10 @@ public record Account(
     return withTokens(tokens.stream().filter(token -> !ended.includes(token.token())).toList());
   }
 
+  Account withoutTokens() {
+    return withTokens(List.of());
+  }
+
   private Account withTokens(List<GivenToken> left) {
     return new Account(profile, profileIndex, password, passwordIndex, left, read);
   }

@@ -1,5 +1,6 @@
 package parley.timelineservice.state;
 
+import parley.log.Entry;
 import parley.log.Outcome;
 
 /**
@@ -24,6 +25,10 @@ public sealed interface Change {
     void on(Muted mute) throws E;
 
     void on(Unmuted end) throws E;
+
+    void on(CameIntoForce came) throws E;
+
+    void on(ForceEnded ended) throws E;
 
     void on(TextRemoved text) throws E;
 
@@ -107,9 +112,25 @@ public sealed interface Change {
     }
   }
 
+  /** The {@link Community} follows from the entry at this index, too. */
+  record CameIntoForce(long index, Entry entry) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
+
+  /** The entry at this index is no longer in force. */
+  record ForceEnded(long index) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
+
   /**
-   * The text of the command at this index is removed for ever. It belonged to a post, a reaction or
-   * an account.
+   * The text of the command at this index is removed for ever. It belonged to a post, a reaction, a
+   * report or an account.
    */
   record TextRemoved(long index) implements Change {
     @Override

@@ -2,8 +2,15 @@ package parley.timelineservice.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import parley.log.Command;
+import parley.log.CommunitySettings.Joiners;
+import parley.log.Entry;
+import parley.log.Standing;
+import parley.timelineservice.state.Invitations.Invitation;
 
 /**
  * Says what one command changes, once {@link CommandOutcomes} has judged it DONE. Posts change only
@@ -11,14 +18,18 @@ import parley.log.Command;
  */
 final class CommandChanges implements Command.Cases<List<Change>> {
   private final SocialGraph graph;
+  private final Community community;
   private final long index;
+  private final Entry entry;
 
   /**
    * @param index the command's index in the timeline
    */
-  CommandChanges(SocialGraph graph, long index) {
+  CommandChanges(SocialGraph graph, long index, Entry entry) {
     this.graph = graph;
+    community = graph.community();
     this.index = index;
+    this.entry = entry;
   }
 
   @Override
@@ -35,7 +46,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   public List<Change> of(Command.CreateUser create) {
     int id = graph.users();
     int createdSeconds = (int) (create.timeMs() / 1_000);
-    List<Change> changes = new ArrayList<>();
+    List<Change> changes = new ArrayList<>(joining(create));
     changes.add(new Change.UserCreated(id, create.name(), index, createdSeconds));
     changes.addAll(
         account(
@@ -46,12 +57,28 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     return changes;
   }
 
+  /** Returns that the new user has used a link, or waits, or neither. */
+  private List<Change> joining(Command.CreateUser create) {
+    Optional<Invitation> invitation = community.invitations().of(create);
+    if (invitation.filter(Invitation::hasOnePlaceLeft).isPresent()) {
+      return withoutInvitations(one -> one.index() == invitation.get().index());
+    }
+    boolean waits =
+        !entry.authenticated() && community.settings().settings().joiners() == Joiners.APPROVED;
+    return invitation.isPresent() || waits ? List.of(inForce()) : List.of();
+  }
+
   @Override
   public List<Change> of(Command.RemoveUser remove) {
     int id = graph.id(remove.name());
     List<Change> changes = new ArrayList<>(graph.partings(id));
     changes.addAll(account(id, Account.NONE));
     changes.add(new Change.UserRemoved(id));
+    String name = remove.name();
+    changes.addAll(ended(community.status(name).index()));
+    community.blocksOf(name).forEach(block -> changes.addAll(ended(block)));
+    community.reportsOf(name).forEach(report -> changes.addAll(closed(report)));
+    changes.addAll(withoutInvitations(one -> one.isFor(name) || one.deed().by().equals(name)));
     return changes;
   }
 
@@ -63,10 +90,12 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   @Override
   public List<Change> of(Command.Unfollow unfollow) {
-    int follower = graph.id(unfollow.follower());
-    int followee = graph.id(unfollow.followee());
-    return List.of(
-        new Change.Unfollowed(follower, followee, graph.followsSince(follower, followee)));
+    return unfollowed(graph.id(unfollow.follower()), graph.id(unfollow.followee()));
+  }
+
+  private List<Change> unfollowed(int follower, int followee) {
+    long since = graph.followsSince(follower, followee);
+    return since == 0 ? List.of() : List.of(new Change.Unfollowed(follower, followee, since));
   }
 
   /** Returns the end of the present mute, if there is one, and the new mute. */
@@ -118,7 +147,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.SetPassword set) {
     int user = graph.id(set.name());
-    return account(user, graph.account(user).withPassword(set.password(), index));
+    return join(
+        account(user, graph.account(user).withPassword(set.password(), index)),
+        withoutInvitations(one -> one.isFor(set.name())));
   }
 
   @Override
@@ -137,6 +168,87 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   public List<Change> of(Command.MarkRead read) {
     int user = graph.id(read.name());
     return account(user, graph.account(user).after(read, index));
+  }
+
+  @Override
+  public List<Change> of(Command.Block block) {
+    if (block.off()) {
+      return ended(community.blocksSince(block.name(), block.blocked()));
+    }
+    int user = graph.id(block.name());
+    int other = graph.id(block.blocked());
+    return join(List.of(inForce()), join(unfollowed(user, other), unfollowed(other, user)));
+  }
+
+  @Override
+  public List<Change> of(Command.SetCommunity set) {
+    return join(List.of(inForce()), ended(set.replaces()));
+  }
+
+  /**
+   * An administrator's links end with that standing. A new administrator loses links for a new
+   * password, because their makers could open them.
+   */
+  @Override
+  public List<Change> of(Command.SetStanding set) {
+    String name = set.name();
+    List<Change> changes = new ArrayList<>();
+    if (set.standing() != Standing.MEMBER) {
+      changes.add(inForce());
+    }
+    changes.addAll(ended(community.status(name).index()));
+    boolean isAdministrator = set.standing() == Standing.ADMINISTRATOR;
+    changes.addAll(
+        withoutInvitations(
+            one -> isAdministrator ? one.isFor(name) : one.deed().by().equals(name)));
+    if (set.standing() == Standing.SUSPENDED) {
+      int user = graph.id(name);
+      changes.addAll(account(user, graph.account(user).withoutTokens()));
+    }
+    return changes;
+  }
+
+  @Override
+  public List<Change> of(Command.AddLinks add) {
+    return join(withoutInvitations(one -> one.hasEnded(entry.deed().timeMs())), List.of(inForce()));
+  }
+
+  @Override
+  public List<Change> of(Command.RemoveLinks remove) {
+    return withoutInvitations(one -> one.index() == remove.index());
+  }
+
+  @Override
+  public List<Change> of(Command.Report report) {
+    return List.of(inForce());
+  }
+
+  @Override
+  public List<Change> of(Command.CloseReport close) {
+    return closed(close.index());
+  }
+
+  private static List<Change> closed(long report) {
+    return join(ended(report), withPictures(report));
+  }
+
+  private List<Change> withoutInvitations(Predicate<Invitation> which) {
+    return community.invitations().sources(which).stream()
+        .<Change>map(Change.ForceEnded::new)
+        .toList();
+  }
+
+  private Change inForce() {
+    return new Change.CameIntoForce(index, entry);
+  }
+
+  /** Returns the end of the entry in force at an index; nothing for 0. */
+  private static List<Change> ended(long inForce) {
+    return inForce == 0 ? List.of() : List.of(new Change.ForceEnded(inForce));
+  }
+
+  private static List<Change> join(List<Change> first, List<Change> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   /**

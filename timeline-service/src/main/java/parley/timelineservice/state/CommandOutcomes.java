@@ -1,19 +1,28 @@
 package parley.timelineservice.state;
 
-import java.util.function.LongSupplier;
 import parley.log.Command;
+import parley.log.CommunitySettings.Joiners;
+import parley.log.Entry;
 import parley.log.Outcome;
+import parley.log.Standing;
 
 /**
  * Decides which outcome each command has in the present state, and so whether it takes effect. The
  * frontend has checked what only it can know: who sends the command, and what stands at an index.
+ * {@link Permissions} has allowed the entry. For one entry.
  */
 final class CommandOutcomes implements Command.Cases<Outcome> {
+  static final int WAITING_MAX = 1_000;
+  static final int LINKS_MAX = 10_000;
+  static final int REPORTS_EACH_MAX = 20;
+
   private final SocialGraph graph;
+  private final Community community;
   private final Removals removals;
   private final Writers writers;
   private final Writers reactions;
-  private final LongSupplier appliedIndex;
+  private final long appliedIndex;
+  private final Entry entry;
 
   /**
    * @param appliedIndex the last index before the present slot
@@ -23,12 +32,15 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
       Removals removals,
       Writers writers,
       Writers reactions,
-      LongSupplier appliedIndex) {
+      long appliedIndex,
+      Entry entry) {
     this.graph = graph;
+    community = graph.community();
     this.removals = removals;
     this.writers = writers;
     this.reactions = reactions;
     this.appliedIndex = appliedIndex;
+    this.entry = entry;
   }
 
   @Override
@@ -49,8 +61,38 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     return key.writer() == 0 ? Outcome.DONE : writers.judge(author, key);
   }
 
+  /**
+   * Names are secret in a closed community, so strangers learn first that they cannot join. In an
+   * open one, clients of {@code hw2} must hear that their name exists, whoever may join.
+   */
   @Override
   public Outcome of(Command.CreateUser create) {
+    Outcome first = community.isClosed() ? joining(create) : naming(create);
+    if (first != Outcome.DONE) {
+      return first;
+    }
+    return community.isClosed() ? naming(create) : joining(create);
+  }
+
+  /** Only an operator is authenticated for a new name, and needs no link. */
+  private Outcome joining(Command.CreateUser create) {
+    Joiners joiners = community.settings().settings().joiners();
+    if (entry.authenticated()) {
+      return Outcome.DONE;
+    }
+    if (community.isClosed() && create.password().isEmpty()) {
+      return Outcome.NOT_PROVEN;
+    }
+    if (joiners == Joiners.ANYBODY || community.invitations().of(create).isPresent()) {
+      return Outcome.DONE;
+    }
+    if (joiners == Joiners.INVITED || create.password().isEmpty()) {
+      return Outcome.NOT_INVITED;
+    }
+    return community.users(Standing.WAITING).size() < WAITING_MAX ? Outcome.DONE : Outcome.TOO_MANY;
+  }
+
+  private Outcome naming(Command.CreateUser create) {
     if (graph.id(create.name()) != SocialGraph.UNKNOWN) {
       return Outcome.USER_EXISTS;
     }
@@ -70,7 +112,12 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.Follow follow) {
-    return follows(follow.follower(), follow.followee(), false, Outcome.ALREADY_FOLLOWING);
+    boolean isBlocked =
+        community.blocksSince(follow.follower(), follow.followee()) != 0
+            || community.blocksSince(follow.followee(), follow.follower()) != 0;
+    return isBlocked
+        ? Outcome.INVALID_USER
+        : follows(follow.follower(), follow.followee(), false, Outcome.ALREADY_FOLLOWING);
   }
 
   @Override
@@ -79,22 +126,32 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   }
 
   private Outcome follows(String follower, String followee, boolean must, Outcome otherwise) {
-    int from = graph.id(follower);
-    int to = graph.id(followee);
-    if (from == SocialGraph.UNKNOWN || to == SocialGraph.UNKNOWN || from == to) {
+    if (!areTwo(follower, followee)) {
       return Outcome.INVALID_USER;
     }
-    return (graph.followsSince(from, to) != 0) == must ? Outcome.DONE : otherwise;
+    return (graph.followsSince(graph.id(follower), graph.id(followee)) != 0) == must
+        ? Outcome.DONE
+        : otherwise;
+  }
+
+  /** Returns whether these are two users. For other users, one who waits does not exist yet. */
+  private boolean areTwo(String user, String other) {
+    return isUser(user)
+        && isUser(other)
+        && !user.equals(other)
+        && community.standing(other) != Standing.WAITING;
+  }
+
+  private boolean isUser(String name) {
+    return graph.id(name) != SocialGraph.UNKNOWN;
   }
 
   @Override
   public Outcome of(Command.Mute mute) {
-    int user = graph.id(mute.name());
-    int other = graph.id(mute.muted());
-    if (user == SocialGraph.UNKNOWN || other == SocialGraph.UNKNOWN || user == other) {
+    if (!areTwo(mute.name(), mute.muted())) {
       return Outcome.INVALID_USER;
     }
-    long end = graph.mutes(user).end(other);
+    long end = graph.mutes(graph.id(mute.name())).end(graph.id(mute.muted()));
     if (mute.off()) {
       return end == Mutes.NOT_MUTED ? Outcome.NOT_FOLLOWING : Outcome.DONE;
     }
@@ -132,14 +189,15 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   /**
    * Returns whether the post, reaction or picture at this index can be removed. The frontend has
    * read the command, and knows what it is and whose. The state checks the rest: it was applied in
-   * an earlier slot, it was not removed since, and no account needs its text. Storage fails, on all
-   * replicas, if an index is removed twice.
+   * an earlier slot, it was not removed since, and neither an account nor the community needs it.
+   * Storage fails, on all replicas, if an index is removed twice.
    */
   private boolean isThere(long index) {
     return index >= 1
-        && index <= appliedIndex.getAsLong()
+        && index <= appliedIndex
         && !removals.hasText(index)
-        && !graph.isSourceOfAccount(index);
+        && !graph.isSourceOfAccount(index)
+        && !community.isInForce(index);
   }
 
   @Override
@@ -159,7 +217,15 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.SetPassword set) {
-    return ofUser(set.name(), true, Outcome.DONE);
+    boolean isInvited =
+        community
+            .invitations()
+            .ofLink(set.link(), set.timeMs())
+            .filter(link -> link.isFor(set.name()))
+            .isPresent();
+    return set.link().isEmpty() || isInvited
+        ? ofUser(set.name(), true, Outcome.DONE)
+        : Outcome.NOT_INVITED;
   }
 
   @Override
@@ -172,8 +238,83 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     return ofUser(read.name(), true, Outcome.DONE);
   }
 
+  /**
+   * A blocked user may block and report the other one, too. Otherwise the first to block would be
+   * safe.
+   */
+  @Override
+  public Outcome of(Command.Block block) {
+    if (!areTwo(block.name(), block.blocked())) {
+      return Outcome.INVALID_USER;
+    }
+    boolean isBlocked = community.blocksSince(block.name(), block.blocked()) != 0;
+    if (block.off()) {
+      return isBlocked ? Outcome.DONE : Outcome.NOT_FOLLOWING;
+    }
+    return isBlocked ? Outcome.ALREADY_FOLLOWING : Outcome.DONE;
+  }
+
+  @Override
+  public Outcome of(Command.Report report) {
+    if (!areTwo(report.name(), report.about())) {
+      return Outcome.INVALID_USER;
+    }
+    return community.openReportsBy(report.name()) < REPORTS_EACH_MAX
+        ? Outcome.DONE
+        : Outcome.TOO_MANY;
+  }
+
+  @Override
+  public Outcome of(Command.CloseReport close) {
+    return community.isOpenReport(close.index()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
+  }
+
+  @Override
+  public Outcome of(Command.SetCommunity set) {
+    return set.replaces() == community.settings().index() ? Outcome.DONE : Outcome.OUT_OF_SEQUENCE;
+  }
+
+  /**
+   * Nobody changes their own standing. So two administrators cannot remove each other, and one
+   * stays. A name without a password is anybody's, and can only lose a standing.
+   */
+  @Override
+  public Outcome of(Command.SetStanding set) {
+    boolean isSomebody =
+        set.standing() == Standing.MEMBER || graph.account(graph.id(set.name())).hasPassword();
+    if (!isUser(set.name())
+        || !isSomebody
+        || set.name().equals(entry.deed().by())
+        || set.standing() == Standing.WAITING) {
+      return Outcome.INVALID_USER;
+    }
+    Community.Status before = community.status(set.name());
+    boolean isSame =
+        before.standing() == set.standing()
+            && (set.standing() != Standing.SUSPENDED || before.rule() == entry.deed().rule());
+    return isSame ? Outcome.ALREADY_FOLLOWING : Outcome.DONE;
+  }
+
+  @Override
+  public Outcome of(Command.AddLinks add) {
+    Invitations invitations = community.invitations();
+    if (!add.forUser().isEmpty() && !isUser(add.forUser())) {
+      return Outcome.INVALID_USER;
+    }
+    if (add.digests().stream().anyMatch(invitations::hasLink)) {
+      return Outcome.ALREADY_POSTED;
+    }
+    long links = invitations.workingLinks(entry.deed().timeMs()) + add.digests().size();
+    return links <= LINKS_MAX ? Outcome.DONE : Outcome.TOO_MANY;
+  }
+
+  @Override
+  public Outcome of(Command.RemoveLinks remove) {
+    return community.invitations().has(remove.index()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
+  }
+
   private Outcome ofUser(String name, boolean isPossible, Outcome otherwise) {
-    if (graph.id(name) == SocialGraph.UNKNOWN) {
+    if (!isUser(name)) {
       return Outcome.INVALID_USER;
     }
     return isPossible ? Outcome.DONE : otherwise;

@@ -1,6 +1,7 @@
 package parley.timelineservice.state;
 
 import parley.log.Command;
+import parley.log.Entry;
 
 /**
  * Decides which commands of the timeline still count for readers. Later commands remove or end
@@ -22,7 +23,7 @@ public final class LastingCommands {
   public boolean has(long index, Command command) {
     if (command instanceof Command.RemovedPost
         || removals.hasText(index)
-        || !isUser(command.users().get(0))) {
+        || !isUser(command.user())) {
       return false;
     }
     if (command instanceof Command.React react) {
@@ -32,6 +33,11 @@ public final class LastingCommands {
         || isUser(follow.followee())
             && graph.followsSince(graph.id(follow.follower()), graph.id(follow.followee()))
                 == index;
+  }
+
+  /** Returns the same for an entry. What an administrator did outlasts its users and its texts. */
+  public boolean has(long index, Entry entry) {
+    return entry.isAdministration() || has(index, entry.command());
   }
 
   private boolean isUser(String name) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Object2IntHashMap;
@@ -58,6 +59,7 @@ public final class SocialGraph {
   private final Roaring64Bitmap sourcesOfAccounts = new Roaring64Bitmap();
   private final StateChecksum checksum;
   private final Removals removals;
+  private final Community community;
   private long bytes;
   private long posts;
 
@@ -67,6 +69,7 @@ public final class SocialGraph {
   SocialGraph(StateChecksum checksum, Removals removals) {
     this.checksum = checksum;
     this.removals = removals;
+    community = new Community(checksum);
   }
 
   private static final class Member {
@@ -134,6 +137,11 @@ public final class SocialGraph {
   public record User(String name, long createdMs, int followers, int followees) {}
 
   // ------------------------------------------------------------------ reading
+
+  /** Returns the community that the users form. */
+  public Community community() {
+    return community;
+  }
 
   /** Returns the user's id, or {@link #UNKNOWN} if there is no such user, or no longer. */
   public synchronized int id(String name) {
@@ -219,9 +227,9 @@ public final class SocialGraph {
     return Math.max(0, users.get(id).posts);
   }
 
-  /** Returns about how much memory the graph takes. */
+  /** Returns about how much memory the graph and the community take. */
   public synchronized long bytes() {
-    return bytes;
+    return bytes + community.bytes();
   }
 
   /** Returns the index at which a follow began; 0 if there is none. */
@@ -243,6 +251,20 @@ public final class SocialGraph {
     int to = (int) Math.min((long) from + limit, user.follows);
     return new Followees(
         Arrays.copyOfRange(user.followees, from, to), Arrays.copyOfRange(user.since, from, to));
+  }
+
+  /** Returns the same of only those users whose id passes. */
+  public synchronized Followees followees(
+      int follower, long behindIndex, int limit, IntPredicate among) {
+    Member user = users.get(follower);
+    int[] kept =
+        IntStream.range(user.firstBehind(behindIndex), user.follows)
+            .filter(i -> among.test(user.followees[i]))
+            .limit(limit)
+            .toArray();
+    return new Followees(
+        Arrays.stream(kept).map(i -> user.followees[i]).toArray(),
+        Arrays.stream(kept).mapToLong(i -> user.since[i]).toArray());
   }
 
   /** Returns the users whom a user has muted; none for {@link #UNKNOWN}. */

@@ -25,8 +25,7 @@ public final class StateMachine {
   private final Producers producers = new Producers(checksum);
   private final Writers writers = Writers.ofPosts(checksum);
   private final Writers reactions = Writers.ofReactions(checksum);
-  private final CommandOutcomes outcomes =
-      new CommandOutcomes(graph, removals, writers, reactions, this::appliedIndex);
+  private final Permissions permissions = new Permissions(graph);
   private final ChangeMaker maker = new ChangeMaker();
   private long appliedSlot;
   private long appliedIndex;
@@ -57,8 +56,8 @@ public final class StateMachine {
 
   /**
    * Restores one stored change. All of them come before any further slot, in this order: users by
-   * id; their accounts, then their follows and mutes; current producers, then their outcomes;
-   * writers and reactions by index.
+   * id; their accounts, then their follows and mutes; entries in force by index; current producers,
+   * then their outcomes; writers and reactions by index.
    */
   public void restore(Change stored) {
     stored.passTo(maker);
@@ -145,7 +144,11 @@ public final class StateMachine {
 
   private void take(Entry entry, SlotInProgress slot) {
     Command command = entry.command();
-    Outcome outcome = mayAct(entry) ? command.passTo(outcomes) : Outcome.NOT_PROVEN;
+    Outcome outcome =
+        permissions.allow(entry)
+            ? command.passTo(
+                new CommandOutcomes(graph, removals, writers, reactions, appliedIndex, entry))
+            : Outcome.NOT_PROVEN;
     producers.take(entry.producerId(), outcome, slot);
     if (outcome != Outcome.DONE) {
       slot.ineffective(new Result.Executed(outcome, 0));
@@ -156,7 +159,7 @@ public final class StateMachine {
     } else if (command instanceof Command.RemovedPost post) {
       takePost(post.author(), post.key(), slot.nextIndex());
     } else {
-      for (Change change : command.passTo(new CommandChanges(graph, slot.nextIndex()))) {
+      for (Change change : command.passTo(new CommandChanges(graph, slot.nextIndex(), entry))) {
         change.passTo(maker);
         slot.changed(change);
       }
@@ -166,8 +169,8 @@ public final class StateMachine {
         reactions.take(graph.id(react.name()), react.key(), slot.nextIndex());
       }
     }
-    digest = Hash64.mix(digest ^ StateChecksum.hash(entry));
-    slot.effective(PostingKeys.of(command, graph::idEver));
+    digest = Hash64.mix(digest ^ EntryHash.hashOf(entry));
+    slot.effective(PostingKeys.of(entry, graph::idEver));
   }
 
   private void takePost(String author, Command.PostKey key, long index) {
@@ -177,18 +180,6 @@ public final class StateMachine {
     if (key.writer() != 0) {
       writers.take(id, key, index);
     }
-  }
-
-  /** Returns whether an entry may act for its user. Anybody may use a name that has no password. */
-  private boolean mayAct(Entry entry) {
-    return entry.authenticated()
-        || entry.command() instanceof Command.CreateUser
-        || !graph.account(actingUser(entry.command())).hasPassword();
-  }
-
-  /** Returns {@link SocialGraph#UNKNOWN} if there is no such user. */
-  private int actingUser(Command command) {
-    return graph.id(command.users().get(0));
   }
 
   /** Returns the last applied slot; 0 if none. */
@@ -296,6 +287,16 @@ public final class StateMachine {
     @Override
     public void on(Change.Unmuted end) {
       graph.make(end);
+    }
+
+    @Override
+    public void on(Change.CameIntoForce came) {
+      graph.community().make(came);
+    }
+
+    @Override
+    public void on(Change.ForceEnded ended) {
+      graph.community().make(ended);
     }
 
     @Override

@@ -127,8 +127,8 @@ public interface TimelineReads {
 
   /**
    * Returns the commands at these indexes, ascending, as far as they are applied. Leaves out
-   * removed commands, those of removed users, reactions to removed posts, and ended follows. All
-   * are in memory at once.
+   * removed commands, those of removed users, reactions to removed posts, and ended follows, but no
+   * deeds. All are in memory at once.
    */
   List<IndexedEntry> commands(SortedSet<Long> indexes);
 

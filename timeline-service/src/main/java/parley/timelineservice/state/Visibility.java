@@ -1,58 +1,164 @@
 package parley.timelineservice.state;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import parley.log.Command;
+import parley.log.Deed;
+import parley.log.Entry;
+import parley.log.Standing;
 
 /**
- * Decides what one user sees. Each answer with posts or users asks this rule, so that no other
- * place decides who may read. All posts are public so far: only the viewer's own mutes hide some.
+ * Decides what one user may read, and wants to see. Each answer with posts or users asks this rule,
+ * so that no other place decides who may read. For one question.
  *
  * <p>Some answers pass the rule by, because the log itself is their subject: the tail of the
  * timeline for frontends, copies of slots, and SQL.
  */
 public final class Visibility {
   private final SocialGraph graph;
+  private final Community community;
+  private final String caller;
+  private final String viewer;
   private final Mutes mutes;
   private final long nowMs;
 
-  private Visibility(SocialGraph graph, Mutes mutes, long nowMs) {
+  /** The users whom the caller or the viewer blocks. */
+  private final Set<String> blocked = new HashSet<>();
+
+  /** The users who block one of the two. Nobody hides from an administrator this way. */
+  private final Set<String> blockers = new HashSet<>();
+
+  private Visibility(SocialGraph graph, String caller, String viewer, long nowMs) {
     this.graph = graph;
-    this.mutes = mutes;
+    this.caller = caller;
+    this.viewer = viewer;
     this.nowMs = nowMs;
+    community = graph.community();
+    mutes = graph.mutes(graph.id(viewer));
+    for (String user : List.of(caller, viewer)) {
+      blocked.addAll(community.blockedBy(user));
+      if (community.standing(user) != Standing.ADMINISTRATOR) {
+        blockers.addAll(community.blockersOf(user));
+      }
+    }
   }
 
   /**
-   * Returns the rule for a viewer, as of now.
+   * Returns the rule for one question, as of now.
    *
-   * @param viewer empty for nobody, who has muted nobody
+   * @param caller the user who has sent a valid token; a host; or empty for a stranger
+   * @param viewer the user as whom the caller may act, and whose mutes and blocks count, too; empty
+   *     for nobody
    * @param nowMs the cluster's time since 1970, which decides whether a mute has ended; 0 if
    *     unknown, so that none has
    */
-  public static Visibility of(SocialGraph graph, String viewer, long nowMs) {
-    return new Visibility(graph, graph.mutes(graph.id(viewer)), nowMs);
+  public static Visibility of(SocialGraph graph, String caller, String viewer, long nowMs) {
+    return new Visibility(graph, caller, viewer, nowMs);
   }
 
-  /** Returns whether the viewer sees everything. */
+  /**
+   * Returns whether the caller may read anything. In a closed community, only members and hosts
+   * may.
+   */
+  public boolean admits() {
+    return !community.isClosed()
+        || Deed.isHost(caller)
+        || graph.id(caller) != SocialGraph.UNKNOWN && community.standing(caller).isMember();
+  }
+
+  /** Returns whether the caller is an administrator or a host. */
+  public boolean administers() {
+    return Deed.isHost(caller) || community.standing(caller) == Standing.ADMINISTRATOR;
+  }
+
+  /** Returns whether the caller may learn what only this user and the hosts know. */
+  public boolean isOwn(String user) {
+    return Deed.isHost(caller) || caller.equals(user);
+  }
+
+  /** Returns whether no user's posts are hidden. */
   public boolean isWhole() {
-    return mutes.ids().length == 0;
+    return mutes.ids().length == 0 && blocked.isEmpty() && blockers.isEmpty();
   }
 
-  /** Returns whether the viewer sees what this user does. */
+  /**
+   * Returns whether there is such a user for the caller. There is none who blocks the caller, and
+   * none who waits. A blocked user stays known, so that the caller can end the block.
+   */
+  public boolean knows(int user) {
+    if (!graph.isThere(user)) {
+      return false;
+    }
+    String name = graph.name(user);
+    boolean isHidden = blockers.contains(name) && !blocked.contains(name);
+    return !isHidden
+        && (community.standing(name) != Standing.WAITING || isOwn(name) || administers());
+  }
+
+  /** Returns a user's standing as far as the caller may learn it. */
+  public Standing standing(int user) {
+    String name = graph.name(user);
+    Standing standing = community.standing(name);
+    return standing == Standing.SUSPENDED && !isOwn(name) && !administers()
+        ? Standing.MEMBER
+        : standing;
+  }
+
+  /** Returns whether the caller may read what this user, or a removed one, has done. */
+  private boolean mayRead(String user) {
+    return !blocked.contains(user) && !blockers.contains(user);
+  }
+
+  /**
+   * Returns whether the caller may read an entry. The acting user decides, and for another user's
+   * reaction also the author of the post.
+   */
+  public boolean mayRead(Entry entry) {
+    Command command = entry.command();
+    if (isForAdministrators(entry)) {
+      return administers()
+          || command instanceof Command.RemovePost remove
+              && (isOwn(remove.author()) || viewer.equals(remove.author()));
+    }
+    boolean isAboutHidden =
+        command instanceof Command.React react && !mayRead(react.author()) && !isOwn(react.name());
+    return mayRead(command.user()) && !isAboutHidden;
+  }
+
+  /** No block or mute hides such an entry. An author may read that a post was removed. */
+  private static boolean isForAdministrators(Entry entry) {
+    Command command = entry.command();
+    return command instanceof Command.Report
+        || command instanceof Command.CreateUser
+        || entry.isAdministration();
+  }
+
+  /** Returns whether the caller may read what this user does, and the viewer wants to see it. */
   public boolean shows(int user) {
-    return !mutes.include(user, nowMs);
+    return isWhole() || mayRead(graph.name(user)) && !isMuted(user);
   }
 
-  /** Returns whether the viewer sees what this user, or a removed one, has done. */
-  public boolean shows(String user) {
-    return isWhole() || shows(graph.idEver(user));
+  /** Returns whether the caller may read an entry, and the viewer has not muted its user. */
+  public boolean shows(Entry entry) {
+    return mayRead(entry)
+        && (isWhole()
+            || isForAdministrators(entry)
+            || !isMuted(graph.idEver(entry.command().user())));
   }
 
-  /** Returns whether the viewer sees a command: the acting user decides. */
-  public boolean shows(Command command) {
-    return shows(command.users().get(0));
+  /** Returns whether the viewer has muted this user. */
+  public boolean isMuted(int user) {
+    return mutes.include(user, nowMs);
   }
 
-  /** Returns when the viewer sees this user again, in milliseconds since 1970; 0 for never. */
-  public long hiddenUntilMs(int user) {
-    return shows(user) ? 0 : mutes.end(user);
+  /** Returns when the viewer's mute of this user ends, in milliseconds since 1970; 0 for never. */
+  public long mutedUntilMs(int user) {
+    return isMuted(user) ? mutes.end(user) : 0;
+  }
+
+  /** Returns whether the viewer blocks this user. */
+  public boolean isBlocked(int user) {
+    return community.blocksSince(viewer, graph.name(user)) != 0;
   }
 }

@@ -43,7 +43,7 @@ final class CommandReader {
       slot = slots.from(index, true, 0).get(0);
     }
     Entry entry = slot.entryAt(index);
-    return isThere(index, entry.command()) ? entry : null;
+    return lasting.has(index, entry) ? entry : null;
   }
 
   boolean isThere(long index, Command command) {

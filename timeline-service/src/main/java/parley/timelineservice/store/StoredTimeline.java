@@ -188,9 +188,13 @@ public final class StoredTimeline implements TimelineReads {
 
   /**
    * Returns which indexes to leave out of a list. Replies are counted, and lead to further replies.
-   * So their lists must be right before anybody reads the replies.
+   * So their lists must be right before anybody reads the replies. A deed stays, even without its
+   * text.
    */
   private LongPredicate hidden(long key) {
+    if (PostingKind.DEEDS.has(key)) {
+      return index -> false;
+    }
     return PostingKind.REPLIES.has(key)
         ? index -> removals.hasText(index) || postings.removedAuthors().hasPost(index)
         : removals::hasText;

@@ -168,13 +168,15 @@ public final class TimelineFunctions {
       other = Long.toString(remove.index());
     } else if (command instanceof Command.MarkRead read) {
       other = Long.toString(read.index());
+    } else if (command instanceof Command.SetStanding set) {
+      other = set.standing().name().toLowerCase(Locale.ROOT);
     }
     boolean isPost = command instanceof Command.Post;
     return new Object[] {
       index,
       slot,
       kind,
-      users.get(0),
+      users.isEmpty() ? null : users.get(0),
       other,
       isPost ? ((Command.Post) command).text() : null,
       isPost ? time((Command.Post) command) : null,

@@ -96,7 +96,7 @@ public final class MemoryTimeline {
     Entry entry = entries.get((int) index - 1);
     boolean isRemoved =
         state.removals().hasText(index)
-            || state.graph().id(entry.command().users().get(0)) == SocialGraph.UNKNOWN;
+            || state.graph().id(entry.command().user()) == SocialGraph.UNKNOWN;
     return isRemoved ? withoutTexts(entry) : entry;
   }
 
@@ -190,7 +190,7 @@ public final class MemoryTimeline {
   }
 
   private String actor(long index) {
-    return command(index).users().get(0);
+    return command(index).user();
   }
 
   /**
@@ -220,7 +220,11 @@ public final class MemoryTimeline {
     }
     return all.stream()
         .filter(index -> index > wanted.behindIndex() && index <= wanted.upToIndex())
-        .filter(index -> PostingKind.REPLIES.has(key) ? lasts(index) : !isRemovedAlone(index))
+        .filter(
+            index ->
+                PostingKind.REPLIES.has(key) || PostingKind.DEEDS.has(key)
+                    ? lasts(index)
+                    : !isRemovedAlone(index))
         .limit(wanted.limit())
         .toList();
   }
@@ -235,7 +239,7 @@ public final class MemoryTimeline {
   }
 
   private boolean lasts(long index) {
-    return lasting.has(index, command(index));
+    return lasting.has(index, entries.get((int) index - 1));
   }
 
   private boolean isRemovedAlone(long index) {

@@ -18,6 +18,7 @@ public final class StateModel {
       elements.removeIf(element -> replaces(change, element));
       if (!(change instanceof Change.Unfollowed
           || change instanceof Change.Unmuted
+          || change instanceof Change.ForceEnded
           || change instanceof Change.AccountStands a && a.account().equals(Account.NONE)
           || change instanceof Change.OutcomeForgotten
           || change instanceof Change.WriterForgotten
@@ -34,6 +35,9 @@ public final class StateModel {
     }
     if (change instanceof Change.Unmuted c && element instanceof Change.Muted e) {
       return c.user() == e.user() && c.other() == e.other();
+    }
+    if (change instanceof Change.ForceEnded c && element instanceof Change.CameIntoForce e) {
+      return c.index() == e.index();
     }
     if (change instanceof Change.ReactionForgotten c && element instanceof Change.ReactionBegun e) {
       return c.index() == e.index();

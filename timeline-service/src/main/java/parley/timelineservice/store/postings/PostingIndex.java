@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.agrona.collections.Int2IntCounterMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import parley.log.Command;
+import parley.log.Entry;
 import parley.log.PostingKeys;
 import parley.log.PostingKind;
 import parley.timelineservice.state.Removals;
@@ -47,7 +47,7 @@ public final class PostingIndex implements AutoCloseable {
 
   /** Reads some commands that took effect, from an index on. At least one comes. */
   public interface Commands {
-    Stream<Command> from(long index);
+    Stream<Entry> from(long index);
   }
 
   /**
@@ -387,7 +387,7 @@ public final class PostingIndex implements AutoCloseable {
           commands
               .from(postings.lastIndex() + 1)
               .limit(lastIndex - postings.lastIndex())
-              .map(command -> PostingKeys.of(command, timeline.graph()::idEver))
+              .map(entry -> PostingKeys.of(entry, timeline.graph()::idEver))
               .toList());
     }
     return postings;

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import parley.log.Command;
 import parley.log.Entry;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Write;
@@ -301,12 +300,11 @@ public final class ReplicaDatabase implements AutoCloseable {
     return readConnections.read(c -> SlotsTable.read(c, entries, index, up, maxBytes));
   }
 
-  private Stream<Command> commandsFrom(long index) {
+  private Stream<Entry> commandsFrom(long index) {
     List<EffectiveSlot> slots = effectiveSlots(index, true, REBUILD_BYTES);
     return slots.stream()
         .flatMap(slot -> slot.decoded().stream())
-        .skip(index - slots.get(0).firstIndex())
-        .map(Entry::command);
+        .skip(index - slots.get(0).firstIndex());
   }
 
   /** Returns the running hash after the slot that ends at this index; empty if none does. */

@@ -102,6 +102,10 @@ final class Schema {
     """
     CREATE TABLE IF NOT EXISTS mute_ends(id BIGINT PRIMARY KEY, until_ms BIGINT NOT NULL)
     """,
+    // The indexes of the entries from which the community follows.
+    """
+    CREATE TABLE IF NOT EXISTS community(idx BIGINT PRIMARY KEY)
+    """,
     // Belongs to table accounts.
     """
     CREATE TABLE IF NOT EXISTS notifications(id INT PRIMARY KEY, read_idx BIGINT NOT NULL,

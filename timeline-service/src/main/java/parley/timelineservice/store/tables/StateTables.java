@@ -17,9 +17,9 @@ import parley.timelineservice.state.Change;
 import parley.timelineservice.state.StateMachine;
 
 /**
- * The tables that follow from applied slots (R9): users, accounts, follows, mutes, producers,
- * outcomes, writers, keys of reactions, and slots. A row that changes several times in one
- * transaction is written once.
+ * The tables that follow from applied slots (R9): users, accounts, follows, mutes, the community,
+ * producers, outcomes, writers, keys of reactions, and slots. A row that changes several times in
+ * one transaction is written once.
  */
 final class StateTables {
 
@@ -32,6 +32,8 @@ final class StateTables {
   private final AccountsTable accounts;
   private final FolloweesTable followees;
   private final MutesTable mutes;
+  private final PreparedStatement putInForce;
+  private final PreparedStatement deleteInForce;
   private final PreparedStatement putProducer;
   private final PreparedStatement fenceProducer;
   private final PreparedStatement putOutcome;
@@ -49,6 +51,8 @@ final class StateTables {
     accounts = new AccountsTable(connection);
     followees = new FolloweesTable(connection);
     mutes = new MutesTable(connection);
+    putInForce = connection.prepareStatement("INSERT INTO community VALUES(?)");
+    deleteInForce = connection.prepareStatement("DELETE FROM community WHERE idx = ?");
     putProducer =
         connection.prepareStatement("MERGE INTO clients KEY(incarnation) VALUES(?, ?, FALSE, ?)");
     fenceProducer =
@@ -115,7 +119,7 @@ final class StateTables {
   /**
    * Writes the collected changes. Deletions come after insertions, since they may delete what was
    * just inserted. No deleted row comes back: an outcome does not return under its sequence, nor a
-   * reaction under its index. A writer is either inserted or deleted.
+   * reaction or an entry in force under its index. A writer is either inserted or deleted.
    */
   private void flush() throws SQLException {
     putSlot.executeBatch();
@@ -123,6 +127,8 @@ final class StateTables {
     accounts.flush();
     followees.flush();
     mutes.flush();
+    putInForce.executeBatch();
+    deleteInForce.executeBatch();
     putProducer.executeBatch();
     fenceProducer.executeBatch();
     putOutcome.executeBatch();
@@ -155,6 +161,7 @@ final class StateTables {
       byUsers(others, users, (c, first) -> FolloweesTable.read(c, first, timeline))
           .forEach(done -> {});
       MutesTable.read(connection, timeline);
+      readCommunity(connection, entries, timeline);
       try (ResultSet rows = statement.executeQuery("SELECT * FROM clients")) {
         while (rows.next()) {
           long producerId = rows.getLong(1);
@@ -183,6 +190,21 @@ final class StateTables {
               new Change.ReactionBegun(rows.getInt(2), rows.getLong(3), rows.getLong(1)));
         }
       }
+    }
+  }
+
+  private static void readCommunity(Connection connection, BatchFile entries, StateMachine timeline)
+      throws SQLException {
+    List<Long> indexes = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT idx FROM community ORDER BY idx")) {
+      while (rows.next()) {
+        indexes.add(rows.getLong(1));
+      }
+    }
+    EntryCursor cursor = EntryCursor.at(connection, entries, indexes);
+    for (EntryCursor.IndexedEntry next = cursor.next(); next != null; next = cursor.next()) {
+      timeline.restore(new Change.CameIntoForce(next.index(), next.entry()));
     }
   }
 
@@ -254,6 +276,18 @@ final class StateTables {
     @Override
     public void on(Change.Unmuted end) throws SQLException {
       mutes.remove(end);
+    }
+
+    @Override
+    public void on(Change.CameIntoForce came) throws SQLException {
+      putInForce.setLong(1, came.index());
+      putInForce.addBatch();
+    }
+
+    @Override
+    public void on(Change.ForceEnded ended) throws SQLException {
+      deleteInForce.setLong(1, ended.index());
+      deleteInForce.addBatch();
     }
 
     @Override

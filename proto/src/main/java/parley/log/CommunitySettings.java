@@ -1,0 +1,98 @@
+package parley.log;
+
+import java.util.List;
+import parley.proto.store.SetCommunity;
+
+/**
+ * The two switches of a community, and what it says about itself. Each text may be empty.
+ *
+ * @param closed whether only members read
+ * @param rules numbered from 1. A rule that was given up is empty, and keeps its number
+ * @param contact how people reach the administrators
+ */
+public record CommunitySettings(
+    boolean closed,
+    Joiners joiners,
+    String name,
+    String about,
+    List<String> rules,
+    String contact) {
+
+  /** The settings until somebody changes them: everybody reads, and anybody joins. */
+  public static final CommunitySettings OPEN =
+      new CommunitySettings(false, Joiners.ANYBODY, "", "", List.of(), "");
+
+  /** The longest name, in characters. */
+  public static final int NAME_CHARS_MAX = 200;
+
+  /** The longest text about the community. */
+  public static final int ABOUT_CHARS_MAX = 2_000;
+
+  /** The longest rule, and the longest contact. */
+  public static final int LINE_CHARS_MAX = 500;
+
+  /** The most rules. */
+  public static final int RULES_MAX = 30;
+
+  /** Who becomes a member. The order is that of the numbers on the wire, from 0. */
+  public enum Joiners {
+    /** Everybody who signs up. */
+    ANYBODY,
+    /** People with a link, and those whom an administrator approves. */
+    APPROVED,
+    /** Only people with a link. */
+    INVITED
+  }
+
+  public CommunitySettings {
+    rules = List.copyOf(rules);
+  }
+
+  /** Returns the same texts with other switches. */
+  public CommunitySettings with(boolean isClosed, Joiners others) {
+    return new CommunitySettings(isClosed, others, name, about, rules, contact);
+  }
+
+  /** Returns the text of the rule with this number; empty if there is none, or no longer. */
+  public String rule(int number) {
+    return number < 1 || number > rules.size() ? "" : rules.get(number - 1);
+  }
+
+  /**
+   * Converts the settings to a message between hosts.
+   *
+   * @param replaces see {@link Command.SetCommunity}
+   */
+  public SetCommunity message(long replaces) {
+    return SetCommunity.newBuilder()
+        .setReaders(closed ? SetCommunity.Readers.MEMBERS : SetCommunity.Readers.EVERYBODY)
+        .setJoinersValue(joiners.ordinal())
+        .setName(name)
+        .setAbout(about)
+        .addAllRules(rules)
+        .setContact(contact)
+        .setReplaces(replaces)
+        .build();
+  }
+
+  /**
+   * Converts a message to settings.
+   *
+   * @throws MalformedEntries if this release does not know the position of a switch
+   */
+  public static CommunitySettings of(SetCommunity message) {
+    if (message.getReaders() == SetCommunity.Readers.UNRECOGNIZED
+        || message.getJoiners() == SetCommunity.Joiners.UNRECOGNIZED) {
+      throw new MalformedEntries(
+          "no community has readers %d and joiners %d"
+              .formatted(message.getReadersValue(), message.getJoinersValue()));
+    }
+    return new CommunitySettings(
+        message.getReaders() == SetCommunity.Readers.MEMBERS,
+        Joiners.values()[message.getJoinersValue()],
+        message.getName(),
+        message.getAbout(),
+        message.getRulesList(),
+        message.getContact());
+  }
+}

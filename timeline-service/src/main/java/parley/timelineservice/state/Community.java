@@ -1,0 +1,220 @@
+package parley.timelineservice.state;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import org.agrona.collections.Long2ObjectHashMap;
+import parley.log.Command;
+import parley.log.CommunitySettings;
+import parley.log.Entry;
+import parley.log.Standing;
+
+/**
+ * The settings of the community, standings, blocks, invitations and open reports. All of it follows
+ * from the entries that are <em>in force</em>: the last {@code SetCommunity}, each block that has
+ * not ended, and so on. So storage keeps only their indexes, and a start reads these entries again,
+ * in order.
+ *
+ * <p>The replica's loop changes it, and any thread may read it meanwhile. A new entry comes into
+ * force before the one that it replaces ends. So no reader sees a closed community open in between.
+ */
+public final class Community {
+
+  // Approximate sizes in a JVM with compressed pointers.
+  private static final int ENTRY_BYTES = 300;
+  private static final int LINK_BYTES = 150;
+
+  /**
+   * The settings in force.
+   *
+   * @param index that of their command; 0 if there is none
+   */
+  public record Settings(CommunitySettings settings, long index) {}
+
+  /**
+   * A user's standing, and the rule that was named as its reason.
+   *
+   * @param index that of the command that gave it; 0 for a plain member
+   */
+  public record Status(Standing standing, int rule, long index) {
+    static final Status MEMBER = new Status(Standing.MEMBER, 0, 0);
+  }
+
+  private record Report(String name, String about) {}
+
+  /** An entry in force: the memory that it takes, and how it ends. */
+  private record InForce(int bytes, Runnable end) {}
+
+  private final StateChecksum checksum;
+  private final Long2ObjectHashMap<InForce> inForce = new Long2ObjectHashMap<>();
+  private final Map<String, Status> standings = new HashMap<>();
+
+  /** The index of each block, by the user who blocks and then the blocked one. */
+  private final Map<String, Map<String, Long>> blocks = new HashMap<>();
+
+  /** The same, by the blocked user first. */
+  private final Map<String, Map<String, Long>> blockers = new HashMap<>();
+
+  private final Invitations invitations = new Invitations();
+  private final NavigableMap<Long, Report> reports = new TreeMap<>();
+  private volatile Settings settings = new Settings(CommunitySettings.OPEN, 0);
+  private long bytes;
+
+  Community(StateChecksum checksum) {
+    this.checksum = checksum;
+  }
+
+  // ------------------------------------------------------------------ reading
+
+  public Settings settings() {
+    return settings;
+  }
+
+  /** Returns whether only members read. */
+  public boolean isClosed() {
+    return settings.settings().closed();
+  }
+
+  public Invitations invitations() {
+    return invitations;
+  }
+
+  /** Returns the status of a user. A name that no user has counts as a plain member. */
+  public synchronized Status status(String user) {
+    return standings.getOrDefault(user, Status.MEMBER);
+  }
+
+  /** Returns the standing in {@link #status}. */
+  public Standing standing(String user) {
+    return status(user).standing();
+  }
+
+  /** Returns the users with a standing other than that of a plain member, in no order. */
+  public synchronized List<String> users(Standing standing) {
+    return standings.entrySet().stream()
+        .filter(user -> user.getValue().standing() == standing)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns the users whom a user blocks. */
+  public synchronized Set<String> blockedBy(String user) {
+    return Set.copyOf(blocks.getOrDefault(user, Map.of()).keySet());
+  }
+
+  /** Returns the users who block a user. */
+  public synchronized Set<String> blockersOf(String user) {
+    return Set.copyOf(blockers.getOrDefault(user, Map.of()).keySet());
+  }
+
+  /** Returns the index at which a block began; 0 if there is none. */
+  synchronized long blocksSince(String user, String blocked) {
+    return blocks.getOrDefault(user, Map.of()).getOrDefault(blocked, 0L);
+  }
+
+  /** Returns the indexes of the newest open reports, newest first. */
+  public synchronized List<Long> reports(int limit) {
+    return reports.descendingKeySet().stream().limit(limit).toList();
+  }
+
+  synchronized boolean isOpenReport(long index) {
+    return reports.containsKey(index);
+  }
+
+  synchronized long openReportsBy(String user) {
+    return reports.values().stream().filter(report -> report.name().equals(user)).count();
+  }
+
+  synchronized boolean isInForce(long index) {
+    return inForce.containsKey(index);
+  }
+
+  /** Returns the indexes of the open reports by a user and about a user. */
+  synchronized List<Long> reportsOf(String user) {
+    return reports.entrySet().stream()
+        .filter(open -> open.getValue().name().equals(user) || open.getValue().about().equals(user))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns the indexes of the blocks by a user and of a user, ascending. */
+  synchronized List<Long> blocksOf(String user) {
+    List<Long> indexes = new ArrayList<>(blocks.getOrDefault(user, Map.of()).values());
+    indexes.addAll(blockers.getOrDefault(user, Map.of()).values());
+    return indexes.stream().sorted().toList();
+  }
+
+  /** Returns about how much memory the community takes. */
+  synchronized long bytes() {
+    return bytes;
+  }
+
+  // ------------------------------------------------------------------ changing
+
+  synchronized void make(Change.CameIntoForce came) {
+    Entry entry = came.entry();
+    int links = entry.command() instanceof Command.AddLinks add ? add.digests().size() : 0;
+    InForce added = new InForce(ENTRY_BYTES + links * LINK_BYTES, begin(came.index(), entry));
+    inForce.put(came.index(), added);
+    bytes += added.bytes();
+    checksum.addInForce(came.index());
+  }
+
+  synchronized void make(Change.ForceEnded ended) {
+    InForce removed = inForce.remove(ended.index());
+    removed.end().run();
+    bytes -= removed.bytes();
+    checksum.removeInForce(ended.index());
+  }
+
+  /** Gives an entry its effect, and returns what ends that effect. */
+  private Runnable begin(long index, Entry entry) {
+    Command command = entry.command();
+    if (command instanceof Command.SetCommunity set) {
+      settings = new Settings(set.settings(), index);
+      return () -> {};
+    } else if (command instanceof Command.SetStanding set) {
+      return stand(set.name(), new Status(set.standing(), entry.deed().rule(), index));
+    } else if (command instanceof Command.CreateUser create) {
+      if (invitations.of(create).isEmpty()) {
+        return stand(create.name(), new Status(Standing.WAITING, 0, index));
+      }
+      // A use ends only together with its invitation.
+      invitations.use(create.link(), index);
+      return () -> {};
+    } else if (command instanceof Command.AddLinks add) {
+      invitations.add(index, entry.deed(), add);
+      return () -> invitations.remove(index);
+    } else if (command instanceof Command.Block block) {
+      return block(block.name(), block.blocked(), index);
+    } else if (command instanceof Command.Report report) {
+      reports.put(index, new Report(report.name(), report.about()));
+      return () -> reports.remove(index);
+    }
+    throw new IllegalArgumentException(
+        "the command at index %d cannot be in force".formatted(index));
+  }
+
+  private Runnable stand(String user, Status status) {
+    standings.put(user, status);
+    return () -> standings.remove(user, status);
+  }
+
+  private Runnable block(String user, String blocked, long index) {
+    blocks.computeIfAbsent(user, first -> new HashMap<>(2)).put(blocked, index);
+    blockers.computeIfAbsent(blocked, first -> new HashMap<>(2)).put(user, index);
+    return () -> {
+      remove(blocks, user, blocked);
+      remove(blockers, blocked, user);
+    };
+  }
+
+  private static void remove(Map<String, Map<String, Long>> pairs, String first, String second) {
+    pairs.get(first).remove(second);
+    pairs.remove(first, Map.of());
+  }
+}

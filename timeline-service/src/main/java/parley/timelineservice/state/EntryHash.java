@@ -1,0 +1,170 @@
+package parley.timelineservice.state;
+
+import static parley.timelineservice.state.StateChecksum.hash;
+
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.Entry;
+
+/**
+ * Hashes an entry that took effect. Replicas store this hash and compare it (R17). So the hash of a
+ * command that is in a log already must never change. A new field counts only where it is set.
+ *
+ * <p>Texts, times and other parts of a post do not count, since a copied log may lack them. A
+ * command's producer and sequence tell logs apart. They never stand for another command (R12).
+ */
+final class EntryHash implements Command.Cases<Long> {
+  /** The hash of everything but the command. */
+  private final long sender;
+
+  private EntryHash(long sender) {
+    this.sender = sender;
+  }
+
+  static long hashOf(Entry entry) {
+    long sender = hash(7, entry.producerId(), entry.sequence(), entry.authenticated() ? 1 : 0);
+    Deed deed = entry.deed();
+    return entry
+        .command()
+        .passTo(
+            new EntryHash(deed.isNone() ? sender : hash(sender, hash(deed.by()), deed.rule(), 0)));
+  }
+
+  @Override
+  public Long of(Command.Post post) {
+    return posted(post.author(), post.key());
+  }
+
+  @Override
+  public Long of(Command.RemovedPost post) {
+    return posted(post.author(), post.key());
+  }
+
+  private long posted(String author, Command.PostKey key) {
+    return hash(sender, hash(author), key.writer(), key.sequence());
+  }
+
+  @Override
+  public Long of(Command.CreateUser create) {
+    return of(8, create.name(), 0);
+  }
+
+  @Override
+  public Long of(Command.Follow follow) {
+    return of(9, follow.follower(), hash(follow.followee()));
+  }
+
+  @Override
+  public Long of(Command.Unfollow unfollow) {
+    return of(10, unfollow.follower(), hash(unfollow.followee()));
+  }
+
+  @Override
+  public Long of(Command.RemovePost remove) {
+    return of(remove.keepsPictures() ? 22 : 11, remove.author(), remove.index());
+  }
+
+  @Override
+  public Long of(Command.RemoveUser remove) {
+    return of(12, remove.name(), 0);
+  }
+
+  @Override
+  public Long of(Command.SetProfile set) {
+    return of(13, set.name(), 0);
+  }
+
+  @Override
+  public Long of(Command.SetPassword set) {
+    return of(14, set.name(), 0);
+  }
+
+  @Override
+  public Long of(Command.AddToken add) {
+    return of(15, add.name(), add.token().expiresMs());
+  }
+
+  @Override
+  public Long of(Command.RemoveToken remove) {
+    return of(16, remove.name(), 0);
+  }
+
+  @Override
+  public Long of(Command.MarkRead read) {
+    long timelineRead = of(17, read.name(), read.index());
+    return read.notificationsIndex() == 0 && read.clearedIndex() == 0
+        ? timelineRead
+        : hash(timelineRead, read.notificationsIndex(), read.clearedIndex(), 0);
+  }
+
+  @Override
+  public Long of(Command.React react) {
+    return hash(
+        of(18, react.name(), react.index()), react.kind().number(), react.ends(), react.writer());
+  }
+
+  @Override
+  public Long of(Command.Mute mute) {
+    long without = of(mute.off() ? 20 : 19, mute.name(), hash(mute.muted()));
+    return mute.untilMs() == 0 ? without : hash(without, mute.untilMs(), 0, 0);
+  }
+
+  @Override
+  public Long of(Command.AddPicture add) {
+    return of(21, add.name(), add.again());
+  }
+
+  @Override
+  public Long of(Command.RemovePicture remove) {
+    return of(23, remove.name(), remove.index());
+  }
+
+  @Override
+  public Long of(Command.Block block) {
+    return of(block.off() ? 25 : 24, block.name(), hash(block.blocked()));
+  }
+
+  @Override
+  public Long of(Command.SetCommunity set) {
+    return hash(sender, 26, set.settings().closed() ? 1 : 0, set.settings().joiners().ordinal());
+  }
+
+  @Override
+  public Long of(Command.SetStanding set) {
+    return of(27, set.name(), set.standing().ordinal());
+  }
+
+  @Override
+  public Long of(Command.AddLinks add) {
+    return hash(of(28, add.forUser(), add.digests().size()), add.people(), add.untilMs(), 0);
+  }
+
+  @Override
+  public Long of(Command.RemoveLinks remove) {
+    return of(29, "", remove.index());
+  }
+
+  @Override
+  public Long of(Command.Report report) {
+    return of(30, report.name(), hash(report.about()));
+  }
+
+  @Override
+  public Long of(Command.CloseReport close) {
+    return of(31, "", close.index());
+  }
+
+  @Override
+  public Long of(Command.Register register) {
+    throw new IllegalStateException("has no index: " + register);
+  }
+
+  @Override
+  public Long of(Command.RaiseFormat raise) {
+    throw new IllegalStateException("has no index: " + raise);
+  }
+
+  private long of(int kind, String user, long value) {
+    return hash(sender, kind, hash(user), value);
+  }
+}

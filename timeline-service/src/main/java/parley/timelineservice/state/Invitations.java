@@ -1,0 +1,131 @@
+package parley.timelineservice.state;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import parley.log.Command;
+import parley.log.Deed;
+
+/**
+ * The links that let people in, and how often each was used. It needs no clock, because each
+ * command and each question brings the time that decides. The replica's loop changes it, and any
+ * thread may read it meanwhile.
+ */
+public final class Invitations {
+
+  /**
+   * The links of one {@link Command.AddLinks}.
+   *
+   * @param used how many people they have let in
+   */
+  public record Invitation(long index, Deed deed, Command.AddLinks links, int used) {
+    boolean hasEnded(long nowMs) {
+      return links.untilMs() != 0 && nowMs >= links.untilMs();
+    }
+
+    /** Returns whether one more person would use up the last link. */
+    boolean hasOnePlaceLeft() {
+      return used + 1L == (long) links.people() * links.digests().size();
+    }
+
+    boolean isFor(String user) {
+      return links.forUser().equals(user);
+    }
+  }
+
+  /** One link. */
+  private static final class Link {
+    final long invitation;
+    int used;
+
+    Link(long invitation) {
+      this.invitation = invitation;
+    }
+  }
+
+  private final NavigableMap<Long, Invitation> invitations = new TreeMap<>();
+  private final Map<ByteString, Link> links = new HashMap<>();
+
+  /** The indexes of the commands that have used the links of each invitation. */
+  private final Map<Long, List<Long>> uses = new HashMap<>();
+
+  Invitations() {}
+
+  /** Returns the invitation of a link; empty unless the link works at this time. */
+  public synchronized Optional<Invitation> ofLink(ByteString digest, long nowMs) {
+    Link link = links.get(digest);
+    if (link == null) {
+      return Optional.empty();
+    }
+    Invitation invitation = invitations.get(link.invitation);
+    int people = invitation.links().people();
+    boolean isUsedUp = people != 0 && link.used >= people;
+    return isUsedUp || invitation.hasEnded(nowMs) ? Optional.empty() : Optional.of(invitation);
+  }
+
+  /** Returns the invitation that lets a new user in. */
+  Optional<Invitation> of(Command.CreateUser create) {
+    return ofLink(create.link(), create.timeMs()).filter(invitation -> invitation.isFor(""));
+  }
+
+  /** Returns the invitations that have not ended by this time, newest first. */
+  public synchronized List<Invitation> working(long nowMs) {
+    return invitations.descendingMap().values().stream()
+        .filter(one -> !one.hasEnded(nowMs))
+        .toList();
+  }
+
+  /** Returns how many links work at this time. */
+  synchronized long workingLinks(long nowMs) {
+    return links.keySet().stream().filter(digest -> ofLink(digest, nowMs).isPresent()).count();
+  }
+
+  synchronized boolean hasLink(ByteString digest) {
+    return links.containsKey(digest);
+  }
+
+  synchronized boolean has(long index) {
+    return invitations.containsKey(index);
+  }
+
+  /**
+   * Returns the indexes of some invitations, each after those of the commands that have used it.
+   */
+  synchronized List<Long> sources(Predicate<Invitation> which) {
+    List<Long> sources = new ArrayList<>();
+    for (Invitation invitation : invitations.values()) {
+      if (which.test(invitation)) {
+        sources.addAll(uses.get(invitation.index()));
+        sources.add(invitation.index());
+      }
+    }
+    return sources;
+  }
+
+  synchronized void add(long index, Deed deed, Command.AddLinks add) {
+    invitations.put(index, new Invitation(index, deed, add, 0));
+    uses.put(index, new ArrayList<>());
+    add.digests().forEach(digest -> links.put(digest, new Link(index)));
+  }
+
+  /** Counts that the command at this index has used a link. */
+  synchronized void use(ByteString digest, long index) {
+    Link link = links.get(digest);
+    link.used++;
+    uses.get(link.invitation).add(index);
+    invitations.compute(
+        link.invitation,
+        (same, was) -> new Invitation(same, was.deed(), was.links(), was.used() + 1));
+  }
+
+  synchronized void remove(long index) {
+    invitations.remove(index).links().digests().forEach(links::remove);
+    uses.remove(index);
+  }
+}

@@ -1,0 +1,81 @@
+package parley.timelineservice.state;
+
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.Entry;
+import parley.log.Standing;
+
+/**
+ * Decides whether the sender of an entry may send it. Frontends only say who has sent it. So from
+ * the index of a suspension on, no command of that user takes effect, whatever a frontend believes.
+ */
+final class Permissions {
+  private final SocialGraph graph;
+  private final Community community;
+
+  Permissions(SocialGraph graph) {
+    this.graph = graph;
+    community = graph.community();
+  }
+
+  boolean allow(Entry entry) {
+    return entry.deed().isNone() ? allowUser(entry) : allowDeed(entry);
+  }
+
+  private boolean allowUser(Entry entry) {
+    Command command = entry.command();
+    if (Deed.isNeededFor(command)) {
+      return false;
+    }
+    // A link is the proof of these two, and their outcomes judge it.
+    if (command instanceof Command.CreateUser
+        || command instanceof Command.SetPassword set && !set.link().isEmpty()) {
+      return true;
+    }
+    String user = command.user();
+    boolean isAnybodys =
+        !entry.authenticated()
+            && !community.isClosed()
+            && !graph.account(graph.id(user)).hasPassword();
+    return (entry.authenticated() || isAnybodys) && fits(community.standing(user), command);
+  }
+
+  private static boolean fits(Standing standing, Command command) {
+    return switch (standing) {
+      case MEMBER, ADMINISTRATOR -> true;
+      case SUSPENDED -> command instanceof Command.SetPassword;
+      case WAITING ->
+          command instanceof Command.SetPassword
+              || command instanceof Command.AddToken
+              || command instanceof Command.RemoveToken
+              || command instanceof Command.RemoveUser;
+    };
+  }
+
+  private boolean allowDeed(Entry entry) {
+    String by = entry.deed().by();
+    Command command = entry.command();
+    boolean isAnnouncement =
+        (command instanceof Command.Post || command instanceof Command.RemovedPost)
+            && command.user().equals(by);
+    if (!entry.authenticated() || !Deed.isPossibleFor(command) && !isAnnouncement) {
+      return false;
+    }
+    return Deed.isHost(by) || isAdministrator(by) && !needsHost(command);
+  }
+
+  /**
+   * Returns whether a command is too much for one administrator. Opening publishes what people
+   * wrote for members. A link for an administrator's password would let its maker act in that name.
+   */
+  private boolean needsHost(Command command) {
+    return command instanceof Command.SetCommunity set
+            && community.isClosed()
+            && !set.settings().closed()
+        || command instanceof Command.AddLinks add && isAdministrator(add.forUser());
+  }
+
+  private boolean isAdministrator(String user) {
+    return community.standing(user) == Standing.ADMINISTRATOR;
+  }
+}
