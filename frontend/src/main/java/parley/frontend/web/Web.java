@@ -38,6 +38,8 @@ public final class Web implements AutoCloseable {
           "/people",
           "/notifications",
           "/tags/{name}",
+          "/community",
+          "/invite/{code}",
           "/login",
           "/signup");
 

@@ -92,6 +92,8 @@ class GateTest {
       200 GET /people
       200 GET /notifications
       200 GET /tags/{name}
+      200 GET /community
+      200 GET /invite/{code}
       200 GET /login
       200 GET /signup
       200 GET /api
@@ -312,6 +314,7 @@ class GateTest {
             .replaceAll("\\{(followee|muted)}", "bob")
             .replace("{reaction}", "LIKE")
             .replace("{tag}", "tea")
+            .replace("{code}", "3f9a")
             .replace("{action}", "x")
             .replace("{tokenId}", "ab")
             .split(" ");

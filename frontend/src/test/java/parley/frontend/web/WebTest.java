@@ -36,7 +36,16 @@ class WebTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"/", "/@alice", "/@alice/17", "/tags/caf%C3%A9", "/notifications", "/cluster"})
+      strings = {
+        "/",
+        "/@alice",
+        "/@alice/17",
+        "/tags/caf%C3%A9",
+        "/notifications",
+        "/cluster",
+        "/community",
+        "/invite/3f9a"
+      })
   void thePageStandsAtItsAddresses(String path) throws Exception {
     HttpResponse<String> page = browser.get(path);
     assertThat(page.statusCode()).isEqualTo(200);
