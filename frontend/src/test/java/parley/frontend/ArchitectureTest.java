@@ -153,7 +153,7 @@ class ArchitectureTest {
       noClasses()
           .that()
           .haveNameNotMatching(
-              ".*\\.(Reader|Principal.*|OlderPosts|PostReferences.*"
+              ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames)")
           .should()
           .accessField(Reader.class, "HOST")

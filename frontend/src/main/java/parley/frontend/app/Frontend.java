@@ -1,6 +1,7 @@
 package parley.frontend.app;
 
 import com.google.common.collect.Maps;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,9 +23,11 @@ import parley.frontend.call.AccessControl;
 import parley.frontend.call.Connections;
 import parley.frontend.call.FairRateLimit;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.Gate;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.PostBudget;
+import parley.frontend.call.ThisHost;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.https.PublicCertificate;
 import parley.frontend.hw2.MessengerService;
@@ -184,6 +188,7 @@ public final class Frontend implements AutoCloseable {
             reader,
             presence,
             replicas.time(),
+            replicas::logFormat,
             operatorKey,
             settings.ownNamesOnly());
     FrontendServices services =
@@ -196,6 +201,11 @@ public final class Frontend implements AutoCloseable {
             reads,
             reader,
             access,
+            new Gate(timeline, access),
+            new ThisHost(
+                host,
+                settings.page(stores.get(host).getHostString()).orElse(""),
+                secrecyWarnings(settings, tls)),
             replicas::isFull,
             replicas::logFormat,
             replicas.time(),
@@ -216,7 +226,7 @@ public final class Frontend implements AutoCloseable {
         new ParleyService(
             loop,
             services,
-            new ClusterMethods(cluster, host, addresses, pages),
+            new ClusterMethods(cluster, access, host, addresses, pages),
             new PictureUploads(
                 loop,
                 services,
@@ -287,6 +297,26 @@ public final class Frontend implements AutoCloseable {
     loop.every(TOKENS_MS, access::endExpired);
     listener.onWaiting("a primary");
     loop.start();
+  }
+
+  /** Returns what this host lacks to keep a closed community secret. */
+  private static List<String> secrecyWarnings(Settings settings, Tls tls) {
+    List<String> warnings = new ArrayList<>();
+    if (tls.clients().isEmpty() && settings.webPlaintext()) {
+      warnings.add(
+          "Passwords and posts cross the network readable by others: set up HTTPS, unless you"
+              + " trust the network.");
+    } else if (tls.clients().isEmpty() && settings.webProxies().isEmpty()) {
+      warnings.add(
+          "People on other machines can't sign in, unless a proxy on this host adds HTTPS: set up"
+              + " HTTPS, or set web.plaintext=yes in parley.conf for a network that you trust.");
+    }
+    if (tls.stores() instanceof InsecureChannelCredentials) {
+      warnings.add(
+          "The hosts have no cluster key, so anybody who reaches their ports can read all posts:"
+              + " make one with: parley certs");
+    }
+    return warnings;
   }
 
   /** Returns the port for gRPC. */

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.AppliedTimeline;
-import parley.frontend.delivery.TimelineEvent.AccountChanged;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.PrivateAccount;
@@ -22,6 +23,9 @@ import parley.frontend.replicas.ReadIndex;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.Command;
+import parley.log.CommunitySettings;
+import parley.log.EntryCodec;
+import parley.log.Standing;
 
 /**
  * Finds the principal behind a call, and decides in whose name it may act. Each decision includes
@@ -32,7 +36,7 @@ import parley.log.Command;
  * changes, its tokens are looked up again, on all frontends. Accounts share 4,096 counters of
  * changes, so a few others are looked up with it. Owned by the loop.
  */
-public final class AccessControl {
+public final class AccessControl implements AccessListener {
   /** The header of HTTP with this name. */
   public static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
@@ -48,6 +52,7 @@ public final class AccessControl {
   private final ReplicaReader replicas;
   private final LocalPresence presence;
   private final ClusterTime time;
+  private final IntSupplier logFormat;
   private final byte[] operatorKey;
   private final boolean ownNamesOnly;
 
@@ -85,8 +90,10 @@ public final class AccessControl {
 
   /**
    * @param reads confirms that the timeline is current before an account is read
+   * @param logFormat the newest format that commands may have
    * @param operatorKey a client that sends this key may do everything
-   * @param ownNamesOnly whether nobody may act in a name without a password
+   * @param ownNamesOnly whether nobody may act in a name without a password, even in an open
+   *     community
    */
   public AccessControl(
       AppliedTimeline timeline,
@@ -94,6 +101,7 @@ public final class AccessControl {
       ReplicaReader replicas,
       LocalPresence presence,
       ClusterTime time,
+      IntSupplier logFormat,
       String operatorKey,
       boolean ownNamesOnly) {
     this.timeline = timeline;
@@ -101,9 +109,10 @@ public final class AccessControl {
     this.replicas = replicas;
     this.presence = presence;
     this.time = time;
+    this.logFormat = logFormat;
     this.operatorKey = operatorKey.getBytes(StandardCharsets.UTF_8);
     this.ownNamesOnly = ownNamesOnly;
-    timeline.onAccountChanged(this::onAccountChanged);
+    timeline.onAccess(this);
   }
 
   /**
@@ -116,11 +125,21 @@ public final class AccessControl {
    */
   public void find(
       String name, BooleanSupplier isWanted, Consumer<PrivateAccount> known, Runnable unknown) {
+    whenCurrent(isWanted, () -> read(name, isWanted, known, unknown));
+  }
+
+  /**
+   * Continues when this frontend has applied everything that was committed before this call, if
+   * somebody still waits.
+   */
+  public void whenCurrent(BooleanSupplier isWanted, Runnable then) {
     reads.read(
         new ReadIndex.Read() {
           @Override
           public void onCurrent() {
-            read(name, isWanted, known, unknown);
+            if (isWanted()) {
+              then.run();
+            }
           }
 
           @Override
@@ -152,7 +171,27 @@ public final class AccessControl {
 
   /** Returns whether the principal may act in the name of the user with this account. */
   public boolean admits(Principal principal, String user, PrivateAccount privateAccount) {
-    return principal.mayActAs(user) || !ownNamesOnly && !privateAccount.hasPassword();
+    // The token of a stream may have ended before the stream names its user.
+    boolean hasEnded =
+        principal instanceof Principal.SignedIn caller
+            && find(privateAccount, caller.token()) == null;
+    return principal.mayActAs(user) && !hasEnded
+        || !ownNamesOnly() && !privateAccount.hasPassword();
+  }
+
+  /** Returns whether the principal may learn names, posts and numbers of the community. */
+  public boolean mayRead(Principal principal) {
+    return principal.isMember() || !isClosed();
+  }
+
+  /** Returns whether only members may read. Until the settings are known, that may be so. */
+  public boolean isClosed() {
+    return timeline.settings().map(CommunitySettings::closed).orElseGet(this::hasCommunity);
+  }
+
+  /** Returns whether all hosts know the commands of a community. */
+  boolean hasCommunity() {
+    return logFormat.getAsInt() >= EntryCodec.COMMUNITY_FORMAT;
   }
 
   /** Returns when a token ends that is created now, in cluster time. */
@@ -162,17 +201,7 @@ public final class AccessControl {
 
   /** Returns whether nobody may act in a name without a password. */
   public boolean ownNamesOnly() {
-    return ownNamesOnly;
-  }
-
-  /**
-   * Returns whether the frontend refuses a command itself. The state machine decides about all
-   * others, because only it knows for sure which users have a password.
-   */
-  boolean refuses(Principal principal, Command command) {
-    return ownNamesOnly
-        && !principal.mayActAs(command.users().get(0))
-        && !(command instanceof Command.CreateUser create && !create.password().isEmpty());
+    return ownNamesOnly || isClosed();
   }
 
   /**
@@ -206,7 +235,7 @@ public final class AccessControl {
       then.accept(unlessExpired(known.caller));
       return;
     }
-    Principal ended = new Principal.Anybody("the token is no longer valid");
+    Principal ended = new Principal.Anybody(Refusals.TOKEN_ENDED);
     if (user.isEmpty()) {
       then.accept(ended);
       return;
@@ -220,7 +249,8 @@ public final class AccessControl {
             then.accept(ended);
             return;
           }
-          Principal.SignedIn caller = new Principal.SignedIn(user, digest, found.expiresMs());
+          Principal.SignedIn caller =
+              new Principal.SignedIn(user, digest, found.expiresMs(), privateAccount.standing());
           remembered.put(digest, new Remembered(caller, changes(user)));
           then.accept(unlessExpired(caller));
         },
@@ -264,10 +294,42 @@ public final class AccessControl {
     expired.forEach(stream -> end(stream, "the token has expired"));
   }
 
-  private void onAccountChanged(AccountChanged event) {
-    String user = event.user();
+  @Override
+  public void onStandingChanged(String user, Standing standing) {
     changes[counter(user)]++;
-    if (event.hasNewPassword()) {
+    if (standing == Standing.SUSPENDED) {
+      presence.endLogins(user);
+      // The gate ends the user's own streams. These are the streams of others in this name.
+      for (UserStream stream : List.copyOf(present.getOrDefault(user, List.of()))) {
+        if (!(stream.principal instanceof Principal.SignedIn caller && caller.mayActAs(user))) {
+          leave(stream);
+          stream.end.accept(stream.principal.refusal(user));
+        }
+      }
+    }
+  }
+
+  @Override
+  public void onUserRemoved(String user) {
+    changes[counter(user)]++;
+  }
+
+  /** Ends the streams of members who act in names without a password, if nobody may any more. */
+  @Override
+  public void onSettingsChanged() {
+    List<UserStream> all = present.values().stream().flatMap(List::stream).toList();
+    for (UserStream stream : all) {
+      if (isClosed() && stream.principal.isMember() && !stream.principal.mayActAs(stream.user)) {
+        leave(stream);
+        stream.end.accept(stream.principal.refusal(stream.user));
+      }
+    }
+  }
+
+  @Override
+  public void onAccountChanged(String user, boolean hasNewPassword) {
+    changes[counter(user)]++;
+    if (hasNewPassword) {
       presence.endLogins(user);
     }
     if (present.containsKey(user)) {
@@ -281,12 +343,7 @@ public final class AccessControl {
 
   private void endOthers(String user, PrivateAccount privateAccount) {
     for (UserStream stream : List.copyOf(present.getOrDefault(user, List.of()))) {
-      boolean hasToken =
-          stream.principal instanceof Principal.SignedIn caller
-              && find(privateAccount, caller.token()) != null;
-      if (!hasToken
-          && stream.principal != Principal.OPERATOR
-          && !admits(Principal.ANYBODY, user, privateAccount)) {
+      if (!admits(stream.principal, user, privateAccount)) {
         end(stream, "the token is no longer valid, or the password has changed");
       }
     }

@@ -19,6 +19,7 @@ import parley.frontend.replicas.ReaderQuestions;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.Command;
+import parley.log.CommunitySettings;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
 
@@ -37,6 +38,8 @@ public record FrontendServices(
     ReadIndex reads,
     ReplicaReader replicas,
     AccessControl access,
+    Gate gate,
+    ThisHost thisHost,
     BooleanSupplier full,
     IntSupplier logFormat,
     ClusterTime time,
@@ -57,6 +60,8 @@ public record FrontendServices(
         switch (format) {
           case EntryCodec.CONVERSATION_FORMAT -> "you can post, but not answer, react or mute";
           case EntryCodec.PICTURE_FORMAT -> "you can post, but without pictures";
+          case EntryCodec.COMMUNITY_FORMAT ->
+              "everybody can read and join, and there are no administrators, blocks or reports";
           default ->
               "posts can't be unlisted, pictures can't be hidden, and mutes can't have an end";
         };
@@ -79,9 +84,31 @@ public record FrontendServices(
     return knows(EntryCodec.PICTURE_FORMAT);
   }
 
+  /** Returns the newest settings that this frontend knows. A call behind the gate may ask. */
+  public CommunitySettings settings() {
+    return timeline.settings().orElseThrow();
+  }
+
+  /**
+   * Refuses a command that is too large for a submission. Check each command whose size no setting
+   * bounds: links, settings and reports.
+   *
+   * @param field the field of the request that makes the command large
+   */
+  public void checkFits(String field, Principal principal, Command command) throws InvalidInput {
+    int excess = producer.excessBytes(sender(principal, Integer.MAX_VALUE).deed(command), command);
+    if (excess > 0) {
+      throw new InvalidInput(
+          field,
+          "the request is %d bytes too large for this cluster: send less in '%s', or ask an operator to raise batch.bytes.max"
+              .formatted(excess, field));
+    }
+  }
+
   /**
    * Creates a lane for the commands of this principal. A command that it may not send gets {@link
-   * Outcome#NOT_PROVEN}.
+   * Outcome#NOT_PROVEN}. The commands of an administrator or an operator become deeds where the log
+   * allows it, except for an administrator's own posts, profile and account.
    */
   public CommandLane commands(Principal principal, OutcomeListener listener) {
     return commands(principal, "", listener);
@@ -94,11 +121,11 @@ public record FrontendServices(
    *     this cluster's users
    */
   public CommandLane commands(Principal principal, String host, OutcomeListener listener) {
-    return producer.commands(
-        references.of(host),
-        command -> principal.mayActAs(command.users().get(0)),
-        command -> access.refuses(principal, command),
-        listener);
+    return producer.commands(references.of(host), sender(principal, 0), listener);
+  }
+
+  private CommandSender sender(Principal principal, int rule) {
+    return new CommandSender(access, principal, thisHost.id(), rule);
   }
 
   /**
@@ -116,7 +143,24 @@ public record FrontendServices(
       Principal principal,
       List<? extends Command> commands,
       OutcomeListener listener) {
-    CommandLane lane = commands(principal, listener);
+    return submit(call, commands(principal, listener), commands);
+  }
+
+  /**
+   * Does the same in the caller's name, and gives deeds a reason.
+   *
+   * @param rule the number of a rule of the community; 0 for none
+   */
+  public CommandLane submit(
+      UnaryCall<?, ?> call, int rule, List<? extends Command> commands, OutcomeListener listener) {
+    return submit(
+        call,
+        producer.commands(references.of(""), sender(call.caller(), rule), listener),
+        commands);
+  }
+
+  private static CommandLane submit(
+      UnaryCall<?, ?> call, CommandLane lane, List<? extends Command> commands) {
     commands.forEach(lane::add);
     call.onGone(lane::withdraw);
     return lane;
@@ -126,20 +170,20 @@ public record FrontendServices(
    * Reads whom a user follows, for a subscription. Answers once this frontend's own timeline can
    * continue from there.
    */
-  public void readFollowees(String user, ReplicaCallback<Followees> callback) {
+  public void readFollowees(Reader user, ReplicaCallback<Followees> callback) {
     Consumer<Followees> found =
         followees ->
             timeline.whenApplied(
                 followees.index(), () -> continueBehind(user, followees, callback));
-    ReaderQuestions questions = replicas.as(Reader.of(user));
+    ReaderQuestions questions = replicas.as(user);
     questions.followees(
-        user,
+        user.caller(),
         timeline.appliedIndex(),
         new ReplicaCallback<>(callback.isWanted(), found, callback.onUnknownUser()));
   }
 
   private void continueBehind(
-      String user, Followees followees, ReplicaCallback<Followees> callback) {
+      Reader user, Followees followees, ReplicaCallback<Followees> callback) {
     if (timeline.holds(followees.index() + 1)) {
       callback.onAnswer().accept(followees);
     } else {

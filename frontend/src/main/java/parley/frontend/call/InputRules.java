@@ -10,6 +10,12 @@ import parley.log.Picture;
  * @param textBytesMax the longest text of a post, in bytes of UTF-8
  */
 public record InputRules(int nameBytesMax, int textBytesMax) {
+  /**
+   * The name whose profile {@code parley check} changes, to see a commit. No user can have it, so
+   * anybody may try.
+   */
+  public static final String CHECK_NAME = "(check)";
+
   private static final int SHOWN_CHARS = 40;
   private static final int DISPLAY_NAME_BYTES_MAX = 200;
   private static final int ABOUT_BYTES_MAX = 1_000;

@@ -15,9 +15,22 @@ public interface PendingCall {
   /** Returns the principal behind the call. */
   Principal caller();
 
-  /** Returns the caller as a reader of posts and users, who has muted nobody. */
+  /**
+   * Returns the caller as a reader of posts and users, who has muted nobody. This call ends if a
+   * replica refuses the reader.
+   */
   default Reader reader() {
-    return caller().reader();
+    return caller().reader(() -> refuse(Refusals.notMember(caller())));
+  }
+
+  /** Returns such a reader for a user in whose name the caller acts. */
+  default Reader readerAs(String user) {
+    return Reader.of(user, () -> refuse(caller().refusal(user)));
+  }
+
+  /** Ends the call because of who its caller is. */
+  default void refuse(Status why) {
+    fail(why, new Metadata());
   }
 
   /** Creates a callback for a replica's answer. The question is dropped when this call ends. */

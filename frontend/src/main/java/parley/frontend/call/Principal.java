@@ -3,6 +3,7 @@ package parley.frontend.call;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import parley.frontend.replicas.Reader;
+import parley.log.Standing;
 
 /** The authenticated identity behind a call. */
 public sealed interface Principal {
@@ -15,10 +16,20 @@ public sealed interface Principal {
   /** Returns whether the caller has authenticated as this user, or may do all that the user may. */
   boolean mayActAs(String user);
 
-  /** Returns who reads posts and users with this identity. */
-  Reader reader();
+  /** Returns whether the caller may read in a closed community. */
+  boolean isMember();
 
-  /** Returns the error for an action in the name of a user who has a password. */
+  /** Returns whether the caller is an administrator or an operator. */
+  boolean administers();
+
+  /**
+   * Returns who reads posts and users with this identity.
+   *
+   * @param onRefused see {@link Reader}
+   */
+  Reader reader(Runnable onRefused);
+
+  /** Returns the error for an action in the name of a user that was not allowed. */
   Status refusal(String user);
 
   /**
@@ -33,15 +44,23 @@ public sealed interface Principal {
     }
 
     @Override
-    public Reader reader() {
-      return Reader.STRANGER;
+    public boolean isMember() {
+      return false;
+    }
+
+    @Override
+    public boolean administers() {
+      return false;
+    }
+
+    @Override
+    public Reader reader(Runnable onRefused) {
+      return Reader.of("", onRefused);
     }
 
     @Override
     public Status refusal(String user) {
-      return Status.UNAUTHENTICATED.withDescription(
-          (why.isEmpty() ? "" : why + "; ")
-              + "sign in as %s to do this".formatted(InputRules.shown(user)));
+      return Refusals.stranger(why, "sign in as %s to do this".formatted(InputRules.shown(user)));
     }
   }
 
@@ -53,13 +72,23 @@ public sealed interface Principal {
     }
 
     @Override
-    public Reader reader() {
+    public boolean isMember() {
+      return true;
+    }
+
+    @Override
+    public boolean administers() {
+      return true;
+    }
+
+    @Override
+    public Reader reader(Runnable onRefused) {
       return Reader.HOST;
     }
 
     @Override
     public Status refusal(String user) {
-      throw new IllegalStateException("an operator may do everything");
+      return Refusals.nobodyActsAs(user);
     }
   }
 
@@ -68,20 +97,44 @@ public sealed interface Principal {
    *
    * @param token the digest of the token
    * @param expiresMs when the token ends, in cluster time
+   * @param standing never that of a suspended user, who has no tokens
    */
-  record SignedIn(String name, ByteString token, long expiresMs) implements Principal {
+  record SignedIn(String name, ByteString token, long expiresMs, Standing standing)
+      implements Principal {
+    /** Creates a plain member. */
+    public SignedIn(String name, ByteString token, long expiresMs) {
+      this(name, token, expiresMs, Standing.MEMBER);
+    }
+
+    SignedIn with(Standing other) {
+      return new SignedIn(name, token, expiresMs, other);
+    }
+
     @Override
     public boolean mayActAs(String user) {
       return name.equals(user);
     }
 
     @Override
-    public Reader reader() {
-      return Reader.of(name);
+    public boolean isMember() {
+      return standing.isMember();
+    }
+
+    @Override
+    public boolean administers() {
+      return standing == Standing.ADMINISTRATOR;
+    }
+
+    @Override
+    public Reader reader(Runnable onRefused) {
+      return Reader.of(name, onRefused);
     }
 
     @Override
     public Status refusal(String user) {
+      if (name.equals(user)) {
+        return isMember() ? new Anybody(Refusals.TOKEN_ENDED).refusal(user) : Refusals.WAITING;
+      }
       return Status.PERMISSION_DENIED.withDescription(
           "you are signed in as %s; sign in as %s to do this"
               .formatted(InputRules.shown(name), InputRules.shown(user)));

@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import parley.frontend.loop.FrontendLoop;
 
 /**
  * Builds a gRPC service whose methods run on the loop. It answers unreadable requests with a text.
+ * In a closed community, a method is for members unless a mark before it says otherwise.
  */
 public final class ServiceBuilder {
   /**
@@ -33,6 +35,11 @@ public final class ServiceBuilder {
   private final FrontendLoop loop;
   private final FrontendServices services;
   private Turn turn = Turn.SOON;
+  private boolean hasSignIn = true;
+
+  /** The audience of the next method, by its request. */
+  private Function<Object, Audience> audience = request -> Audience.MEMBERS;
+
   private final List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
 
   /**
@@ -63,6 +70,53 @@ public final class ServiceBuilder {
   }
 
   /**
+   * Changes the methods that are added from here on. Their clients cannot sign in, so the gate
+   * refuses strangers with {@code PERMISSION_DENIED}.
+   */
+  public ServiceBuilder withoutSignIn() {
+    hasSignIn = false;
+    return this;
+  }
+
+  /**
+   * Opens the next method to strangers. It must tell them nothing about members, and a replica
+   * refuses its {@link PendingCall#reader}.
+   */
+  public ServiceBuilder anybody() {
+    return next(request -> Audience.ANYBODY);
+  }
+
+  /** Does the same for some requests of the next method. */
+  public <Q> ServiceBuilder anybodyIf(Class<Q> type, Predicate<Q> test) {
+    return next(request -> test.test(type.cast(request)) ? Audience.ANYBODY : Audience.MEMBERS);
+  }
+
+  /** Opens the next method to users who wait for approval. */
+  public ServiceBuilder signedIn() {
+    return next(request -> Audience.SIGNED_IN);
+  }
+
+  /**
+   * Keeps the next method for administrators and operators, also in an open community. Until all
+   * hosts know communities, the gate answers {@link FrontendServices#notYet}.
+   */
+  public ServiceBuilder administrators() {
+    return next(request -> Audience.ADMINISTRATORS);
+  }
+
+  private ServiceBuilder next(Function<Object, Audience> ofNext) {
+    audience = ofNext;
+    return this;
+  }
+
+  /** Uses up the mark, so that no method is opened by the one before it. */
+  private Door takeDoor() {
+    Door door = new Door(turn, audience, hasSignIn);
+    audience = request -> Audience.MEMBERS;
+    return door;
+  }
+
+  /**
    * Adds a method with one request and one reply.
    *
    * @param handler called on the loop
@@ -81,14 +135,14 @@ public final class ServiceBuilder {
       MethodDescriptor<Q, R> method,
       Marshaller<S> replies,
       BiConsumer<UnaryCall<Q, S>, Q> handler) {
-    Turn turnOfMethod = turn;
+    Door door = takeDoor();
     Q unreadable = unreadable(method);
     methods.add(
         ServerMethodDefinition.create(
             method.toBuilder(new LenientMarshaller<>(unreadable, REQUEST_BYTES_MAX), replies)
                 .build(),
             (call, headers) ->
-                UnaryCall.start(call, headers, loop, services, turnOfMethod, unreadable, handler)));
+                UnaryCall.start(call, headers, loop, services, door, unreadable, handler)));
     return this;
   }
 
@@ -102,13 +156,14 @@ public final class ServiceBuilder {
       MethodDescriptor<Q, R> method,
       Marshaller<S> responses,
       Function<StreamCall<Q, S>, StreamHandler<Q>> opener) {
+    Door door = takeDoor();
     Q unreadable = unreadable(method);
     methods.add(
         ServerMethodDefinition.create(
             method.toBuilder(new LenientMarshaller<>(unreadable, MESSAGE_BYTES_MAX), responses)
                 .build(),
             (call, headers) ->
-                StreamCall.start(call, headers, loop, services, unreadable, opener)));
+                StreamCall.start(call, headers, loop, services, door, unreadable, opener)));
     return this;
   }
 

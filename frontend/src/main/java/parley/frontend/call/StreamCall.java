@@ -11,6 +11,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.Reader;
 
 /**
  * Takes a stream's events from gRPC's threads to the loop, many at a time, and its messages back.
@@ -18,10 +19,10 @@ import parley.frontend.loop.FrontendLoop;
  * <pre>
  * IDENTIFYING → AWAITING_TURN → OPEN → HALF_CLOSED → CLOSED
  *
- * IDENTIFYING    becomes AWAITING_TURN  when the caller's token has been looked up
+ * IDENTIFYING    becomes AWAITING_TURN  when the gate has decided about the caller
  * AWAITING_TURN  becomes OPEN           when the rate limit admits the call: the handler begins
  * OPEN           becomes HALF_CLOSED    when the handler has all that the client sent
- * each of them   becomes CLOSED         when either side ends the stream
+ * each of them   becomes CLOSED         when either side ends the stream, or the gate does
  * </pre>
  *
  * <p>The inbox cannot grow beyond the messages that were requested. At most one signal for each
@@ -45,6 +46,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
   private final OpenCalls openCalls;
   private final FairRateLimit fairRateLimit;
   private final long startedNanos = System.nanoTime();
+  private final Door door;
   private final Q unreadable;
   private final long connection;
   private final String address;
@@ -64,7 +66,9 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
   /** Null until the stream is open. */
   private StreamHandler<Q> handler;
 
-  private Principal principal;
+  /** Null until the gate has let the stream in. */
+  private Gate.Pass pass;
+
   private long held;
 
   /** Whether the client must wait before it may send further posts. */
@@ -79,11 +83,16 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
   }
 
   private StreamCall(
-      ServerCall<Q, R> call, FrontendLoop loop, FrontendServices services, Q unreadable) {
+      ServerCall<Q, R> call,
+      FrontendLoop loop,
+      FrontendServices services,
+      Door door,
+      Q unreadable) {
     this.call = call;
     this.loop = loop;
     this.openCalls = services.openCalls();
     this.fairRateLimit = services.fairRateLimit();
+    this.door = door;
     this.unreadable = unreadable;
     this.connection = Connections.of(call);
     this.address = Connections.address(call);
@@ -99,13 +108,14 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
       Metadata headers,
       FrontendLoop loop,
       FrontendServices services,
+      Door door,
       Q unreadable,
       Function<StreamCall<Q, R>, StreamHandler<Q>> opener) {
-    StreamCall<Q, R> started = new StreamCall<>(call, loop, services, unreadable);
+    StreamCall<Q, R> started = new StreamCall<>(call, loop, services, door, unreadable);
     call.setOnReadyThreshold(UNREAD_BYTES);
     call.sendHeaders(new Metadata());
     loop.execute(
-        () -> started.begin(headers.get(AccessControl.AUTHORIZATION), services.access(), opener));
+        () -> started.begin(headers.get(AccessControl.AUTHORIZATION), services.gate(), opener));
     return started;
   }
 
@@ -139,36 +149,65 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
   }
 
   private void begin(
-      String authorization,
-      AccessControl access,
-      Function<StreamCall<Q, R>, StreamHandler<Q>> opener) {
-    if (authorization != null && !openCalls.add(this)) {
+      String authorization, Gate gate, Function<StreamCall<Q, R>, StreamHandler<Q>> opener) {
+    // A client that never tries again may wait for a frontend's start as long as it likes.
+    boolean isLimited = authorization != null || gate.isReady() || door.turn() != Turn.IN_THE_END;
+    Gate.Entrant atGate =
+        new Gate.Entrant() {
+          @Override
+          public boolean isPending() {
+            return state == State.IDENTIFYING;
+          }
+
+          @Override
+          public void onAdmitted(Gate.Pass given) {
+            pass = given;
+            awaitTurn(given.principal(), () -> open(opener));
+          }
+
+          @Override
+          public void onRefused(Principal principal, Status why) {
+            awaitTurn(principal, () -> refuse(why));
+          }
+
+          @Override
+          public void onShutOut(Status why) {
+            refuse(why);
+          }
+        };
+    gate.admit(authorization, door.audience().apply(null), door.turn(), atGate);
+    if (state == State.IDENTIFYING && isLimited && !openCalls.add(this)) {
       close(OpenCalls.TOO_MANY, new Metadata());
-      return;
     }
-    access.identify(
-        authorization,
-        () -> state == State.IDENTIFYING,
-        found -> {
-          principal = found;
-          become(State.AWAITING_TURN);
-          openInTurn(opener);
-        });
   }
 
-  private void openInTurn(Function<StreamCall<Q, R>, StreamHandler<Q>> opener) {
+  private void awaitTurn(Principal principal, Runnable then) {
     if (state == State.CLOSED) {
       return;
     }
+    become(State.AWAITING_TURN);
     long waitMs =
         fairRateLimit.takeCall(FairRateLimit.client(principal, connection), address, Turn.SOON);
     if (waitMs > 0) {
-      loop.after(waitMs, () -> openInTurn(opener));
-      return;
+      loop.after(waitMs, () -> awaitTurn(principal, then));
+    } else {
+      then.run();
     }
+  }
+
+  private void open(Function<StreamCall<Q, R>, StreamHandler<Q>> opener) {
     become(State.OPEN);
     handler = opener.apply(this);
     drain();
+  }
+
+  /** Ends the stream because of who its caller is. */
+  private void refuse(Status why) {
+    if (handler == null) {
+      close(door.worded(why), new Metadata());
+    } else if (state != State.CLOSED) {
+      handler.onBroken(door.worded(why));
+    }
   }
 
   private void become(State next) {
@@ -190,7 +229,12 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
 
   /** Returns the identity behind the stream. */
   public Principal caller() {
-    return principal;
+    return pass.principal();
+  }
+
+  /** Returns the caller as a reader, like {@link PendingCall#reader}. */
+  public Reader reader() {
+    return caller().reader(() -> refuse(Refusals.notMember(caller())));
   }
 
   @Override
@@ -274,6 +318,9 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
     if (state != State.CLOSED) {
       hold(-held);
       become(State.CLOSED);
+      if (pass != null) {
+        pass.leave();
+      }
       // A client that is gone hears nothing. Its connection's thread may have ended, too.
       if (!cancelled) {
         call.close(status, details);

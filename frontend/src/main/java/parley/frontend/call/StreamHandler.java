@@ -24,6 +24,9 @@ public interface StreamHandler<Q> {
   /** The client can take more messages. */
   void onReady();
 
-  /** This handler has thrown an exception. It must end the stream with this status. */
+  /**
+   * This handler has thrown an exception, or its caller is shut out. It must end the stream with
+   * this status.
+   */
   void onBroken(Status status);
 }

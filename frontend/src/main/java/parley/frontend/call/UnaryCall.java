@@ -20,6 +20,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     implements PendingCall, OpenCalls.OpenCall {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final int PAUSE_MS = 20;
+  private static final Runnable NOTHING = () -> {};
 
   /** A long reply counts as a further call for every 16 KB. */
   private static final int BYTES_PER_CALL = 16 << 10;
@@ -27,9 +28,9 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   private final ServerCall<Q, R> call;
   private final FrontendLoop loop;
   private final OpenCalls openCalls;
-  private final AccessControl access;
+  private final Gate gate;
   private final FairRateLimit fairRateLimit;
-  private final Turn turn;
+  private final Door door;
   private final String authorization;
   private final Q unreadable;
   private final BiConsumer<UnaryCall<Q, R>, Q> handler;
@@ -41,9 +42,13 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   /** The loop owns this field and all below. */
   private boolean done;
 
-  private Principal principal;
+  /** Null until the gate has let the call in. */
+  private Gate.Pass pass;
 
-  private Runnable onGone = () -> {};
+  /** The name under which the rate limit knows the caller. */
+  private String client;
+
+  private Runnable onGone = NOTHING;
   private final long startedNanos = System.nanoTime();
 
   private UnaryCall(
@@ -51,16 +56,16 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
       Metadata headers,
       FrontendLoop loop,
       FrontendServices services,
-      Turn turn,
+      Door door,
       Q unreadable,
       BiConsumer<UnaryCall<Q, R>, Q> handler) {
     this.call = call;
     this.authorization = headers.get(AccessControl.AUTHORIZATION);
     this.loop = loop;
     this.openCalls = services.openCalls();
-    this.access = services.access();
+    this.gate = services.gate();
     this.fairRateLimit = services.fairRateLimit();
-    this.turn = turn;
+    this.door = door;
     this.unreadable = unreadable;
     this.handler = handler;
     this.connection = Connections.of(call);
@@ -69,7 +74,6 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   }
 
   /**
-   * @param turn how the call gets its turn
    * @param unreadable stands for unreadable requests; compare it by identity
    */
   static <Q, R> ServerCall.Listener<Q> start(
@@ -77,12 +81,12 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
       Metadata headers,
       FrontendLoop loop,
       FrontendServices services,
-      Turn turn,
+      Door door,
       Q unreadable,
       BiConsumer<UnaryCall<Q, R>, Q> handler) {
     // Request two messages, so that gRPC notices a client that wrongly sends a second one.
     call.request(2);
-    return new UnaryCall<>(call, headers, loop, services, turn, unreadable, handler);
+    return new UnaryCall<>(call, headers, loop, services, door, unreadable, handler);
   }
 
   @Override
@@ -129,12 +133,13 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
 
   @Override
   public Principal caller() {
-    return principal;
+    return pass.principal();
   }
 
   /**
    * Sets the task to run if the call ends without a reply, because the client left or waited too
-   * long.
+   * long. Set it once the call has added commands: it then waits for their outcomes, even if its
+   * caller is shut out.
    */
   public void onGone(Runnable task) {
     onGone = task;
@@ -143,7 +148,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   /** Ends the call with a reply. */
   public void reply(R reply) {
     if (finish()) {
-      fairRateLimit.takeAnswer(client(), address, bytes(reply) / BYTES_PER_CALL);
+      fairRateLimit.takeAnswer(client, address, bytes(reply) / BYTES_PER_CALL);
       call.sendHeaders(new Metadata());
       call.sendMessage(reply);
       call.close(Status.OK, new Metadata());
@@ -184,6 +189,11 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   }
 
   @Override
+  public void refuse(Status why) {
+    fail(door.worded(why));
+  }
+
+  @Override
   public void giveUp(Status status) {
     Runnable gone = onGone;
     fail(status);
@@ -209,13 +219,45 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
           Status.INVALID_ARGUMENT.withDescription(
               "the request can't be read: it must be valid UTF-8, and smaller than 128 KB"));
     } else {
-      access.identify(
-          authorization,
-          this::isPending,
-          found -> {
-            principal = found;
-            answerInTurn(taken);
-          });
+      gate.admit(authorization, door.audience().apply(taken), door.turn(), new AtGate(taken));
+    }
+  }
+
+  /** This call as the gate sees it. */
+  private final class AtGate implements Gate.Entrant {
+    /** Null once the call is in, because its pass keeps this object. */
+    private Q taken;
+
+    AtGate(Q taken) {
+      this.taken = taken;
+    }
+
+    @Override
+    public boolean isPending() {
+      return !done;
+    }
+
+    @Override
+    public void onAdmitted(Gate.Pass given) {
+      Q admitted = taken;
+      taken = null;
+      pass = given;
+      client = FairRateLimit.client(given.principal(), connection);
+      answerInTurn(() -> handler.accept(UnaryCall.this, admitted));
+    }
+
+    @Override
+    public void onRefused(Principal principal, Status why) {
+      client = FairRateLimit.client(principal, connection);
+      answerInTurn(() -> refuse(why));
+    }
+
+    /** A command may have taken effect just before. The state machine refuses later ones. */
+    @Override
+    public void onShutOut(Status why) {
+      if (onGone == NOTHING) {
+        refuse(why);
+      }
     }
   }
 
@@ -223,32 +265,28 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
    * Answers the call when the rate limit admits it. A refusal waits, too, so that a client cannot
    * repeat it at once.
    */
-  private void answerInTurn(Q taken) {
+  private void answerInTurn(Runnable answer) {
     if (done) {
       return;
     }
-    long waitMs = fairRateLimit.takeCall(client(), address, turn);
+    long waitMs = fairRateLimit.takeCall(client, address, door.turn());
     if (waitMs == 0) {
-      handler.accept(this, taken);
+      answer.run();
     } else if (waitMs <= FairRateLimit.CALL_WAIT_MS) {
       loop.after(
           waitMs,
           () -> {
             if (!done) {
-              handler.accept(this, taken);
+              answer.run();
             }
           });
-    } else if (turn == Turn.IN_THE_END) {
-      loop.after(waitMs, () -> answerInTurn(taken));
+    } else if (door.turn() == Turn.IN_THE_END) {
+      loop.after(waitMs, () -> answerInTurn(answer));
     } else {
       StatusRuntimeException refusal = fairRateLimit.callRefusal(waitMs);
       loop.after(
           FairRateLimit.CALL_WAIT_MS, () -> fail(refusal.getStatus(), refusal.getTrailers()));
     }
-  }
-
-  private String client() {
-    return FairRateLimit.client(principal, connection);
   }
 
   private void leave() {
@@ -263,6 +301,9 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     }
     done = true;
     openCalls.remove(this);
+    if (pass != null) {
+      pass.leave();
+    }
     return true;
   }
 }

@@ -1,9 +1,11 @@
 package parley.frontend.delivery;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import parley.log.CommunitySettings;
 
 /**
  * The timeline as this frontend has applied it. It takes runs in order, and passes each event to
@@ -20,12 +22,14 @@ public final class AppliedTimeline {
   private final RecentEvents recent;
   private final Fanout fanout;
   private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
-  private Consumer<TimelineEvent.AccountChanged> onAccountChanged = event -> {};
+  private final List<AccessListener> access = new ArrayList<>();
   private IntConsumer onPosted = author -> {};
   private Optional<NoticeListener> notices = Optional.empty();
+  private Optional<CommunitySettings> settings = Optional.empty();
+  private long settingsIndex;
   private boolean started;
   private long cluster;
-  private int removedUsers;
+  private int changedUsers;
   private long posts;
   private long waitingOrder;
 
@@ -41,9 +45,9 @@ public final class AppliedTimeline {
     this.fanout = new Fanout(recent, backlog);
   }
 
-  /** Sets the listener for changed accounts. It learns of them in the order of the timeline. */
-  public void onAccountChanged(Consumer<TimelineEvent.AccountChanged> listener) {
-    onAccountChanged = listener;
+  /** Adds a listener for changes of access. It learns of them in the order of the timeline. */
+  public void onAccess(AccessListener listener) {
+    access.add(listener);
   }
 
   /** Sets the listener for posts. It learns the id of each author. */
@@ -71,9 +75,28 @@ public final class AppliedTimeline {
     return recent.lastIndex();
   }
 
-  /** Returns how many users were removed since the start. */
-  public int removedUsers() {
-    return removedUsers;
+  /** Returns how often a user was removed, or got another standing, since the start. */
+  public int changedUsers() {
+    return changedUsers;
+  }
+
+  /** Returns the newest settings of the community; empty until a replica has told them. */
+  public Optional<CommunitySettings> settings() {
+    return settings;
+  }
+
+  /**
+   * Takes settings unless it knows newer ones. A replica that tells them at the start may be ahead
+   * of this timeline.
+   *
+   * @param index that of the command that made them; 0 if there is none
+   */
+  public void learn(CommunitySettings told, long index) {
+    if (settings.isEmpty() || index > settingsIndex) {
+      settings = Optional.of(told);
+      settingsIndex = index;
+      access.forEach(AccessListener::onSettingsChanged);
+    }
   }
 
   /** Returns how many posts have come since the start. */
@@ -92,7 +115,8 @@ public final class AppliedTimeline {
   }
 
   /**
-   * Starts the timeline behind an index. Call it once.
+   * Starts the timeline behind an index. Call it once, after it has {@linkplain #learn learned} the
+   * settings as of that index.
    *
    * @param ofCluster the digest of the founders' record, which identifies the cluster
    */
@@ -141,9 +165,20 @@ public final class AppliedTimeline {
       onPosted.accept(post.author());
     } else if (event instanceof TimelineEvent.Removed removed) {
       notices.ifPresent(listener -> listener.onRemoved(removed.name(), removed.post()));
-      removedUsers += removed.withAuthor() ? 1 : 0;
+      if (removed.withAuthor()) {
+        changedUsers++;
+        access.forEach(listener -> listener.onUserRemoved(removed.name()));
+      }
     } else if (event instanceof TimelineEvent.AccountChanged account) {
-      onAccountChanged.accept(account);
+      access.forEach(
+          listener -> listener.onAccountChanged(account.user(), account.hasNewPassword()));
+    } else if (event instanceof TimelineEvent.StandingChanged changed) {
+      changedUsers++;
+      access.forEach(listener -> listener.onStandingChanged(changed.user(), changed.standing()));
+    } else if (event instanceof TimelineEvent.SettingsChanged changed) {
+      learn(changed.settings(), appliedIndex());
+    } else if (event instanceof TimelineEvent.ReportClosed closed) {
+      notices.ifPresent(listener -> listener.onRemoved("", closed.report()));
     }
   }
 

@@ -63,8 +63,14 @@ public final class Fanout {
     /** The users whom this user follows as of the newest index. */
     final RoaringBitmap followees = new RoaringBitmap();
 
+    final int id;
+
     /** The first subscription accounts for the memory that all of them share. */
     final List<Subscription> subscriptions = new ArrayList<>(1);
+
+    SubscribedUser(int id) {
+      this.id = id;
+    }
 
     void holdShared() {
       subscriptions.get(0).hold(BYTES * followees.getCardinality());
@@ -128,7 +134,7 @@ public final class Fanout {
     SubscribedUser subscribedUser = readersByUser.get(user);
     // All subscriptions of a user share the followees as of the newest index.
     if (subscribedUser == null) {
-      subscribedUser = new SubscribedUser();
+      subscribedUser = new SubscribedUser(user);
       readersByUser.put(user, subscribedUser);
       for (int author : followees.asOf(recent.lastIndex())) {
         follow(subscribedUser, author);
@@ -234,6 +240,9 @@ public final class Fanout {
   void onApplied(TimelineEvent event) {
     if (event instanceof TimelineEvent.Removed removed) {
       onRemoval(removed);
+    } else if (event instanceof TimelineEvent.Blocked block) {
+      change(block.user(), block);
+      change(block.blocked(), block);
     } else if (event.subject() >= 0) {
       if (event instanceof TimelineEvent.Boosted boost
           && !withBoosts.isEmpty()
@@ -243,10 +252,7 @@ public final class Fanout {
       }
       deliver(event.subject(), event);
     } else if (event.subject() != TimelineEvent.NOBODY) {
-      SubscribedUser subscribedUser = readersByUser.get(TimelineEvent.alone(event.subject()));
-      if (subscribedUser != null) {
-        change(subscribedUser, event);
-      }
+      change(TimelineEvent.alone(event.subject()), event);
     }
   }
 
@@ -322,7 +328,14 @@ public final class Fanout {
         || boosted.isHere(boost.post(), subscription);
   }
 
-  /** Applies an event that may change whom a user follows or mutes. */
+  private void change(int user, TimelineEvent event) {
+    SubscribedUser subscribedUser = readersByUser.get(user);
+    if (subscribedUser != null) {
+      change(subscribedUser, event);
+    }
+  }
+
+  /** Applies an event that may change whom a user follows, mutes or blocks. */
   private void change(SubscribedUser subscribedUser, TimelineEvent event) {
     if (event instanceof TimelineEvent.Followed follow) {
       follow(subscribedUser, follow.followee());
@@ -330,6 +343,8 @@ public final class Fanout {
       unfollow(subscribedUser, unfollow.followee());
     } else if (event instanceof TimelineEvent.Removed removed && removed.withAuthor()) {
       unfollow(subscribedUser, removed.author());
+    } else if (event instanceof TimelineEvent.Blocked block && !block.off()) {
+      unfollow(subscribedUser, block.other(subscribedUser.id));
     }
     for (Subscription subscription : subscribedUser.subscriptions) {
       if (subscription.live) {

@@ -1,5 +1,6 @@
 package parley.frontend.delivery;
 
+import java.util.List;
 import java.util.Map;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -10,9 +11,17 @@ import org.roaringbitmap.RoaringBitmap;
  * @param since the index of each follow
  * @param mutedUntilMs the users whom this user has muted, followed or not, and the cluster's time
  *     at which each mute ends; 0 for never
+ * @param blocked the users whom this user blocks
+ * @param blockers the users who block this user
  */
 public record Followees(
-    int user, long index, int[] ids, long[] since, Map<Integer, Long> mutedUntilMs) {
+    int user,
+    long index,
+    int[] ids,
+    long[] since,
+    Map<Integer, Long> mutedUntilMs,
+    List<Integer> blocked,
+    List<Integer> blockers) {
 
   /** Returns the users who were followed at this index already. */
   RoaringBitmap asOf(long upTo) {

@@ -7,9 +7,9 @@ public interface NoticeListener {
   void onNoticed(String user);
 
   /**
-   * A post was removed, and with it the notifications about it.
+   * A post was removed or a report was closed, and with it the notifications about it.
    *
-   * @param post the index of the post; 0 if the author was removed with everything
+   * @param post the index of the post or report; 0 if the author was removed with everything
    */
   void onRemoved(String author, long post);
 }

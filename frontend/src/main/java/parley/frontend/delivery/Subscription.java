@@ -21,6 +21,7 @@ public final class Subscription {
   private static final long NOT_MUTED = 0;
 
   private static final long MUTE_BYTES = 48;
+  private static final long BLOCK_BYTES = 4;
 
   final int user;
   final Selection selection;
@@ -34,6 +35,15 @@ public final class Subscription {
    * empty if the selection includes muted users.
    */
   private final Long2LongHashMap mutedUntilMs = new Long2LongHashMap(NOT_MUTED);
+
+  /** The users whom the user blocks. Each block lasts by itself, whatever else hides a user. */
+  private final RoaringBitmap blocked = new RoaringBitmap();
+
+  /** The users who block the user. */
+  private final RoaringBitmap blockers = new RoaringBitmap();
+
+  /** The two sets above include all blocks up to this index from the beginning. */
+  private final long blocksIndex;
 
   private final long startIndex;
   private long held;
@@ -64,8 +74,14 @@ public final class Subscription {
       follows.add(user);
     }
     followees.mutedUntilMs().forEach(this::mute);
+    followees.blocked().forEach(blocked::add);
+    followees.blockers().forEach(blockers::add);
+    this.blocksIndex = followees.index();
     this.delivered = new long[selection.withBoosts() ? REMEMBERED : 0];
-    hold(follows.getLongSizeInBytes() + MUTE_BYTES * mutedUntilMs.size());
+    hold(
+        follows.getLongSizeInBytes()
+            + MUTE_BYTES * mutedUntilMs.size()
+            + BLOCK_BYTES * (blocked.getLongCardinality() + blockers.getLongCardinality()));
   }
 
   /** Returns the index behind which live delivery begins. The history for the client ends there. */
@@ -105,11 +121,11 @@ public final class Subscription {
     if (author == user && !selection.withOwn()) {
       return false;
     } else if (event instanceof TimelineEvent.Posted post) {
-      return !isMuted(author, post.timeMs()) && (!selection.fewerReplies() || isForReader(post));
+      return !isHidden(author, post.timeMs()) && (!selection.fewerReplies() || isForReader(post));
     } else if (event instanceof TimelineEvent.Boosted boost) {
       return selection.withBoosts()
-          && !isMuted(author, boost.timeMs())
-          && !isMuted(boost.author(), boost.timeMs())
+          && !isHidden(author, boost.timeMs())
+          && !isHidden(boost.author(), boost.timeMs())
           && !hasLately(boost.post());
     }
     return selection.withBoosts() || event instanceof TimelineEvent.Removed;
@@ -121,8 +137,10 @@ public final class Subscription {
     }
   }
 
-  private boolean isMuted(int author, long timeMs) {
-    return timeMs < mutedUntilMs.get(author);
+  private boolean isHidden(int author, long timeMs) {
+    return timeMs < mutedUntilMs.get(author)
+        || blocked.contains(author)
+        || blockers.contains(author);
   }
 
   private boolean isForReader(TimelineEvent.Posted post) {
@@ -162,11 +180,22 @@ public final class Subscription {
 
   /** Moves behind the event at the next position. */
   void pass(TimelineEvent event) {
-    change(event);
     position++;
+    if (event instanceof TimelineEvent.Blocked block && position <= blocksIndex) {
+      // The end of an earlier block must not show the posts of a user who is blocked again.
+      unfollow(block);
+    } else {
+      change(event);
+    }
   }
 
-  /** Applies an event that may change whom the user follows or has muted. */
+  private void unfollow(TimelineEvent.Blocked block) {
+    if (!block.off()) {
+      follows.remove(block.other(user));
+    }
+  }
+
+  /** Applies an event that may change whom the user follows, has muted or blocks. */
   void change(TimelineEvent event) {
     if (event instanceof TimelineEvent.Followed follow && follow.follower() == user) {
       follows.add(follow.followee());
@@ -179,6 +208,15 @@ public final class Subscription {
         mutedUntilMs.remove(mute.muted());
       } else {
         mute(mute.muted(), mute.untilMs());
+      }
+    } else if (event instanceof TimelineEvent.Blocked block
+        && block.other(user) != TimelineEvent.NOBODY) {
+      unfollow(block);
+      RoaringBitmap hidden = block.user() == user ? blocked : blockers;
+      if (block.off()) {
+        hidden.remove(block.other(user));
+      } else {
+        hidden.add(block.other(user));
       }
     }
   }

@@ -1,5 +1,8 @@
 package parley.frontend.delivery;
 
+import parley.log.CommunitySettings;
+import parley.log.Standing;
+
 /**
  * The effect at one index of the timeline, as delivery needs it. Users appear by id, which is the
  * same on all hosts.
@@ -33,6 +36,32 @@ public sealed interface TimelineEvent {
    * @param hasNewPassword whether the password is new, so that the name may have a new owner
    */
   record AccountChanged(String user, boolean hasNewPassword) implements TimelineEvent {}
+
+  /** A user was approved, suspended or made an administrator, or that was taken back. */
+  record StandingChanged(String user, Standing standing) implements TimelineEvent {}
+
+  /** The community has new settings. */
+  record SettingsChanged(CommunitySettings settings) implements TimelineEvent {}
+
+  /** The report at this index was closed, which ends the notifications about it. */
+  record ReportClosed(long report) implements TimelineEvent {}
+
+  /**
+   * From this index on, the two users are hidden from each other, and neither follows the other. If
+   * {@code off}, this block ends. The follows do not come back.
+   */
+  record Blocked(int user, int blocked, boolean off) implements TimelineEvent {
+    /** A subject names one user at most, and blocks are rare. */
+    @Override
+    public int subject() {
+      return EVERYBODY;
+    }
+
+    /** Returns the other one of the two users; {@link #NOBODY} for a third one. */
+    int other(int one) {
+      return one == user ? blocked : one == blocked ? user : NOBODY;
+    }
+  }
 
   /** From this index on, {@code follower} receives the posts of {@code followee}. */
   record Followed(int follower, int followee) implements TimelineEvent {

@@ -245,7 +245,8 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     presence = counted;
     become(State.READING_HISTORY);
     services.readFollowees(
-        name, new ReplicaCallback<>(this::isPending, this::onFollowees, this::onUnknownUser));
+        Reader.of(name, () -> end(Replies.mayNotActAs(client.caller(), name))),
+        new ReplicaCallback<>(this::isPending, this::onFollowees, this::onUnknownUser));
   }
 
   private void onFollowees(Followees followees) {
@@ -258,7 +259,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     long index = services.timeline().appliedIndex();
     services
         .replicas()
-        .as(Reader.STRANGER)
+        .as(client.reader())
         .posts(
             PostQuery.newest(new PostQuery.Followees(name, true, index), index),
             services.historyPosts(),

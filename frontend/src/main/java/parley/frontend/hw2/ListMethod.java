@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.Refusals;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
@@ -18,6 +19,9 @@ import parley.proto.hw2.ListReply;
 /**
  * Answers List: first the users whom the caller follows, then all users from the oldest on, as many
  * as fit. The second part is the same for all callers, and is kept here in encoded form.
+ *
+ * <p>The host reads the second part, because no block may hide a user from all callers. The caller
+ * reads the first part afterwards, so a replica refuses a caller who is out by then.
  *
  * <p>An answer may take some megabytes while it is made. So answers are made one after the other.
  * Owned by the loop.
@@ -45,8 +49,8 @@ final class ListMethod {
   /** The lowest user id that is not in {@link #portions} yet. */
   private long nextId;
 
-  /** How many users had been removed when {@link #portions} was read. */
-  private int removals;
+  /** How many users had changed when {@link #portions} was read. */
+  private int changedUsers;
 
   private final FrontendServices services;
   private final ArrayDeque<Question> waiting = new ArrayDeque<>();
@@ -69,15 +73,20 @@ final class ListMethod {
       Question question = waiting.poll();
       if (question.call.isPending()) {
         busy = true;
-        addJoined(question, ByteString.EMPTY, 0);
+        addAll(question);
       }
     }
   }
 
   private void addJoined(Question question, ByteString before, long from) {
+    Runnable refuse =
+        () -> {
+          question.call.refuse(Refusals.notMember(question.call.caller()));
+          onAnswered();
+        };
     services
         .replicas()
-        .as(Reader.STRANGER)
+        .as(question.call.caller().reader(refuse))
         .followees(
             question.caller,
             services.timeline().appliedIndex(),
@@ -89,7 +98,7 @@ final class ListMethod {
                   ByteString joined =
                       before.concat(encode(field, page.names(), BYTES_MAX - before.size()));
                   if (!page.more() || joined.size() > BYTES_MAX - NAME_BYTES_MAX) {
-                    addAll(question, joined);
+                    reply(question, joined);
                   } else {
                     addJoined(question, joined, page.next());
                   }
@@ -100,21 +109,21 @@ final class ListMethod {
    * Reads the users who were created since the last List, unless the first ones already fill an
    * answer.
    */
-  private void addAll(Question question, ByteString joined) {
-    if (removals != services.timeline().removedUsers()) {
-      removals = services.timeline().removedUsers();
+  private void addAll(Question question) {
+    if (changedUsers != services.timeline().changedUsers()) {
+      changedUsers = services.timeline().changedUsers();
       portions.clear();
       users = 0;
       bytes = 0;
       nextId = 0;
     }
     if (bytes > BYTES_MAX) {
-      reply(question, joined);
+      addJoined(question, ByteString.EMPTY, 0);
       return;
     }
     services
         .replicas()
-        .as(Reader.STRANGER)
+        .as(Reader.HOST)
         .users(
             services.timeline().appliedIndex(),
             nextId,
@@ -124,9 +133,9 @@ final class ListMethod {
                   page.names().forEach(this::add);
                   nextId = page.next();
                   if (page.more()) {
-                    addAll(question, joined);
+                    addAll(question);
                   } else {
-                    reply(question, joined);
+                    addJoined(question, ByteString.EMPTY, 0);
                   }
                 }));
   }
@@ -152,14 +161,17 @@ final class ListMethod {
       reply = reply.concat(portion);
     }
     question.call.reply(reply.toByteArray());
+    onAnswered();
+  }
+
+  private void onAnswered() {
     busy = false;
     answerNext();
   }
 
   /** Creates a callback that runs even if the client has gone, because others wait behind it. */
   private static ReplicaCallback<UserPage> always(Consumer<UserPage> then) {
-    return new ReplicaCallback<>(
-        () -> true, then, () -> then.accept(new UserPage(List.of(), List.of(), 0, false)));
+    return new ReplicaCallback<>(() -> true, then, () -> then.accept(UserPage.NONE));
   }
 
   /** Encodes names as a repeated field, as many as fit. */

@@ -16,6 +16,8 @@ public final class MessengerService {
     UnaryMethods unaryMethods = new UnaryMethods(services);
     return new ServiceBuilder(MessengerServerGrpc.getServiceDescriptor(), loop, services)
             .patient()
+            .withoutSignIn()
+            .anybody()
             .unary(MessengerServerGrpc.getLoginMethod(), unaryMethods::login)
             .unary(MessengerServerGrpc.getListMethod(), new EncodedMarshaller(), unaryMethods::list)
             .unary(MessengerServerGrpc.getJoinMethod(), unaryMethods::join)

@@ -15,8 +15,8 @@ final class Replies {
   static String login(Outcome outcome, String name) {
     return switch (outcome) {
       case DONE -> LOGIN_NEW;
-      case USER_REMOVED, NAME_TOO_SIMILAR, NOT_PROVEN -> LOGIN_REFUSED;
-      default -> loginKnown(name);
+      case USER_EXISTS -> loginKnown(name);
+      default -> LOGIN_REFUSED;
     };
   }
 

@@ -37,9 +37,18 @@ final class UnaryMethods {
       refuse(call, e);
       return;
     }
+    services.access().whenCurrent(call::isPending, () -> login(call, name));
+  }
+
+  /** Refuses strangers in a closed community without a look at the name, which is a secret. */
+  private void login(UnaryCall<?, Reply> call, String name) {
+    if (!services.access().mayRead(call.caller())) {
+      call.reply(reply(Replies.LOGIN_REFUSED));
+      return;
+    }
     services
         .access()
-        .find(
+        .read(
             name,
             call::isPending,
             privateAccount -> {

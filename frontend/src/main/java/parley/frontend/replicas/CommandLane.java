@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import parley.log.Command;
+import parley.log.Deed;
+import parley.log.Entry;
 import parley.log.Outcome;
 
 /**
@@ -17,8 +18,7 @@ import parley.log.Outcome;
 public final class CommandLane {
   private final CommandProducer producer;
   private final References references;
-  private final Predicate<Command> isAuthenticated;
-  private final Predicate<Command> isRefused;
+  private final Sender sender;
   private final OutcomeListener listener;
 
   /** Commands that the producer may take. */
@@ -32,6 +32,19 @@ public final class CommandLane {
 
   /** The number of commands that are ready, or sent and not answered. */
   private int unanswered;
+
+  /** Says what the log learns about the caller behind a lane. */
+  public interface Sender {
+
+    /** Returns whether a command gets {@link Outcome#NOT_PROVEN} without being sent. */
+    boolean isRefused(Command command);
+
+    /** See {@link Entry#authenticated}. */
+    boolean isAuthenticated(Command command);
+
+    /** See {@link Entry#deed}. */
+    Deed deed(Command command);
+  }
 
   /** Finds the users and posts that new posts refer to. */
   @FunctionalInterface
@@ -55,21 +68,16 @@ public final class CommandLane {
   public record Found(List<Command> commands, Optional<Outcome> refusal) {}
 
   CommandLane(
-      CommandProducer producer,
-      References references,
-      Predicate<Command> isAuthenticated,
-      Predicate<Command> isRefused,
-      OutcomeListener listener) {
+      CommandProducer producer, References references, Sender sender, OutcomeListener listener) {
     this.producer = producer;
     this.references = references;
-    this.isAuthenticated = isAuthenticated;
-    this.isRefused = isRefused;
+    this.sender = sender;
     this.listener = listener;
   }
 
   /** Adds a command. This queue has no limit. The caller must limit how many commands it adds. */
   public void add(Command command) {
-    if (isRefused.test(command)) {
+    if (sender.isRefused(command)) {
       listener.onOutcome(command, Outcome.NOT_PROVEN, 0);
       return;
     }
@@ -155,15 +163,10 @@ public final class CommandLane {
     return ready.isEmpty();
   }
 
-  /**
-   * Returns whether the caller has authenticated as the user in whose name the next command acts.
-   */
-  boolean isAuthenticated() {
-    return isAuthenticated.test(ready.peek());
-  }
-
-  Command peek() {
-    return ready.peek();
+  /** Returns the entry for the next command, which stays in the lane. */
+  Entry peek(long producerId, long sequence) {
+    Command next = ready.peek();
+    return new Entry(producerId, sequence, sender.isAuthenticated(next), sender.deed(next), next);
   }
 
   Command poll() {

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
@@ -105,16 +105,18 @@ public final class CommandProducer {
    * Creates a lane, whose commands keep their order.
    *
    * @param references finds the users and posts that posts refer to
-   * @param isAuthenticated whether the caller has authenticated as the user in whose name a command
-   *     acts
-   * @param isRefused whether a command gets {@link Outcome#NOT_PROVEN} without being sent
    */
   public CommandLane commands(
-      CommandLane.References references,
-      Predicate<Command> isAuthenticated,
-      Predicate<Command> isRefused,
-      OutcomeListener listener) {
-    return new CommandLane(this, references, isAuthenticated, isRefused, listener);
+      CommandLane.References references, CommandLane.Sender sender, OutcomeListener listener) {
+    return new CommandLane(this, references, sender, listener);
+  }
+
+  /**
+   * Returns how many bytes of a submission this entry would take beyond the limit; 0 if it fits.
+   */
+  public int excessBytes(Deed deed, Command command) {
+    Entry largest = new Entry(-1, Long.MAX_VALUE, true, deed, command);
+    return Math.max(0, EntryCodec.encode(List.of(largest)).length - submissionBytesMax);
   }
 
   /** Returns how many commands were taken and are not answered. */
@@ -160,9 +162,7 @@ public final class CommandProducer {
     List<CommandLane> senders = new ArrayList<>();
     while (!lanes.isEmpty() && commands.size() < SUBMISSION_COMMANDS) {
       CommandLane lane = lanes.peek();
-      Entry entry =
-          new Entry(
-              producerId, nextSequence + commands.size(), lane.isAuthenticated(), lane.peek());
+      Entry entry = lane.peek(producerId, nextSequence + commands.size());
       byte[] encoded = EntryCodec.encode(List.of(entry), logFormat.getAsInt());
       if (!commands.isEmpty() && entries.size() + encoded.length > submissionBytesMax) {
         break;

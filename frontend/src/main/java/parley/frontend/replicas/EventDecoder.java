@@ -11,7 +11,6 @@ import parley.frontend.delivery.TimelineEvent;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
-import parley.log.More;
 import parley.log.PostingKeys;
 import parley.proto.store.Applied;
 
@@ -86,7 +85,9 @@ public final class EventDecoder {
       // The removal also ends the author's notifications about likes and boosts of the post.
       noticed.add(remove.author());
     } else if (command instanceof Command.MarkRead || command instanceof Command.Mute) {
-      noticed.add(command.users().get(0));
+      noticed.add(command.user());
+    } else if (command instanceof Command.Block) {
+      noticed.addAll(command.users());
     }
   }
 
@@ -100,17 +101,22 @@ public final class EventDecoder {
   }
 
   private TimelineEvent event(Command command, Iterator<Integer> users) {
-    int user = users.next();
+    // A command names two users at most, and those of the community name none.
+    int named = command.users().size();
+    int user = named > 0 ? users.next() : TimelineEvent.NOBODY;
+    int other = named > 1 ? users.next() : TimelineEvent.NOBODY;
     if (command instanceof Command.Post post) {
-      return new TimelineEvent.Posted(user, post.timeMs(), posts.encode(post), more(post, users));
+      return new TimelineEvent.Posted(user, post.timeMs(), posts.encode(post), more(post, other));
     } else if (command instanceof Command.React react) {
-      return reaction(react, user, users.next());
+      return reaction(react, user, other);
     } else if (command instanceof Command.Mute mute) {
-      return new TimelineEvent.Muted(user, users.next(), mute.off(), mute.untilMs());
+      return new TimelineEvent.Muted(user, other, mute.off(), mute.untilMs());
+    } else if (command instanceof Command.Block block) {
+      return new TimelineEvent.Blocked(user, other, block.off());
     } else if (command instanceof Command.Follow) {
-      return new TimelineEvent.Followed(user, users.next());
+      return new TimelineEvent.Followed(user, other);
     } else if (command instanceof Command.Unfollow) {
-      return new TimelineEvent.Unfollowed(user, users.next());
+      return new TimelineEvent.Unfollowed(user, other);
     } else if (command instanceof Command.RemovePost remove) {
       return new TimelineEvent.Removed(
           user, remove.author(), remove.index(), removals.encode(remove.author(), remove.index()));
@@ -123,6 +129,12 @@ public final class EventDecoder {
       return new TimelineEvent.AccountChanged(add.name(), false);
     } else if (command instanceof Command.RemoveToken remove) {
       return new TimelineEvent.AccountChanged(remove.name(), false);
+    } else if (command instanceof Command.SetStanding set) {
+      return new TimelineEvent.StandingChanged(set.name(), set.standing());
+    } else if (command instanceof Command.SetCommunity set) {
+      return new TimelineEvent.SettingsChanged(set.settings());
+    } else if (command instanceof Command.CloseReport close) {
+      return new TimelineEvent.ReportClosed(close.index());
     }
     return new TimelineEvent.Other();
   }
@@ -136,11 +148,10 @@ public final class EventDecoder {
         : new TimelineEvent.Boosted(user, react.name(), author, react.index(), react.timeMs());
   }
 
-  private TimelineEvent.More more(Command.Post post, Iterator<Integer> users) {
+  private TimelineEvent.More more(Command.Post post, int answered) {
     byte[] encoded = more.encode(post);
-    boolean isReply = !More.decode(post.more()).replyToAuthor().isEmpty();
-    return isReply || encoded.length > 0
-        ? new TimelineEvent.More(isReply ? users.next() : TimelineEvent.NOBODY, encoded)
+    return answered != TimelineEvent.NOBODY || encoded.length > 0
+        ? new TimelineEvent.More(answered, encoded)
         : TimelineEvent.More.NONE;
   }
 }

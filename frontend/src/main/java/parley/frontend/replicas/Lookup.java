@@ -7,6 +7,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import parley.log.Command;
 import parley.log.Command.React;
+import parley.log.Deed;
+import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
@@ -25,6 +27,7 @@ public final class Lookup {
    * @param lists in the order of the calls of {@link #list}
    * @param lengths by the keys in the calls of {@link Lookup#length}
    * @param commands commands by index, without removed ones and without reactions to removed posts
+   * @param deeds the deeds of those commands that have one, by index
    * @param cutBehind the answer was too large, and lacks the commands behind this index; 0 if it
    *     has all
    */
@@ -32,6 +35,7 @@ public final class Lookup {
       List<List<Long>> lists,
       Map<Long, Integer> lengths,
       NavigableMap<Long, Command> commands,
+      Map<Long, Deed> deeds,
       long cutBehind) {
 
     /** Returns the length of a list that the question has counted. */
@@ -107,7 +111,7 @@ public final class Lookup {
   }
 
   LookupRequest request(Reader reader, long nowMs) {
-    return request.setViewer(reader.muting()).setNowMs(nowMs).build();
+    return request.setCaller(reader.caller()).setViewer(reader.muting()).setNowMs(nowMs).build();
   }
 
   Found found(LookupReply reply) {
@@ -116,13 +120,19 @@ public final class Lookup {
       lengths.put(request.getCountedKeys(i), reply.getLengths(i));
     }
     NavigableMap<Long, Command> commands = new TreeMap<>();
-    reply
-        .getCommandsList()
-        .forEach(c -> commands.put(c.getIndex(), EntryCodec.entry(c.getEntry()).command()));
+    Map<Long, Deed> deeds = new HashMap<>();
+    for (var found : reply.getCommandsList()) {
+      Entry entry = EntryCodec.entry(found.getEntry());
+      commands.put(found.getIndex(), entry.command());
+      if (!entry.deed().isNone()) {
+        deeds.put(found.getIndex(), entry.deed());
+      }
+    }
     return new Found(
         reply.getListsList().stream().map(Postings::getIndexesList).toList(),
         lengths,
         commands,
+        deeds,
         reply.getCutBehind());
   }
 }

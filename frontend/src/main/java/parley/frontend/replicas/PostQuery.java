@@ -88,6 +88,7 @@ public record PostQuery(
             .setWithBoosts(filter.withBoosts())
             .setWithOwn(filter.withOwn())
             .setFewerReplies(filter.fewerReplies())
+            .setCaller(reader.caller())
             .setViewer(reader.muting())
             .setNowMs(nowMs)
             .setListed(filter.listed());

@@ -227,7 +227,9 @@ public final class PostReferences {
      * Returns the questions of the author, who can only mention and answer what the author sees.
      */
     private ReaderQuestions author() {
-      return replicas.as(Reader.of(commands.get(0).users().get(0)));
+      Runnable refuse =
+          () -> then.accept(new CommandLane.Found(List.of(), Optional.of(Outcome.NOT_PROVEN)));
+      return replicas.as(Reader.of(commands.get(0).user(), refuse));
     }
 
     private Stream<Command.Post> posts() {

@@ -2,6 +2,7 @@ package parley.frontend.replicas;
 
 import java.util.OptionalInt;
 import parley.log.Command;
+import parley.log.Standing;
 
 /**
  * The part of a user's data that everybody may see.
@@ -14,6 +15,8 @@ import parley.log.Command;
  * @param followsViewer whether this user follows the viewer
  * @param mutedByViewer whether the viewer has muted this user
  * @param mutedUntilMs the cluster's time at which the mute ends; 0 for never
+ * @param blockedByViewer whether the viewer blocks this user
+ * @param standing as far as the reader may know it: for most readers, a suspended user is a member
  */
 public record PublicProfile(
     long id,
@@ -27,4 +30,6 @@ public record PublicProfile(
     boolean followedByViewer,
     boolean followsViewer,
     boolean mutedByViewer,
-    long mutedUntilMs) {}
+    long mutedUntilMs,
+    boolean blockedByViewer,
+    Standing standing) {}

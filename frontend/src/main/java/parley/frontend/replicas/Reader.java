@@ -1,29 +1,40 @@
 package parley.frontend.replicas;
 
+import parley.log.Deed;
+
 /**
  * The one for whom posts and users are read. Replicas hide from a reader what the reader may not or
  * does not want to see.
  *
  * @param caller the user who has signed in for this; empty for a stranger
  * @param muting the user whose mutes apply; empty for nobody
+ * @param onRefused runs on the loop in place of the answer if the community is closed, and the
+ *     caller is no member. It must end whatever waits for the answer
  */
-public record Reader(String caller, String muting) {
-  /** Somebody who has shown no identity. */
-  public static final Reader STRANGER = new Reader("", "");
-
+public record Reader(String caller, String muting, Runnable onRefused) {
   /**
    * This frontend, which sees everything. Only for questions whose answers nobody is shown, such as
    * whether a post exists already. A test of the architecture lists who may use it.
    */
-  public static final Reader HOST = new Reader("(host)", "");
+  public static final Reader HOST =
+      new Reader(
+          "(host)",
+          "",
+          () -> {
+            throw new IllegalStateException("a replica has refused a host as no member");
+          });
 
-  /** Returns a user who sees everything that the user may see, even from muted users. */
-  public static Reader of(String user) {
-    return new Reader(user, "");
+  /**
+   * Returns a user who sees everything that the user may see, even from muted users.
+   *
+   * @param user empty for a stranger. A request may name anything, so a host's name counts as empty
+   */
+  public static Reader of(String user, Runnable onRefused) {
+    return new Reader(Deed.isHost(user) ? "" : user, "", onRefused);
   }
 
   /** Returns the same reader without what this user has muted; empty for nobody. */
   public Reader withoutMutedBy(String user) {
-    return new Reader(caller, user);
+    return new Reader(caller, user, onRefused);
   }
 }

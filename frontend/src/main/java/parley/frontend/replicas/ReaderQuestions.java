@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,9 @@ import parley.frontend.delivery.Followees;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Picture;
+import parley.log.Standing;
+import parley.proto.store.CommunityReply;
+import parley.proto.store.CommunityRequest;
 import parley.proto.store.FolloweesReply;
 import parley.proto.store.FolloweesRequest;
 import parley.proto.store.HistoryReply;
@@ -49,6 +53,7 @@ public final class ReaderQuestions {
     HistoryRequest request = query.request(reader, limit, replicas.nowMs());
     replicas.<HistoryRequest, HistoryReply>ask(
         query.filter().words().isEmpty() ? replicas.reads : replicas.searches,
+        reader,
         callback,
         limit,
         (replica, call) -> replica.history(request, call),
@@ -84,6 +89,7 @@ public final class ReaderQuestions {
   private void lookup(LookupRequest request, ReplicaCallback<LookupReply> callback) {
     replicas.<LookupRequest, LookupReply>ask(
         replicas.reads,
+        reader,
         callback,
         1 + request.getKeysCount() * request.getLimit() + request.getIndexesCount(),
         (replica, call) -> replica.lookup(request, call),
@@ -147,6 +153,80 @@ public final class ReaderQuestions {
         callback);
   }
 
+  /** Reads the users whom a user blocks, in pages like those of {@link #usersWith}. */
+  public void blocked(
+      String user, long asOfIndex, long from, int limit, ReplicaCallback<UserPage> callback) {
+    if (!replicas.knowCommunity()) {
+      callback.onAnswer().accept(UserPage.NONE);
+      return;
+    }
+    users(
+        UsersRequest.newBuilder().setBlockedBy(user).setWithProfiles(true).setViewer(user),
+        asOfIndex,
+        from,
+        limit,
+        callback);
+  }
+
+  /**
+   * Reads those users of {@link #usersWith} who have a standing. Only administrators and hosts find
+   * other users who wait or are suspended.
+   */
+  public void usersWith(
+      Standing standing,
+      String words,
+      String viewer,
+      long asOfIndex,
+      long from,
+      int limit,
+      ReplicaCallback<UserPage> callback) {
+    if (replicas.knowCommunity()) {
+      users(
+          UsersRequest.newBuilder()
+              .setStandingValue(standing.ordinal())
+              .setContaining(words)
+              .setWithProfiles(true)
+              .setViewer(viewer),
+          asOfIndex,
+          from,
+          limit,
+          callback);
+    } else if (standing == Standing.MEMBER) {
+      usersWith(words, viewer, asOfIndex, from, limit, callback);
+    } else {
+      callback.onAnswer().accept(UserPage.NONE);
+    }
+  }
+
+  /**
+   * Reads the settings of the community, and as much else as the reader may know. No reader is
+   * refused.
+   *
+   * @param link the digest of a link to look up; empty for none
+   * @param callback never learns of an unknown user
+   */
+  public void community(ByteString link, long asOfIndex, ReplicaCallback<CommunityView> callback) {
+    if (!replicas.knowCommunity()) {
+      callback.onAnswer().accept(CommunityView.OPEN);
+      return;
+    }
+    CommunityRequest request =
+        CommunityRequest.newBuilder()
+            .setAppliedIndex(asOfIndex)
+            .setCaller(reader.caller())
+            .setLink(link)
+            .setNowMs(replicas.nowMs())
+            .build();
+    replicas.<CommunityRequest, CommunityReply>ask(
+        replicas.reads,
+        reader,
+        callback,
+        NAMES_WEIGHT,
+        (replica, call) -> replica.community(request, call),
+        reply -> false,
+        reply -> callback.onAnswer().accept(CommunityView.of(reply)));
+  }
+
   private void users(
       UsersRequest.Builder which,
       long asOfIndex,
@@ -155,6 +235,7 @@ public final class ReaderQuestions {
       ReplicaCallback<UserPage> callback) {
     UsersRequest request =
         which
+            .setCaller(reader.caller())
             .setAppliedIndex(asOfIndex)
             .setFrom((int) Math.min(from, Integer.MAX_VALUE))
             .setLimit(limit)
@@ -162,6 +243,7 @@ public final class ReaderQuestions {
             .build();
     replicas.<UsersRequest, UsersReply>ask(
         replicas.reads,
+        reader,
         callback,
         NAMES_WEIGHT,
         (replica, call) -> replica.users(request, call),
@@ -235,7 +317,9 @@ public final class ReaderQuestions {
                           .flatMapToLong(
                               r -> IntStream.range(0, r.getSinceCount()).mapToLong(r::getSince))
                           .toArray(),
-                      mutedUntilMs(before.get(0))));
+                      mutedUntilMs(before.get(0)),
+                      before.get(0).getBlockedList(),
+                      before.get(0).getBlockedByList()));
         });
   }
 
@@ -258,9 +342,11 @@ public final class ReaderQuestions {
       long asOfIndex,
       ReplicaCallback<?> callback,
       Consumer<FolloweesReply> then) {
-    FolloweesRequest request = page.setUser(user).setAppliedIndex(asOfIndex).build();
+    FolloweesRequest request =
+        page.setCaller(reader.caller()).setUser(user).setAppliedIndex(asOfIndex).build();
     replicas.<FolloweesRequest, FolloweesReply>ask(
         replicas.reads,
+        reader,
         callback,
         NAMES_WEIGHT,
         (replica, call) -> replica.followees(request, call),
@@ -287,8 +373,7 @@ public final class ReaderQuestions {
             .addAllNames(names)
             .addAllIds(ids)
             .setViewer(viewer)
-            .setNowMs(replicas.nowMs())
-            .build(),
+            .setNowMs(replicas.nowMs()),
         callback);
   }
 
@@ -302,17 +387,16 @@ public final class ReaderQuestions {
   public void named(
       List<String> names, long asOfIndex, ReplicaCallback<List<PublicProfile>> callback) {
     profiles(
-        ProfilesRequest.newBuilder()
-            .setAppliedIndex(asOfIndex)
-            .addAllNames(names)
-            .setAnyCase(true)
-            .build(),
+        ProfilesRequest.newBuilder().setAppliedIndex(asOfIndex).addAllNames(names).setAnyCase(true),
         callback);
   }
 
-  private void profiles(ProfilesRequest request, ReplicaCallback<List<PublicProfile>> callback) {
+  private void profiles(
+      ProfilesRequest.Builder which, ReplicaCallback<List<PublicProfile>> callback) {
+    ProfilesRequest request = which.setCaller(reader.caller()).build();
     replicas.<ProfilesRequest, ProfilesReply>ask(
         replicas.reads,
+        reader,
         callback,
         1 + request.getNamesCount() + request.getIdsCount(),
         (replica, call) -> replica.profiles(request, call),
@@ -337,6 +421,8 @@ public final class ReaderQuestions {
         profile.getFollowedByViewer(),
         profile.getFollowsViewer(),
         profile.getMutedByViewer(),
-        profile.getMutedUntilMs());
+        profile.getMutedUntilMs(),
+        profile.getBlockedByViewer(),
+        Standing.of(profile.getStandingValue()));
   }
 }

@@ -13,6 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.loop.FrontendLoop;
 import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.Standing;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
 import parley.proto.store.StoreGrpc;
@@ -21,8 +23,9 @@ import parley.proto.store.StoreGrpc;
  * Reads data from replicas that this frontend does not keep: users, follows and older posts. The
  * answer is as of an index that this frontend has applied.
  *
- * <p>It asks until a replica answers. Only some questions are under way at once. An unanswered
- * question goes to the end of the queue, so it cannot block others. Owned by the loop.
+ * <p>It asks until a replica answers, or refuses the {@link Reader}. Only some questions are under
+ * way at once. An unanswered question goes to the end of the queue, so it cannot block others.
+ * Owned by the loop.
  */
 public final class ReplicaReader {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaReader.class);
@@ -75,6 +78,7 @@ public final class ReplicaReader {
         AccountRequest.newBuilder().setAppliedIndex(asOfIndex).setName(name).build();
     this.<AccountRequest, AccountReply>ask(
         reads,
+        Reader.HOST,
         callback,
         1,
         (replica, call) -> replica.account(request, call),
@@ -89,7 +93,9 @@ public final class ReplicaReader {
                         reply.getTokensList().stream().map(ReplicaReader::token).toList(),
                         reply.getReadIndex(),
                         reply.getNotificationsIndex(),
-                        reply.getClearedIndex())));
+                        reply.getClearedIndex(),
+                        Standing.of(reply.getStandingValue()),
+                        reply.getRule())));
   }
 
   private static Command.Token token(AccountReply.Token token) {
@@ -100,6 +106,11 @@ public final class ReplicaReader {
   /** Returns the time that decides which mutes have ended. */
   long nowMs() {
     return replicas.time().nowMs();
+  }
+
+  /** Returns whether all replicas can answer questions about the community. */
+  boolean knowCommunity() {
+    return replicas.logFormat() >= EntryCodec.COMMUNITY_FORMAT;
   }
 
   /** Drops questions for which nobody waits any more. Call it regularly. */
@@ -115,12 +126,13 @@ public final class ReplicaReader {
    */
   <Q, A> void ask(
       Queue queue,
+      Reader reader,
       ReplicaCallback<?> callback,
       int weight,
       BiConsumer<StoreGrpc.StoreStub, LoopCall<Q, A>> method,
       Predicate<A> isUnknownUser,
       Consumer<A> then) {
-    new Question<>(queue, callback, weight, method, isUnknownUser, then).ask();
+    new Question<>(queue, reader, callback, weight, method, isUnknownUser, then).ask();
   }
 
   static final class Queue {
@@ -152,6 +164,7 @@ public final class ReplicaReader {
 
   private final class Question<Q, A> {
     private final Queue queue;
+    private final Reader reader;
     private final ReplicaCallback<?> callback;
     private final int weight;
     private final BiConsumer<StoreGrpc.StoreStub, LoopCall<Q, A>> method;
@@ -161,12 +174,14 @@ public final class ReplicaReader {
 
     Question(
         Queue queue,
+        Reader reader,
         ReplicaCallback<?> callback,
         int weight,
         BiConsumer<StoreGrpc.StoreStub, LoopCall<Q, A>> method,
         Predicate<A> isUnknownUser,
         Consumer<A> then) {
       this.queue = queue;
+      this.reader = reader;
       this.callback = callback;
       this.weight = weight;
       this.method = method;
@@ -213,7 +228,11 @@ public final class ReplicaReader {
     private void onAnswer(Status status, A reply) {
       queue.underWay--;
       queue.weightUnderWay -= weight;
-      if (!status.isOk() || reply == null) {
+      if (status.getCode() == Status.Code.PERMISSION_DENIED) {
+        if (isWanted()) {
+          reader.onRefused().run();
+        }
+      } else if (!status.isOk() || reply == null) {
         LOG.debug("a question was not answered: {}", status);
         attempt++;
         loop.after(RETRY_MS + ThreadLocalRandom.current().nextInt(RETRY_MS), this::ask);

@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import io.grpc.Status;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -7,10 +8,16 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.delivery.AppliedRun;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.loop.FrontendLoop;
+import parley.log.CommunitySettings;
+import parley.log.EntryCodec;
+import parley.proto.store.CommunityReply;
+import parley.proto.store.CommunityRequest;
+import parley.proto.store.StoreGrpc;
 
 /**
  * Keeps this frontend's timeline up to date by tailing a replica. It starts at the newest index
- * when the frontend starts, and leaves no gaps.
+ * when the frontend starts, and leaves no gaps. Before that, it asks for the settings of the
+ * community. So no frontend serves without knowing who may read.
  *
  * <p>It prefers this host's own replica. It goes to another replica if the present one
  *
@@ -28,6 +35,7 @@ public final class TimelineTail {
   private static final Logger LOG = LoggerFactory.getLogger(TimelineTail.class);
   private static final int TICK_MS = 200;
   private static final long AT_ONCE_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(TICK_MS);
+  private static final int SETTINGS_DEADLINE_MS = 2_000;
   private static final int CREDITS = 4;
   private static final int CLEARLY_AHEAD = 20_000;
   private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -41,6 +49,9 @@ public final class TimelineTail {
   private long progressNanos;
   private long switchedNanos;
   private int avoid;
+
+  /** Whether a question for the settings is under way. */
+  private boolean asking;
 
   /** Creates a tail that feeds this timeline. */
   public TimelineTail(
@@ -63,7 +74,7 @@ public final class TimelineTail {
 
   private void tick() {
     if (!timeline.isStarted()) {
-      best().stream().filter(replicas::isFresh).forEach(this::begin);
+      best().ifPresent(this::maybeBegin);
     } else if (stream == null) {
       best().ifPresent(this::follow);
     } else {
@@ -71,8 +82,48 @@ public final class TimelineTail {
     }
   }
 
-  private void begin(int host) {
-    timeline.start(replicas.cluster(host), replicas.appliedIndex(host));
+  /**
+   * Learns the settings from a replica, and begins at its index if it is up to date. Older settings
+   * serve calls that need no primary, such as GetCluster.
+   */
+  private void maybeBegin(int host) {
+    long index = replicas.appliedIndex(host);
+    boolean isFresh = replicas.isFresh(host);
+    if (replicas.logFormat() >= EntryCodec.COMMUNITY_FORMAT) {
+      maybeAskSettings(host, index, isFresh ? () -> begin(host, index) : () -> {});
+    } else if (isFresh) {
+      timeline.learn(CommunitySettings.OPEN, 0);
+      begin(host, index);
+    }
+  }
+
+  private void maybeAskSettings(int host, long index, Runnable then) {
+    if (asking) {
+      return;
+    }
+    asking = true;
+    StoreGrpc.newStub(replicas.channel(host))
+        .withDeadlineAfter(SETTINGS_DEADLINE_MS, TimeUnit.MILLISECONDS)
+        .community(
+            CommunityRequest.newBuilder().setAppliedIndex(index).build(),
+            new LoopCall<CommunityRequest, CommunityReply>(loop, LoopCall.AUTOMATIC) {
+              @Override
+              void onMessage(CommunityReply reply) {
+                CommunityView told = CommunityView.of(reply);
+                timeline.learn(told.settings(), told.settingsIndex());
+                then.run();
+              }
+
+              @Override
+              void onEnd(Status status) {
+                asking = false;
+                avoid = status.isOk() ? avoid : host;
+              }
+            });
+  }
+
+  private void begin(int host, long index) {
+    timeline.start(replicas.cluster(host), index);
     follow(host);
   }
 

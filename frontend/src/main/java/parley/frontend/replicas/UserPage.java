@@ -9,4 +9,7 @@ import java.util.List;
  * @param next where the next page continues
  * @param more whether there is a next page now
  */
-public record UserPage(List<String> names, List<PublicProfile> profiles, long next, boolean more) {}
+public record UserPage(List<String> names, List<PublicProfile> profiles, long next, boolean more) {
+  /** The last page of a list without users. */
+  public static final UserPage NONE = new UserPage(List.of(), List.of(), 0, false);
+}

@@ -1,6 +1,7 @@
 package parley.frontend.v1;
 
 import java.util.Map;
+import parley.frontend.call.AccessControl;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.ClusterWatch;
 import parley.proto.v1.Cluster;
@@ -14,10 +15,34 @@ import parley.proto.v1.GetClusterRequest;
  * @param pages the addresses of the hosts' pages
  */
 public record ClusterMethods(
-    ClusterWatch watch, int ownHost, Map<Integer, String> addresses, Map<Integer, String> pages) {
+    ClusterWatch watch,
+    AccessControl access,
+    int ownHost,
+    Map<Integer, String> addresses,
+    Map<Integer, String> pages) {
 
   void get(UnaryCall<GetClusterRequest, Cluster> call, GetClusterRequest request) {
-    watch.ask(view -> call.reply(message(view)));
+    watch.ask(
+        view -> {
+          Cluster whole = message(view);
+          call.reply(access.mayRead(call.caller()) ? whole : forStrangers(whole));
+        });
+  }
+
+  /** Keeps what a page needs to change hosts, and a monitor to warn. No number tells of members. */
+  private static Cluster forStrangers(Cluster whole) {
+    Cluster.Builder cluster = Cluster.newBuilder().setAnsweringHost(whole.getAnsweringHost());
+    for (Cluster.Host host : whole.getHostsList()) {
+      cluster
+          .addHostsBuilder()
+          .setId(host.getId())
+          .setAddress(host.getAddress())
+          .setRole(host.getRole())
+          .setServing(host.getServing())
+          .setWebAddress(host.getWebAddress())
+          .setProblem(host.getProblem());
+    }
+    return cluster.build();
   }
 
   private Cluster message(ClusterWatch.View view) {

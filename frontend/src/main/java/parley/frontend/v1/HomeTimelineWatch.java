@@ -169,7 +169,8 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
   }
 
   private void readFollowees(long index) {
-    services.readFollowees(user.name(), user.callback(this, followees -> open(followees, index)));
+    services.readFollowees(
+        readerAs(user.name()), user.callback(this, followees -> open(followees, index)));
   }
 
   private void open(Followees followees, long index) {

@@ -80,7 +80,7 @@ final class NotificationMethods {
             reply(call, viewer, postings, page.setNextPageToken(stretch.token(next)));
     long behind = Math.max(stretch.behind(), account.clearedIndex());
     unreadCount.read(
-        user,
+        call.readerAs(user),
         account,
         call::isPending,
         unread -> {

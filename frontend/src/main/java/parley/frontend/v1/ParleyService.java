@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import parley.frontend.call.EncodedMarshaller;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.ServiceBuilder;
 import parley.frontend.call.UnaryCall;
@@ -18,6 +19,7 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.UserNames;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.UpdateUserRequest;
 
 /** Connects each method of {@code parley.v1.Parley} with the class that answers it. */
 public final class ParleyService {
@@ -77,14 +79,20 @@ public final class ParleyService {
         new ReactionListMethods(services, readings, pages, userMethods);
     ThreadMethods threadMethods = new ThreadMethods(services, readings, pages, details);
     return new ServiceBuilder(ParleyGrpc.getServiceDescriptor(), loop, services)
+            .anybody()
             .unary(ParleyGrpc.getCreateUserMethod(), refusing(userMethods::create))
             .unary(ParleyGrpc.getGetUserMethod(), refusing(userMethods::get))
             .unary(ParleyGrpc.getBatchGetUsersMethod(), refusing(userMethods::batchGet))
+            .anybodyIf(UpdateUserRequest.class, it -> it.getName().equals(InputRules.CHECK_NAME))
             .unary(ParleyGrpc.getUpdateUserMethod(), refusing(userMethods::update))
+            .anybody()
             .unary(ParleyGrpc.getSignInMethod(), refusing(signInMethods::signIn))
+            .signedIn()
             .unary(ParleyGrpc.getSignOutMethod(), refusing(signInMethods::signOut))
             .unary(ParleyGrpc.getListTokensMethod(), refusing(signInMethods::listTokens))
+            .anybody()
             .unary(ParleyGrpc.getSetPasswordMethod(), refusing(signInMethods::setPassword))
+            .signedIn()
             .unary(ParleyGrpc.getDeleteUserMethod(), refusing(userMethods::delete))
             .unary(ParleyGrpc.getListUsersMethod(), refusing(userMethods::list))
             .unary(ParleyGrpc.getFollowUserMethod(), refusing(followMethods::follow))
@@ -129,6 +137,7 @@ public final class ParleyService {
                     new HomeTimelineWatch(
                         services, readings, userNames, openWatches, inboxes, call))
             .watching()
+            .anybody()
             .unary(ParleyGrpc.getGetClusterMethod(), cluster::get)
             .build();
   }

@@ -1,5 +1,6 @@
 package parley.frontend.v1;
 
+import com.google.common.base.Ascii;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.call.TokenBuckets;
 
@@ -28,7 +29,9 @@ final class PasswordAttemptLimit {
    *
    * @return how many seconds the attempt must wait; 0 if it may be made now
    */
-  long begin(String name, String address, long nowNanos) {
+  long begin(String written, String address, long nowNanos) {
+    // Otherwise only the spellings of a name that exists would share a count, and so reveal it.
+    String name = Ascii.toLowerCase(written);
     Key key = new Key(name, address);
     long wait =
         Math.max(
@@ -44,7 +47,8 @@ final class PasswordAttemptLimit {
   }
 
   /** The attempt was right, so it does not count. */
-  void wasRight(String name, String address) {
+  void wasRight(String written, String address) {
+    String name = Ascii.toLowerCase(written);
     byOneForOne.giveBack(new Key(name, address));
     forName.giveBack(name);
     byAddress.giveBack(address);

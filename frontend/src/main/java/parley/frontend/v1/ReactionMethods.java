@@ -10,7 +10,6 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -143,7 +142,7 @@ final class ReactionMethods {
             read(call, user, userId, kind, post.index(), then);
           }
         };
-    services.replicas().as(Reader.of(user)).lookup(lookup, call.callback(answer));
+    services.replicas().as(call.readerAs(user)).lookup(lookup, call.callback(answer));
   }
 
   /** Picks the user's reactions. Another user may share their list, because its key is a hash. */

@@ -42,25 +42,28 @@ final class UnreadCount {
 
   /**
    * Counts as of the newest index that this frontend has applied. Never answers if there is no such
-   * user.
+   * user, or if the user is out: all streams in this name end then.
    */
   void read(String user, BooleanSupplier isWanted, Consumer<Unread> then) {
     services
         .access()
         .read(
-            user, isWanted, privateAccount -> read(user, privateAccount, isWanted, then), () -> {});
+            user,
+            isWanted,
+            privateAccount -> read(Reader.of(user, () -> {}), privateAccount, isWanted, then),
+            () -> {});
   }
 
   /** Does the same for an account that is already known. */
   void read(
-      String user, PrivateAccount privateAccount, BooleanSupplier isWanted, Consumer<Unread> then) {
+      Reader user, PrivateAccount privateAccount, BooleanSupplier isWanted, Consumer<Unread> then) {
     long readIndex = privateAccount.notificationsIndex();
     new PostingPage(
             services,
             isWanted,
             new PostingPage.Selection(
                 List.of(PostingKind.NOTICES.key(privateAccount.id())),
-                Reader.of(user).withoutMutedBy(user),
+                user.withoutMutedBy(user.caller()),
                 posting -> true,
                 MAX,
                 Integer.MAX_VALUE),

@@ -268,7 +268,7 @@ class FanoutTest {
   void whatSessionsOfOneUserShareIsHeldOnce() {
     timeline.start(0, 0);
     int[] ids = IntStream.rangeClosed(1, 100_001).toArray();
-    Followees many = new Followees(0, 0, ids, new long[ids.length], Map.of());
+    Followees many = new Followees(0, 0, ids, new long[ids.length], Map.of(), List.of(), List.of());
     List<Session> sessions = new ArrayList<>();
     for (int i = 0; i < 32; i++) {
       Session session = new Session(0, new Random(i));
@@ -394,7 +394,9 @@ class FanoutTest {
         index,
         since.keySet().stream().mapToInt(id -> id).toArray(),
         since.values().stream().mapToLong(i -> i).toArray(),
-        muted.stream().collect(Collectors.toMap(id -> id, id -> 0L)));
+        muted.stream().collect(Collectors.toMap(id -> id, id -> 0L)),
+        List.of(),
+        List.of());
   }
 
   private static void change(Set<Integer> ids, int id, boolean on) {

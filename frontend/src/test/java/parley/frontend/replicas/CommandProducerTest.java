@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
@@ -95,7 +96,24 @@ class CommandProducerTest {
   }
 
   private CommandLane lane(OutcomeListener listener) {
-    return producer.commands(this::find, command -> false, command -> false, listener);
+    return producer.commands(this::find, new Stranger(), listener);
+  }
+
+  private record Stranger() implements CommandLane.Sender {
+    @Override
+    public boolean isRefused(Command command) {
+      return false;
+    }
+
+    @Override
+    public boolean isAuthenticated(Command command) {
+      return false;
+    }
+
+    @Override
+    public Deed deed(Command command) {
+      return Deed.NONE;
+    }
   }
 
   /** Answers late, and finds that some replies answer a post that is gone. */

@@ -25,7 +25,8 @@ class ThreadRepliesTest {
   }
 
   private ThreadReplies page(List<Long> order, long cutBehind) {
-    return ThreadReplies.of(1, new Lookup.Found(List.of(order), Map.of(), commands, cutBehind));
+    return ThreadReplies.of(
+        1, new Lookup.Found(List.of(order), Map.of(), commands, Map.of(), cutBehind));
   }
 
   private static List<Long> indexes(ThreadReplies page) {

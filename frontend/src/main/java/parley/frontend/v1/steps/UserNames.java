@@ -13,26 +13,53 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
+import parley.frontend.call.Principal;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
+import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.DeletePictureRequest;
+import parley.proto.v1.SetPasswordRequest;
+import parley.proto.v1.SignInRequest;
+import parley.proto.v1.UpdateCommunityRequest;
 
 /**
  * Finds the users whom requests name in other letters. No two users' names differ in case alone, so
  * {@code Mia} can only mean {@code mia}. All methods behind this class get the names as the users
  * have chosen them. Owned by the loop.
+ *
+ * <p>An error repeats a name. So a name changes its letters only for a caller who may know the
+ * user. Calls with a password are the exception: they answer the same for all names until it is
+ * right.
  */
 public final class UserNames {
   /** The fields of requests that name users. */
   private static final Set<String> FIELDS =
-      Set.of("name", "names", "user", "author", "viewer", "follower", "followee", "muted");
+      Set.of(
+          "name",
+          "names",
+          "user",
+          "author",
+          "viewer",
+          "follower",
+          "followee",
+          "muted",
+          "blocked",
+          "for_user");
 
-  /** Requests whose name is a new one, or that of a picture. */
+  /** In other requests, a field of this name is a text. */
+  private static final FieldDescriptor REPORTED =
+      AddReportRequest.getDescriptor().findFieldByNumber(AddReportRequest.ABOUT_FIELD_NUMBER);
+
+  /** Requests whose name is a new one, or that of a picture or of the community. */
   private static final Set<Descriptor> OTHERS =
-      Set.of(CreateUserRequest.getDescriptor(), DeletePictureRequest.getDescriptor());
+      Set.of(
+          CreateUserRequest.getDescriptor(),
+          DeletePictureRequest.getDescriptor(),
+          UpdateCommunityRequest.getDescriptor());
 
   private static final int KNOWN_MAX = 10_000;
 
@@ -41,7 +68,7 @@ public final class UserNames {
   private final Map<Descriptor, List<FieldDescriptor>> fields = new HashMap<>();
 
   /**
-   * Users' names by the names in requests. They stay right for ever, because nobody else can take
+   * Names as their users have chosen them. They stay right for ever, because nobody else can take
    * such a name. The last used is at the end.
    */
   private final Map<String, String> known =
@@ -59,48 +86,66 @@ public final class UserNames {
 
   /** Continues with the users' own names in the request. Names that nobody has stay as they are. */
   public <Q extends Message> void find(PendingCall call, Q request, Consumer<Q> then) {
+    boolean hasPassword = request instanceof SignInRequest || request instanceof SetPasswordRequest;
+    // The users' names by the names in the request.
+    Map<String, String> users = new HashMap<>();
     Set<String> unknown = new LinkedHashSet<>();
     replace(
         request,
         name -> {
-          if (!name.isEmpty() && !known.containsKey(name)) {
+          if (call.caller() instanceof Principal.SignedIn caller
+              && Ascii.equalsIgnoreCase(name, caller.name())) {
+            users.put(name, caller.name());
+          } else if (!name.isEmpty() && known.get(name) == null) {
             unknown.add(name);
           }
           return name;
         });
-    Runnable answer = () -> then.accept(replace(request, name -> known.getOrDefault(name, name)));
-    if (unknown.isEmpty() || unknown.size() > ReplicaReader.PROFILES_MAX) {
+    Runnable answer = () -> then.accept(replace(request, name -> users.getOrDefault(name, name)));
+    if (unknown.isEmpty()
+        || unknown.size() > ReplicaReader.PROFILES_MAX
+        || unknown.contains(InputRules.CHECK_NAME)
+        || !hasPassword && !services.access().mayRead(call.caller())) {
       answer.run();
       return;
     }
+    Reader reader = hasPassword ? Reader.HOST : call.reader();
     learn(
         call,
+        reader,
         unknown,
+        users,
         () -> {
-          if (known.keySet().containsAll(unknown)) {
+          if (users.keySet().containsAll(unknown)) {
             answer.run();
           } else {
             // The user may have been created a moment ago.
-            readings.whenCurrent(call, () -> learn(call, unknown, answer));
+            readings.whenCurrent(call, () -> learn(call, reader, unknown, users, answer));
           }
         });
   }
 
-  private void learn(PendingCall call, Set<String> names, Runnable then) {
+  /** Adds the users behind these names to {@code users}. */
+  private void learn(
+      PendingCall call,
+      Reader reader,
+      Set<String> names,
+      Map<String, String> users,
+      Runnable then) {
     Consumer<List<PublicProfile>> answer =
         found -> {
-          Map<String, String> users = new HashMap<>();
-          found.forEach(user -> users.put(Ascii.toLowerCase(user.name()), user.name()));
+          Map<String, String> bySmallLetters = new HashMap<>();
+          for (PublicProfile user : found) {
+            bySmallLetters.put(Ascii.toLowerCase(user.name()), user.name());
+            known.put(user.name(), user.name());
+          }
           for (String name : names) {
-            String user = users.get(Ascii.toLowerCase(name));
-            if (user != null) {
-              known.put(name, user);
-            }
+            users.computeIfAbsent(name, any -> bySmallLetters.get(Ascii.toLowerCase(name)));
           }
           then.run();
         };
     long asOf = services.timeline().appliedIndex();
-    services.replicas().as(Reader.HOST).named(List.copyOf(names), asOf, call.callback(answer));
+    services.replicas().as(reader).named(List.copyOf(names), asOf, call.callback(answer));
   }
 
   /** Replaces each name of a user in a request. Returns the same request if nothing has changed. */
@@ -136,7 +181,7 @@ public final class UserNames {
                     field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
                         ? !field.isRepeated() && !fieldsOf(field.getMessageType()).isEmpty()
                         : field.getJavaType() == FieldDescriptor.JavaType.STRING
-                            && FIELDS.contains(field.getName()))
+                            && (FIELDS.contains(field.getName()) || field.equals(REPORTED)))
             .toList();
   }
 }

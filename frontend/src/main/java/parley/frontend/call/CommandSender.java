@@ -1,0 +1,54 @@
+package parley.frontend.call;
+
+import parley.frontend.replicas.CommandLane;
+import parley.log.Command;
+import parley.log.Deed;
+
+/**
+ * Tells the log who sends the commands of a lane. Only this class makes deeds. Owned by the loop.
+ *
+ * @param host the id of this host
+ * @param rule the reason for deeds, see {@link Deed}
+ */
+record CommandSender(AccessControl access, Principal principal, int host, int rule)
+    implements CommandLane.Sender {
+
+  /**
+   * Refuses what cannot succeed. The state machine decides about all other commands, because only
+   * it knows for sure which users have a password.
+   */
+  @Override
+  public boolean isRefused(Command command) {
+    if (Deed.isNeededFor(command)) {
+      return deed(command).isNone();
+    }
+    boolean hasOwnProof =
+        command instanceof Command.CreateUser create && !create.password().isEmpty()
+            || command instanceof Command.SetPassword set && !set.link().isEmpty();
+    return access.ownNamesOnly() && !hasOwnProof && !isAuthenticated(command);
+  }
+
+  @Override
+  public boolean isAuthenticated(Command command) {
+    return principal.mayActAs(command.user()) || isCheck(command) || !deed(command).isNone();
+  }
+
+  @Override
+  public Deed deed(Command command) {
+    if (!principal.administers()
+        || !Deed.isPossibleFor(command)
+        || !access.hasCommunity()
+        || isCheck(command)) {
+      return Deed.NONE;
+    }
+    if (principal instanceof Principal.SignedIn administrator) {
+      boolean isOwn = administrator.mayActAs(command.user()) && !Deed.isNeededFor(command);
+      return isOwn ? Deed.NONE : new Deed(administrator.name(), rule);
+    }
+    return new Deed(Deed.host(host), rule);
+  }
+
+  private static boolean isCheck(Command command) {
+    return command instanceof Command.SetProfile set && set.name().equals(InputRules.CHECK_NAME);
+  }
+}

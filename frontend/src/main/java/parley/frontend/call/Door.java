@@ -1,0 +1,20 @@
+package parley.frontend.call;
+
+import io.grpc.Status;
+import java.util.function.Function;
+
+/**
+ * How the calls of one method get in, as {@link ServiceBuilder} was told.
+ *
+ * @param audience returns the audience for a request; takes null for a stream
+ * @param hasSignIn whether the method's clients can sign in
+ */
+record Door(Turn turn, Function<Object, Audience> audience, boolean hasSignIn) {
+
+  /** Returns a refusal as the method's clients know it. */
+  Status worded(Status refusal) {
+    return hasSignIn || refusal.getCode() != Status.Code.UNAUTHENTICATED
+        ? refusal
+        : Status.PERMISSION_DENIED.withDescription(refusal.getDescription());
+  }
+}

@@ -1,0 +1,202 @@
+package parley.frontend.call;
+
+import io.grpc.Status;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import parley.frontend.delivery.AccessListener;
+import parley.frontend.delivery.AppliedTimeline;
+import parley.log.EntryCodec;
+import parley.log.Standing;
+
+/**
+ * Lets each call of each interface through to its method, or refuses it. It remembers the calls
+ * that it has let in, and ends them when their callers are out. Owned by the loop.
+ *
+ * <p>Example: Carol is suspended at index 900 ({@code AccessEndsTest}).
+ *
+ * <ol>
+ *   <li>The state machine takes her tokens away. From 900 on, no command of hers takes effect.
+ *   <li>This frontend applies index 900, perhaps much later. The gate ends her streams and waiting
+ *       calls before index 901 is applied. So she gets no post behind 900.
+ *   <li>Until then, a replica may be ahead of this frontend, and would show newer names. But each
+ *       question names its caller, so the replica refuses.
+ * </ol>
+ *
+ * <p>Deleting a user and closing the community work the same way.
+ */
+public final class Gate implements AccessListener {
+  private final AppliedTimeline timeline;
+  private final AccessControl access;
+
+  /** The calls that are in, by the user who has signed in. The empty name has all others. */
+  private final Map<String, Set<Pass>> passes = new HashMap<>();
+
+  /** The place of a call that was let in. */
+  final class Pass {
+    private final String user;
+    private final Audience audience;
+    private final Consumer<Status> shutOut;
+    private Principal principal;
+
+    private Pass(Principal principal, Audience audience, Consumer<Status> shutOut) {
+      this.user = principal instanceof Principal.SignedIn caller ? caller.name() : "";
+      this.principal = principal;
+      this.audience = audience;
+      this.shutOut = shutOut;
+    }
+
+    /** Returns the caller, with the standing as of the newest applied index. */
+    Principal principal() {
+      return principal;
+    }
+
+    /** Gives the place back, because the call has ended. */
+    void leave() {
+      passes.computeIfPresent(user, (u, all) -> all.remove(this) && all.isEmpty() ? null : all);
+    }
+
+    /**
+     * Ends the call. Calls that people without a standing may make go on, because they show
+     * nothing. So a user who deletes the account learns that it is done.
+     */
+    private void end(Status why) {
+      if (audience == Audience.MEMBERS || audience == Audience.ADMINISTRATORS) {
+        shutOut.accept(why);
+      }
+    }
+
+    private void judgeAgain() {
+      refusal(principal, audience).ifPresent(this::end);
+    }
+  }
+
+  /** A call at the gate. */
+  interface Entrant {
+    /** Returns whether the call still waits at the gate. */
+    boolean isPending();
+
+    /** The call is let in. It must {@linkplain Pass#leave leave} when it ends. */
+    void onAdmitted(Pass pass);
+
+    /** The call is not let in. */
+    void onRefused(Principal principal, Status why);
+
+    /** The call was let in, and its caller has lost that right. */
+    void onShutOut(Status why);
+  }
+
+  /** Creates the gate, which follows the changes on this timeline. */
+  public Gate(AppliedTimeline timeline, AccessControl access) {
+    this.timeline = timeline;
+    this.access = access;
+    timeline.onAccess(this);
+  }
+
+  /** Returns whether this frontend knows who may read. Until then, calls wait at the gate. */
+  boolean isReady() {
+    return timeline.isStarted();
+  }
+
+  /**
+   * Lets a call in, or refuses it. A refusal includes everything that was committed before the
+   * call. So a user who was approved a moment ago gets in at every frontend.
+   *
+   * @param authorization the header of this name; null if there is none
+   * @param turn programs that watch the cluster do not wait until the gate {@link #isReady}
+   */
+  void admit(String authorization, Audience audience, Turn turn, Entrant call) {
+    BooleanSupplier isWanted = call::isPending;
+    Runnable decide =
+        () -> access.identify(authorization, isWanted, found -> decide(found, audience, call));
+    if (!isReady() && turn != Turn.BESIDE_OTHERS) {
+      access.whenCurrent(isWanted, decide);
+      return;
+    }
+    access.identify(
+        authorization,
+        isWanted,
+        found -> {
+          if (refusal(found, audience).isEmpty()) {
+            enter(found, audience, call);
+          } else {
+            access.whenCurrent(isWanted, decide);
+          }
+        });
+  }
+
+  private void decide(Principal principal, Audience audience, Entrant call) {
+    refusal(principal, audience)
+        .ifPresentOrElse(
+            why -> call.onRefused(principal, why), () -> enter(principal, audience, call));
+  }
+
+  private void enter(Principal principal, Audience audience, Entrant call) {
+    Pass pass = new Pass(principal, audience, call::onShutOut);
+    passes.computeIfAbsent(pass.user, user -> new LinkedHashSet<>()).add(pass);
+    call.onAdmitted(pass);
+  }
+
+  private Optional<Status> refusal(Principal principal, Audience audience) {
+    boolean isIn =
+        switch (audience) {
+          case ANYBODY -> true;
+          case SIGNED_IN -> access.mayRead(principal) || principal instanceof Principal.SignedIn;
+          case MEMBERS, ADMINISTRATORS -> access.mayRead(principal);
+        };
+    if (!isIn) {
+      return Optional.of(Refusals.notMember(principal));
+    } else if (audience != Audience.ADMINISTRATORS) {
+      return Optional.empty();
+    } else if (!access.hasCommunity()) {
+      return Optional.of(FrontendServices.notYet(EntryCodec.COMMUNITY_FORMAT));
+    }
+    return principal.administers()
+        ? Optional.empty()
+        : Optional.of(Refusals.notAdministrator(principal));
+  }
+
+  /** Leaves ended tokens to {@link AccessControl}, because only a replica knows which they are. */
+  @Override
+  public void onAccountChanged(String user, boolean hasNewPassword) {}
+
+  @Override
+  public void onStandingChanged(String user, Standing standing) {
+    if (standing == Standing.SUSPENDED) {
+      shutOut(user);
+      return;
+    }
+    for (Pass pass : passesOf(user)) {
+      if (pass.principal instanceof Principal.SignedIn caller) {
+        pass.principal = caller.with(standing);
+        pass.judgeAgain();
+      }
+    }
+  }
+
+  @Override
+  public void onUserRemoved(String user) {
+    shutOut(user);
+  }
+
+  @Override
+  public void onSettingsChanged() {
+    passes.values().stream().flatMap(Set::stream).toList().forEach(Pass::judgeAgain);
+  }
+
+  private void shutOut(String user) {
+    for (Pass pass : passesOf(user)) {
+      pass.principal = new Principal.Anybody(Refusals.TOKEN_ENDED);
+      pass.end(refusal(pass.principal, pass.audience).orElse(pass.principal.refusal(user)));
+    }
+  }
+
+  private List<Pass> passesOf(String user) {
+    return List.copyOf(passes.getOrDefault(user, Set.of()));
+  }
+}

@@ -1,0 +1,72 @@
+package parley.frontend.call;
+
+import io.grpc.Status;
+import parley.log.CommunitySettings;
+import parley.log.Standing;
+
+/** The errors for callers whom the community does not let in, or not that far. */
+public final class Refusals {
+  /** For a user who waits for approval. */
+  public static final Status WAITING =
+      Status.PERMISSION_DENIED.withDescription(
+          "An administrator will look at your request. You can read and post after that.");
+
+  /** Explains why a caller who has sent a token counts as a stranger. */
+  static final String TOKEN_ENDED = "the token is no longer valid";
+
+  private Refusals() {}
+
+  /**
+   * Returns the error for a caller who may not read in a closed community. A member can get it,
+   * too: a replica may know of a suspension before this frontend does.
+   */
+  public static Status notMember(Principal caller) {
+    if (caller instanceof Principal.SignedIn user && user.standing() == Standing.WAITING) {
+      return WAITING;
+    }
+    String why = caller instanceof Principal.Anybody anybody ? anybody.why() : TOKEN_ENDED;
+    return stranger(why, "only members can read here: sign in");
+  }
+
+  /** Returns the error for a caller who may not do what administrators do. */
+  public static Status notAdministrator(Principal caller) {
+    return caller instanceof Principal.Anybody anybody
+        ? stranger(anybody.why(), "only administrators can do this: sign in")
+        : Status.PERMISSION_DENIED.withDescription("only administrators can do this");
+  }
+
+  /**
+   * Returns the error for a suspended user. Show it only after the right password.
+   *
+   * @param rule the number of the rule that is the reason; 0 for none
+   */
+  public static Status suspended(CommunitySettings settings, int rule) {
+    StringBuilder text = new StringBuilder("Your account is suspended");
+    if (rule > 0) {
+      text.append(" because of rule ").append(rule);
+    }
+    if (!settings.rule(rule).isEmpty()) {
+      text.append(": “").append(settings.rule(rule)).append('”');
+    }
+    text.append('.');
+    if (!settings.contact().isEmpty()) {
+      text.append(" If you have questions: ").append(settings.contact());
+      text.append(settings.contact().endsWith(".") ? "" : ".");
+    }
+    return Status.PERMISSION_DENIED.withDescription(text.toString());
+  }
+
+  /** Returns the error for an operator who acts in the name of a user who may not act. */
+  static Status nobodyActsAs(String user) {
+    return Status.PERMISSION_DENIED.withDescription(
+        "nobody can do this as %s, who is suspended, waits for approval, or is no member"
+            .formatted(InputRules.shown(user)));
+  }
+
+  /**
+   * @param why see {@link Principal.Anybody}
+   */
+  static Status stranger(String why, String advice) {
+    return Status.UNAUTHENTICATED.withDescription(why.isEmpty() ? advice : why + "; " + advice);
+  }
+}

@@ -1,0 +1,12 @@
+package parley.frontend.call;
+
+import java.util.List;
+
+/**
+ * The facts about this host that its settings decide, as plain values.
+ *
+ * @param page the public address of the page, with which links begin, such as {@code
+ *     https://talk.example.org}; empty if there is no page
+ * @param warnings what this host lacks to keep a closed community secret, in sentences for people
+ */
+public record ThisHost(int id, String page, List<String> warnings) {}

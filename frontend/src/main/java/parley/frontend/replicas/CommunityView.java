@@ -1,0 +1,74 @@
+package parley.frontend.replicas;
+
+import java.util.List;
+import java.util.Optional;
+import parley.log.CommunitySettings;
+import parley.proto.store.CommunityReply;
+
+/**
+ * The community as one reader may know it. Only administrators and hosts get the invitations, the
+ * reports and the numbers.
+ *
+ * @param settingsIndex the index of the command that made the settings; 0 if there is none
+ * @param administrators in order of creation; none for a reader who may not read
+ * @param ofLink the invitation of the link in the question; empty unless the link works
+ * @param invitations all that have a link that works, newest first
+ * @param reports the indexes of the open reports, newest first; at most 10,000
+ * @param waiting how many users wait
+ * @param suspended how many users are suspended
+ */
+public record CommunityView(
+    CommunitySettings settings,
+    long settingsIndex,
+    List<String> administrators,
+    Optional<Invitation> ofLink,
+    List<Invitation> invitations,
+    List<Long> reports,
+    int waiting,
+    int suspended) {
+
+  /** The community of a log whose format has none. */
+  static final CommunityView OPEN = of(CommunityReply.getDefaultInstance());
+
+  /**
+   * Links that were made together, see {@link parley.log.Command.AddLinks}.
+   *
+   * @param index that of their command
+   * @param by see {@link parley.log.Deed}
+   * @param timeMs when they were made, in cluster time
+   * @param used how many people have come in
+   */
+  public record Invitation(
+      long index,
+      String by,
+      long timeMs,
+      String forUser,
+      int links,
+      int people,
+      long untilMs,
+      int used) {}
+
+  static CommunityView of(CommunityReply reply) {
+    return new CommunityView(
+        CommunitySettings.of(reply.getSettings()),
+        reply.getSettings().getReplaces(),
+        reply.getAdministratorsList(),
+        reply.hasOfLink() ? Optional.of(invitation(reply.getOfLink())) : Optional.empty(),
+        reply.getInvitationsList().stream().map(CommunityView::invitation).toList(),
+        reply.getReportsList(),
+        reply.getWaiting(),
+        reply.getSuspended());
+  }
+
+  private static Invitation invitation(CommunityReply.Invitation told) {
+    return new Invitation(
+        told.getIndex(),
+        told.getBy(),
+        told.getTimeMs(),
+        told.getFor(),
+        told.getLinks(),
+        told.getPeople(),
+        told.getUntilMs(),
+        told.getUsed());
+  }
+}
