@@ -261,7 +261,14 @@ public final class Frontend implements AutoCloseable {
                 webSettings,
                 clusterTime::nowMs);
         new HostMetrics(
-                loop, cluster, clients, presence, producer, timeline.fanout(), tls.clients())
+                loop,
+                cluster,
+                access,
+                clients,
+                presence,
+                producer,
+                timeline.fanout(),
+                tls.clients())
             .addTo(web.router());
         MastodonApi.addTo(web.router(), clusterTime::nowMs, webSettings);
         Optional<SslContext> shown = tls.clients().map(PublicCertificate::forHttp);

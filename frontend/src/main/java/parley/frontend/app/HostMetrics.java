@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+import parley.frontend.call.AccessControl;
 import parley.frontend.delivery.Fanout;
 import parley.frontend.https.PublicCertificate;
 import parley.frontend.loop.FrontendLoop;
@@ -29,11 +31,13 @@ import parley.frontend.web.Router;
  * explains each name. A counter is a plain field of the loop, so counting costs next to nothing.
  *
  * <p>A number that is unknown at the moment is left out. A 0 in its place would look like a change,
- * and would restart a counter.
+ * and would restart a counter. In a closed community, other machines get no number that tells how
+ * many members there are, or how much they do.
  */
 record HostMetrics(
     FrontendLoop loop,
     ClusterWatch cluster,
+    AccessControl access,
     ClientMemory clients,
     LocalPresence presence,
     CommandProducer producer,
@@ -42,11 +46,18 @@ record HostMetrics(
 
   private static final double MS_PER_SECOND = 1_000;
 
+  /** Matches the lines with numbers about members. No alert needs them. */
+  private static final Pattern ABOUT_MEMBERS =
+      Pattern.compile(
+          "^(?:# \\w+ )?parley_(?:users|sessions|clients|pictures|picture_bytes|deliveries_\\w+"
+              + "|posts_\\w+|batch_\\w+)\\b.*\n",
+          Pattern.MULTILINE);
+
   void addTo(Router router) {
-    router.add("GET /metrics", request -> answer());
+    router.add("GET /metrics", request -> answer(request.isLocal()));
   }
 
-  private CompletionStage<Response> answer() {
+  private CompletionStage<Response> answer(boolean isLocal) {
     CompletableFuture<Response> answer = new CompletableFuture<>();
     loop.execute(
         () ->
@@ -54,11 +65,14 @@ record HostMetrics(
                 view ->
                     cluster.askMetrics(
                         ofTimelineService ->
-                            answer.complete(
-                                Response.text(
-                                    PrometheusTextFormatWriter.CONTENT_TYPE,
-                                    text(view) + ofTimelineService)))));
+                            answer.complete(shown(text(view) + ofTimelineService, isLocal)))));
     return answer;
+  }
+
+  private Response shown(String all, boolean isLocal) {
+    return Response.text(
+        PrometheusTextFormatWriter.CONTENT_TYPE,
+        isLocal || !access.isClosed() ? all : ABOUT_MEMBERS.matcher(all).replaceAll(""));
   }
 
   private String text(ClusterWatch.View view) {

@@ -12,9 +12,15 @@ import java.util.concurrent.Executor;
  * @param host the host by which the client reaches this one, with its port if that is not the usual
  *     one
  * @param isSecret whether nobody on the network can read what the client sends
+ * @param isLocal whether the client runs on this machine, and is no proxy for another one
  */
 record HttpCaller(
-    Attributes attributes, Executor thread, String scheme, String host, boolean isSecret) {
+    Attributes attributes,
+    Executor thread,
+    String scheme,
+    String host,
+    boolean isSecret,
+    boolean isLocal) {
 
   /**
    * Returns the address by which this client reaches this host, such as {@code http://host1:8055}.

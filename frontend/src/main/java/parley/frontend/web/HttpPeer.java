@@ -28,6 +28,10 @@ final class HttpPeer {
   /** Some proxies name the scheme of web sockets, which pages and files do not have. */
   private static final List<String> ENCRYPTED = List.of(HTTPS, "wss");
 
+  /** A request with one of these headers has passed a proxy. */
+  private static final List<String> OF_PROXIES =
+      List.of("forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto");
+
   private final Connections connections;
   private final Attributes attributes;
   private final Executor thread;
@@ -72,7 +76,9 @@ final class HttpPeer {
     List<String> schemes = forwarded(request, "x-forwarded-proto");
     boolean isHttps = schemes.isEmpty() ? hasTls : ENCRYPTED.contains(schemes.get(0));
     boolean isEncrypted = isHttps && ENCRYPTED.containsAll(schemes);
-    return new HttpCaller(attributes, thread, isHttps ? HTTPS : HTTP, host, isEncrypted || isNear);
+    boolean isLocal = isNear && OF_PROXIES.stream().noneMatch(request::contains);
+    return new HttpCaller(
+        attributes, thread, isHttps ? HTTPS : HTTP, host, isEncrypted || isNear, isLocal);
   }
 
   /** Returns the values of a proxy's header; none if the peer cannot be a proxy. */

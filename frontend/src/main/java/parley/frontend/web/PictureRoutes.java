@@ -13,8 +13,11 @@ import parley.frontend.pictures.PictureSource;
  * without a picture has a letter at {@code /avatars/USERNAME}.
  */
 final class PictureRoutes {
-  /** A picture never changes, but browsers must forget a removed one within an hour. */
-  private static final String KEEP = "max-age=3600";
+  /**
+   * A picture never changes, but browsers must forget a removed one within an hour. Shared caches
+   * keep none, because it may be for members.
+   */
+  private static final String KEEP = "private, max-age=3600";
 
   /** Forbids a browser to run anything inside a picture. */
   private static final String NOTHING = "default-src 'none'; sandbox";

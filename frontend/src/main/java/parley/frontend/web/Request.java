@@ -115,6 +115,11 @@ public final class Request {
     return head.headers().containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
   }
 
+  /** Returns whether the client runs on this machine, and is no proxy for another one. */
+  public boolean isLocal() {
+    return client.isLocal();
+  }
+
   /** Returns the method in capitals; GET for HEAD. */
   public String method() {
     String method = head.method().name();

@@ -89,6 +89,9 @@ public final class Web implements AutoCloseable {
             policy(hosts),
             "x-content-type-options",
             "nosniff",
+            // No cache may keep what only members read. Files and pictures say otherwise.
+            "cache-control",
+            "no-store",
             "referrer-policy",
             "no-referrer",
             // Pages of other origins may call this one. They gain nothing, because there are no

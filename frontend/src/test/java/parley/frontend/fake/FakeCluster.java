@@ -44,6 +44,9 @@ public final class FakeCluster implements AutoCloseable {
   /** The key with which all frontends know an operator. */
   public static final String OPERATOR_KEY = "for-tests";
 
+  /** The authorization of an operator. */
+  public static final String OPERATOR = "Operator " + OPERATOR_KEY;
+
   private static final int CALLS_MEANWHILE = 100;
 
   private final Settings settings;
@@ -106,6 +109,13 @@ public final class FakeCluster implements AutoCloseable {
     return client;
   }
 
+  /** Connects a client of hw2 that sends a token, as no existing one does. */
+  public TestClient client(int host, String authorization) {
+    TestClient client = new TestClient(living(host).port(), sending(authorization));
+    connections.add(client::close);
+    return client;
+  }
+
   /** Connects a client of parley.v1. */
   public ParleyClient parleyClient(int host) {
     return connect(host);
@@ -117,14 +127,18 @@ public final class FakeCluster implements AutoCloseable {
    * @param authorization such as {@code Bearer TOKEN}
    */
   public ParleyClient parleyClient(int host, String authorization) {
+    return connect(host, sending(authorization));
+  }
+
+  private static ClientInterceptor sending(String authorization) {
     Metadata headers = new Metadata();
     headers.put(AccessControl.AUTHORIZATION, authorization);
-    return connect(host, MetadataUtils.newAttachHeadersInterceptor(headers));
+    return MetadataUtils.newAttachHeadersInterceptor(headers);
   }
 
   /** Connects an operator. */
   public ParleyClient operator(int host) {
-    return parleyClient(host, "Operator " + OPERATOR_KEY);
+    return parleyClient(host, OPERATOR);
   }
 
   private ParleyClient connect(int host, ClientInterceptor... interceptors) {

@@ -37,10 +37,14 @@ import java.util.stream.LongStream;
 import parley.common.PictureFolder;
 import parley.frontend.call.AccessToken;
 import parley.log.Command;
+import parley.log.CommunitySettings;
+import parley.log.Deed;
+import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
+import parley.log.Standing;
 import parley.proto.store.Applied;
 import parley.proto.store.Claim;
 import parley.proto.store.Claimed;
@@ -93,6 +97,11 @@ public final class FakeStore implements AutoCloseable {
       Set.of("Connect", "Follow", "Watch", "Status", "PutPicture", "GetPicture");
 
   private static final int RUN_BYTES = 16 << 10;
+
+  /** The producer of {@link #commitDeed}, and its host, which no cluster has. */
+  private static final long OPERATORS_PRODUCER = 78;
+
+  private static final int OPERATORS_HOST = 98;
 
   private final MemoryTimeline timeline = new MemoryTimeline();
   private final StateMachine state = timeline.state();
@@ -372,11 +381,64 @@ public final class FakeStore implements AutoCloseable {
 
   /** Commits a command of its user, as if another frontend had sent it, and returns its index. */
   public synchronized long commit(Command command) {
-    Outcome outcome = ((Result.Executed) timeline.commit(command).results().get(0)).outcome();
+    return done(command, timeline.commit(command).results().get(0));
+  }
+
+  private long done(Command command, Result result) {
+    Outcome outcome = ((Result.Executed) result).outcome();
     if (outcome != Outcome.DONE) {
       throw new AssertionError(command + ": " + outcome);
     }
     return index();
+  }
+
+  /**
+   * Commits a deed of an operator, and returns its index.
+   *
+   * @param rule the number of the rule that is the reason; 0 for none
+   */
+  public synchronized long commitDeed(Command command, int rule) {
+    if (!state.knows(OPERATORS_PRODUCER)) {
+      register(OPERATORS_PRODUCER, OPERATORS_HOST, 0);
+    }
+    Deed deed = new Deed(Deed.host(1), rule, timeMs);
+    long sequence = state.nextSequence(OPERATORS_PRODUCER);
+    Entry entry = new Entry(OPERATORS_PRODUCER, sequence, true, deed, command);
+    return done(command, timeline.apply(List.of(entry)).results().get(0));
+  }
+
+  /** Returns who has sent the command at this index for somebody else. */
+  public synchronized Deed deed(long index) {
+    return timeline.entry(index).deed();
+  }
+
+  /** Replaces the settings of the community, and returns the index. */
+  public synchronized long setCommunity(CommunitySettings settings) {
+    long replaces = state.graph().community().settings().index();
+    return commitDeed(new Command.SetCommunity(settings, replaces), 0);
+  }
+
+  /** Sets the two switches of a community without texts, and returns the index. */
+  public long setCommunity(boolean isClosed, CommunitySettings.Joiners joiners) {
+    return setCommunity(CommunitySettings.OPEN.with(isClosed, joiners));
+  }
+
+  /** Gives a user a standing, and returns the index. */
+  public long setStanding(String user, Standing standing) {
+    return commitDeed(new Command.SetStanding(user, standing), 0);
+  }
+
+  /**
+   * Does what {@link #signUp} does for a user who then waits. Administrators must approve people.
+   */
+  public synchronized String signUpWaiting(String name) {
+    if (!state.knows(OPERATORS_PRODUCER)) {
+      throw new AssertionError("set the community first");
+    }
+    Command create = new Command.CreateUser(name, Command.Profile.EMPTY, PASSWORD_HASH, timeMs);
+    Entry entry = new Entry(OPERATORS_PRODUCER, state.nextSequence(OPERATORS_PRODUCER), create);
+    done(create, timeline.apply(List.of(entry)).results().get(0));
+    return signIn(name);
   }
 
   public void createUsers(String... names) {
@@ -388,6 +450,11 @@ public final class FakeStore implements AutoCloseable {
   /** Creates a user with the {@link #PASSWORD}, and returns a token. */
   public synchronized String signUp(String name) {
     commit(new Command.CreateUser(name, Command.Profile.EMPTY, PASSWORD_HASH, timeMs));
+    return signIn(name);
+  }
+
+  /** Gives a user a further token, and returns it. */
+  public synchronized String signIn(String name) {
     AccessToken token = AccessToken.draw(name);
     commit(
         new Command.AddToken(name, new Command.Token(token.digest(), "", timeMs, Long.MAX_VALUE)));

@@ -1,6 +1,7 @@
 package parley.frontend.fake;
 
 import com.google.protobuf.Timestamp;
+import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -17,8 +18,12 @@ public final class TestClient implements AutoCloseable {
 
   private final ManagedChannel channel;
 
-  public TestClient(int port) {
-    channel = NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
+  public TestClient(int port, ClientInterceptor... interceptors) {
+    channel =
+        NettyChannelBuilder.forAddress("127.0.0.1", port)
+            .usePlaintext()
+            .intercept(interceptors)
+            .build();
   }
 
   public ManagedChannel channel() {

@@ -39,7 +39,8 @@ class InProcessServerTest {
             out.onCompleted();
           }
         };
-    HttpCaller httpCaller = new HttpCaller(Attributes.EMPTY, Runnable::run, "http", "", isSecret);
+    HttpCaller httpCaller =
+        new HttpCaller(Attributes.EMPTY, Runnable::run, "http", "", isSecret, false);
     try (InProcessServer server =
         new InProcessServer(List.of(service.bindService()), takesPlaintext)) {
       return ParleyGrpc.newBlockingStub(

@@ -61,7 +61,7 @@ class PictureRoutesTest {
     assertThat(large.headers().map())
         .containsEntry("content-type", List.of("image/jpeg"))
         .containsEntry("x-content-type-options", List.of("nosniff"))
-        .containsEntry("cache-control", List.of("max-age=3600"))
+        .containsEntry("cache-control", List.of("private, max-age=3600"))
         .containsEntry("content-security-policy", List.of("default-src 'none'; sandbox"));
     assertThat(ImageIO.read(new ByteArrayInputStream(large.body())).getWidth()).isEqualTo(800);
     byte[] small =

@@ -160,7 +160,8 @@ class WebTest {
   @CsvSource({"false, false, false", "true, false, true", "false, true, true"})
   void thePageKnowsWhetherAPasswordMayBeSent(
       boolean takesPlaintext, boolean isSecret, boolean takesPasswords) {
-    HttpCaller reader = new HttpCaller(Attributes.EMPTY, Runnable::run, "http", "", isSecret);
+    HttpCaller reader =
+        new HttpCaller(Attributes.EMPTY, Runnable::run, "http", "", isSecret, false);
     HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/signup");
     StaticFiles files = new StaticFiles(new WebSettings(takesPlaintext, Set.of(), 64, 4_096));
     Response page =
