@@ -369,9 +369,14 @@ public sealed interface Command {
       this(name, password, ByteString.EMPTY, 0);
     }
 
+    /** Tells whether a link stands in for any other proof. */
+    public boolean hasLink() {
+      return !link.isEmpty();
+    }
+
     @Override
     public Command at(long newTimeMs) {
-      return link.isEmpty() ? this : new SetPassword(name, password, link, newTimeMs);
+      return hasLink() ? new SetPassword(name, password, link, newTimeMs) : this;
     }
 
     @Override
@@ -668,6 +673,11 @@ public sealed interface Command {
 
     public AddLinks {
       digests = List.copyOf(digests);
+    }
+
+    /** Returns the digests as the state keeps them. */
+    public List<LinkDigest> links() {
+      return digests.stream().map(LinkDigest::new).toList();
     }
 
     @Override

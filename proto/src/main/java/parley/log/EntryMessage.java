@@ -125,7 +125,7 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
   public Entry.Builder of(Command.SetPassword set) {
     SetPassword.Builder password =
         SetPassword.newBuilder().setName(set.name()).setPassword(set.password());
-    if (!set.link().isEmpty()) {
+    if (set.hasLink()) {
       password.setLink(set.link()).setTimeMs(set.timeMs());
     }
     return message.setSetPassword(password);

@@ -76,7 +76,7 @@ public final class PostingKeys {
 
   private static List<String> noticed(Command command) {
     if (command instanceof Command.Report report) {
-      return report.told().stream().filter(name -> !name.equals(report.name())).toList();
+      return report.told().stream().filter(name -> !report.users().contains(name)).toList();
     }
     if (command instanceof Command.CreateUser create) {
       return create.told();

@@ -101,11 +101,17 @@ final class HistoryQuery {
     if (request.getFewerReplies()) {
       filters.add(post -> post.boost().isPresent() || isForReader(post.post()));
     }
-    // Hidden users are not among the authors, but an author may have boosted their posts.
+    // Hidden users are not among the authors, but an author may have boosted their posts. Among
+    // everybody, a hidden user may also have boosted the post of another.
     if (!visibility.isWhole() && (request.getEverybody() || request.getWithBoosts())) {
       filters.add(post -> visibility.shows(graph.idEver(post.post().author())));
+      filters.add(post -> post.boost().map(this::isShown).orElse(true));
     }
     return filters.stream().reduce(Predicate::and);
+  }
+
+  private boolean isShown(Command.React boost) {
+    return visibility.shows(graph.idEver(boost.name()));
   }
 
   private boolean isListed(Command.Post post) {

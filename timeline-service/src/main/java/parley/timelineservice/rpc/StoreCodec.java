@@ -212,20 +212,20 @@ final class StoreCodec {
     return (picture.isNone() ? profile : profile.setPicture(picture.message())).build();
   }
 
-  /** Converts an account. Leaves out its user. */
   static CommunityReply.Invitation toProto(Invitations.Invitation invitation) {
     return CommunityReply.Invitation.newBuilder()
         .setIndex(invitation.index())
         .setBy(invitation.deed().by())
         .setTimeMs(invitation.deed().timeMs())
-        .setFor(invitation.links().forUser())
-        .setLinks(invitation.links().digests().size())
-        .setPeople(invitation.links().people())
-        .setUntilMs(invitation.links().untilMs())
+        .setFor(invitation.command().forUser())
+        .setLinks(invitation.command().digests().size())
+        .setPeople(invitation.command().people())
+        .setUntilMs(invitation.command().untilMs())
         .setUsed(invitation.used())
         .build();
   }
 
+  /** Converts an account. Leaves out its user. */
   static AccountReply.Builder toProto(Account account) {
     AccountReply.Builder reply =
         AccountReply.newBuilder()

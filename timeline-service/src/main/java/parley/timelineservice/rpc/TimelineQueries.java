@@ -2,13 +2,13 @@ package parley.timelineservice.rpc;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import parley.log.LinkDigest;
 import parley.log.Standing;
 import parley.log.WordMatcher;
 import parley.proto.store.AccountReply;
@@ -232,7 +232,7 @@ final class TimelineQueries {
         .build();
   }
 
-  private List<Integer> ids(Set<String> users) {
+  private List<Integer> ids(List<String> users) {
     return users.stream().map(reads.graph()::idEver).sorted().toList();
   }
 
@@ -247,7 +247,7 @@ final class TimelineQueries {
         CommunityReply.newBuilder().setSettings(inForce.settings().message(inForce.index()));
     community
         .invitations()
-        .ofLink(request.getLink(), request.getNowMs())
+        .ofLink(new LinkDigest(request.getLink()), request.getNowMs())
         .map(StoreCodec::toProto)
         .ifPresent(reply::setOfLink);
     if (visibility.admits()) {
@@ -263,7 +263,7 @@ final class TimelineQueries {
           .working(request.getNowMs())
           .forEach(one -> reply.addInvitations(StoreCodec.toProto(one)));
       reply
-          .addAllReports(community.reports(MAX_REPORTS))
+          .addAllReports(community.reportsFor(request.getCaller(), MAX_REPORTS))
           .setWaiting(community.users(Standing.WAITING).size())
           .setSuspended(community.users(Standing.SUSPENDED).size());
     }

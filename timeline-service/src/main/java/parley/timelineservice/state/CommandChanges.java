@@ -63,8 +63,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     if (invitation.filter(Invitation::hasOnePlaceLeft).isPresent()) {
       return withoutInvitations(one -> one.index() == invitation.get().index());
     }
-    boolean waits =
-        !entry.authenticated() && community.settings().settings().joiners() == Joiners.APPROVED;
+    boolean waits = !entry.authenticated() && community.joiners() == Joiners.APPROVED;
     return invitation.isPresent() || waits ? List.of(inForce()) : List.of();
   }
 

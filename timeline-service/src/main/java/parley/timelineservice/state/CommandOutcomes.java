@@ -76,7 +76,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   /** Only an operator is authenticated for a new name, and needs no link. */
   private Outcome joining(Command.CreateUser create) {
-    Joiners joiners = community.settings().settings().joiners();
+    Joiners joiners = community.joiners();
     if (entry.authenticated()) {
       return Outcome.DONE;
     }
@@ -215,17 +215,14 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     return ofUser(set.name(), true, Outcome.DONE);
   }
 
+  /** An administrator keeps a password. Otherwise anybody could set one, and administer. */
   @Override
   public Outcome of(Command.SetPassword set) {
-    boolean isInvited =
-        community
-            .invitations()
-            .ofLink(set.link(), set.timeMs())
-            .filter(link -> link.isFor(set.name()))
-            .isPresent();
-    return set.link().isEmpty() || isInvited
-        ? ofUser(set.name(), true, Outcome.DONE)
-        : Outcome.NOT_INVITED;
+    if (set.hasLink() && community.invitations().of(set).isEmpty()) {
+      return Outcome.NOT_INVITED;
+    }
+    boolean isAdministrator = community.standing(set.name()) == Standing.ADMINISTRATOR;
+    return ofUser(set.name(), !isAdministrator || !set.password().isEmpty(), Outcome.NOT_PROVEN);
   }
 
   @Override
@@ -266,7 +263,9 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.CloseReport close) {
-    return community.isOpenReport(close.index()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
+    return community.isOpenReportFor(entry.deed().by(), close.index())
+        ? Outcome.DONE
+        : Outcome.NO_SUCH_POST;
   }
 
   @Override
@@ -301,7 +300,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (!add.forUser().isEmpty() && !isUser(add.forUser())) {
       return Outcome.INVALID_USER;
     }
-    if (add.digests().stream().anyMatch(invitations::hasLink)) {
+    if (add.links().stream().anyMatch(invitations::hasLink)) {
       return Outcome.ALREADY_POSTED;
     }
     long links = invitations.workingLinks(entry.deed().timeMs()) + add.digests().size();

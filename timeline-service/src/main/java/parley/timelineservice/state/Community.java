@@ -1,11 +1,10 @@
 package parley.timelineservice.state;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import parley.log.Command;
@@ -51,13 +50,13 @@ public final class Community {
 
   private final StateChecksum checksum;
   private final Long2ObjectHashMap<InForce> inForce = new Long2ObjectHashMap<>();
-  private final Map<String, Status> standings = new HashMap<>();
+  private final Map<String, Status> standings = new TreeMap<>();
 
   /** The index of each block, by the user who blocks and then the blocked one. */
-  private final Map<String, Map<String, Long>> blocks = new HashMap<>();
+  private final Map<String, Map<String, Long>> blocks = new LinkedHashMap<>();
 
   /** The same, by the blocked user first. */
-  private final Map<String, Map<String, Long>> blockers = new HashMap<>();
+  private final Map<String, Map<String, Long>> blockers = new LinkedHashMap<>();
 
   private final Invitations invitations = new Invitations();
   private final NavigableMap<Long, Report> reports = new TreeMap<>();
@@ -79,6 +78,10 @@ public final class Community {
     return settings.settings().closed();
   }
 
+  CommunitySettings.Joiners joiners() {
+    return settings.settings().joiners();
+  }
+
   public Invitations invitations() {
     return invitations;
   }
@@ -93,7 +96,7 @@ public final class Community {
     return status(user).standing();
   }
 
-  /** Returns the users with a standing other than that of a plain member, in no order. */
+  /** Returns the users with a standing other than that of a plain member, by name. */
   public synchronized List<String> users(Standing standing) {
     return standings.entrySet().stream()
         .filter(user -> user.getValue().standing() == standing)
@@ -102,13 +105,13 @@ public final class Community {
   }
 
   /** Returns the users whom a user blocks. */
-  public synchronized Set<String> blockedBy(String user) {
-    return Set.copyOf(blocks.getOrDefault(user, Map.of()).keySet());
+  public synchronized List<String> blockedBy(String user) {
+    return List.copyOf(blocks.getOrDefault(user, Map.of()).keySet());
   }
 
   /** Returns the users who block a user. */
-  public synchronized Set<String> blockersOf(String user) {
-    return Set.copyOf(blockers.getOrDefault(user, Map.of()).keySet());
+  public synchronized List<String> blockersOf(String user) {
+    return List.copyOf(blockers.getOrDefault(user, Map.of()).keySet());
   }
 
   /** Returns the index at which a block began; 0 if there is none. */
@@ -116,13 +119,20 @@ public final class Community {
     return blocks.getOrDefault(user, Map.of()).getOrDefault(blocked, 0L);
   }
 
-  /** Returns the indexes of the newest open reports, newest first. */
-  public synchronized List<Long> reports(int limit) {
-    return reports.descendingKeySet().stream().limit(limit).toList();
+  /**
+   * Returns the indexes of the newest open reports, newest first. An administrator gets none that
+   * is about this administrator.
+   */
+  public synchronized List<Long> reportsFor(String administrator, int limit) {
+    return reports.descendingKeySet().stream()
+        .filter(index -> isOpenReportFor(administrator, index))
+        .limit(limit)
+        .toList();
   }
 
-  synchronized boolean isOpenReport(long index) {
-    return reports.containsKey(index);
+  /** Returns whether a report is open, and about somebody else. */
+  synchronized boolean isOpenReportFor(String administrator, long index) {
+    return reports.containsKey(index) && !reports.get(index).about().equals(administrator);
   }
 
   synchronized long openReportsBy(String user) {
@@ -184,7 +194,7 @@ public final class Community {
         return stand(create.name(), new Status(Standing.WAITING, 0, index));
       }
       // A use ends only together with its invitation.
-      invitations.use(create.link(), index);
+      invitations.use(create, index);
       return () -> {};
     } else if (command instanceof Command.AddLinks add) {
       invitations.add(index, entry.deed(), add);
@@ -205,8 +215,8 @@ public final class Community {
   }
 
   private Runnable block(String user, String blocked, long index) {
-    blocks.computeIfAbsent(user, first -> new HashMap<>(2)).put(blocked, index);
-    blockers.computeIfAbsent(blocked, first -> new HashMap<>(2)).put(user, index);
+    blocks.computeIfAbsent(user, first -> new LinkedHashMap<>(2)).put(blocked, index);
+    blockers.computeIfAbsent(blocked, first -> new LinkedHashMap<>(2)).put(user, index);
     return () -> {
       remove(blocks, user, blocked);
       remove(blockers, blocked, user);

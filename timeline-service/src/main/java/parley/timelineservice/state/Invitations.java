@@ -1,8 +1,7 @@
 package parley.timelineservice.state;
 
-import com.google.protobuf.ByteString;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.LinkDigest;
 
 /**
  * The links that let people in, and how often each was used. It needs no clock, because each
@@ -24,18 +24,18 @@ public final class Invitations {
    *
    * @param used how many people they have let in
    */
-  public record Invitation(long index, Deed deed, Command.AddLinks links, int used) {
+  public record Invitation(long index, Deed deed, Command.AddLinks command, int used) {
     boolean hasEnded(long nowMs) {
-      return links.untilMs() != 0 && nowMs >= links.untilMs();
+      return command.untilMs() != 0 && nowMs >= command.untilMs();
     }
 
     /** Returns whether one more person would use up the last link. */
     boolean hasOnePlaceLeft() {
-      return used + 1L == (long) links.people() * links.digests().size();
+      return used + 1L == (long) command.people() * command.digests().size();
     }
 
     boolean isFor(String user) {
-      return links.forUser().equals(user);
+      return command.forUser().equals(user);
     }
   }
 
@@ -50,28 +50,33 @@ public final class Invitations {
   }
 
   private final NavigableMap<Long, Invitation> invitations = new TreeMap<>();
-  private final Map<ByteString, Link> links = new HashMap<>();
+  private final Map<LinkDigest, Link> links = new LinkedHashMap<>();
 
   /** The indexes of the commands that have used the links of each invitation. */
-  private final Map<Long, List<Long>> uses = new HashMap<>();
+  private final Map<Long, List<Long>> uses = new LinkedHashMap<>();
 
   Invitations() {}
 
   /** Returns the invitation of a link; empty unless the link works at this time. */
-  public synchronized Optional<Invitation> ofLink(ByteString digest, long nowMs) {
+  public synchronized Optional<Invitation> ofLink(LinkDigest digest, long nowMs) {
     Link link = links.get(digest);
     if (link == null) {
       return Optional.empty();
     }
     Invitation invitation = invitations.get(link.invitation);
-    int people = invitation.links().people();
+    int people = invitation.command().people();
     boolean isUsedUp = people != 0 && link.used >= people;
     return isUsedUp || invitation.hasEnded(nowMs) ? Optional.empty() : Optional.of(invitation);
   }
 
   /** Returns the invitation that lets a new user in. */
   Optional<Invitation> of(Command.CreateUser create) {
-    return ofLink(create.link(), create.timeMs()).filter(invitation -> invitation.isFor(""));
+    return ofLink(new LinkDigest(create.link()), create.timeMs()).filter(one -> one.isFor(""));
+  }
+
+  /** Returns the invitation that lets a user choose a new password. */
+  Optional<Invitation> of(Command.SetPassword set) {
+    return ofLink(new LinkDigest(set.link()), set.timeMs()).filter(one -> one.isFor(set.name()));
   }
 
   /** Returns the invitations that have not ended by this time, newest first. */
@@ -86,7 +91,7 @@ public final class Invitations {
     return links.keySet().stream().filter(digest -> ofLink(digest, nowMs).isPresent()).count();
   }
 
-  synchronized boolean hasLink(ByteString digest) {
+  synchronized boolean hasLink(LinkDigest digest) {
     return links.containsKey(digest);
   }
 
@@ -111,21 +116,21 @@ public final class Invitations {
   synchronized void add(long index, Deed deed, Command.AddLinks add) {
     invitations.put(index, new Invitation(index, deed, add, 0));
     uses.put(index, new ArrayList<>());
-    add.digests().forEach(digest -> links.put(digest, new Link(index)));
+    add.links().forEach(digest -> links.put(digest, new Link(index)));
   }
 
   /** Counts that the command at this index has used a link. */
-  synchronized void use(ByteString digest, long index) {
-    Link link = links.get(digest);
+  synchronized void use(Command.CreateUser create, long index) {
+    Link link = links.get(new LinkDigest(create.link()));
     link.used++;
     uses.get(link.invitation).add(index);
     invitations.compute(
         link.invitation,
-        (same, was) -> new Invitation(same, was.deed(), was.links(), was.used() + 1));
+        (same, was) -> new Invitation(same, was.deed(), was.command(), was.used() + 1));
   }
 
   synchronized void remove(long index) {
-    invitations.remove(index).links().digests().forEach(links::remove);
+    invitations.remove(index).command().links().forEach(links::remove);
     uses.remove(index);
   }
 }

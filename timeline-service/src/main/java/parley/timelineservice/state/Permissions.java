@@ -29,7 +29,7 @@ final class Permissions {
     }
     // A link is the proof of these two, and their outcomes judge it.
     if (command instanceof Command.CreateUser
-        || command instanceof Command.SetPassword set && !set.link().isEmpty()) {
+        || command instanceof Command.SetPassword set && set.hasLink()) {
       return true;
     }
     String user = command.user();
@@ -67,11 +67,13 @@ final class Permissions {
   /**
    * Returns whether a command is too much for one administrator. Opening publishes what people
    * wrote for members. A link for an administrator's password would let its maker act in that name.
+   * Settings that replace older ones open nothing, and their outcome says so.
    */
   private boolean needsHost(Command command) {
     return command instanceof Command.SetCommunity set
             && community.isClosed()
             && !set.settings().closed()
+            && set.replaces() == community.settings().index()
         || command instanceof Command.AddLinks add && isAdministrator(add.forUser());
   }
 

@@ -1,6 +1,6 @@
 package parley.timelineservice.state;
 
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import parley.log.Command;
@@ -24,10 +24,10 @@ public final class Visibility {
   private final long nowMs;
 
   /** The users whom the caller or the viewer blocks. */
-  private final Set<String> blocked = new HashSet<>();
+  private final Set<String> blocked = new LinkedHashSet<>();
 
   /** The users who block one of the two. Nobody hides from an administrator this way. */
-  private final Set<String> blockers = new HashSet<>();
+  private final Set<String> blockers = new LinkedHashSet<>();
 
   private Visibility(SocialGraph graph, String caller, String viewer, long nowMs) {
     this.graph = graph;
@@ -116,6 +116,10 @@ public final class Visibility {
    */
   public boolean mayRead(Entry entry) {
     Command command = entry.command();
+    if (command instanceof Command.Report report && report.about().equals(caller)) {
+      // Not even an administrator learns who has reported them.
+      return false;
+    }
     if (isForAdministrators(entry)) {
       return administers()
           || command instanceof Command.RemovePost remove

@@ -21,6 +21,7 @@ final class CommandReader {
   }
 
   private final Slots slots;
+  private final Removals removals;
   private final LastingCommands lasting;
 
   /** The slot that was read last, since neighbouring commands are often wanted together. */
@@ -28,6 +29,7 @@ final class CommandReader {
 
   CommandReader(Slots slots, SocialGraph graph, Removals removals) {
     this.slots = slots;
+    this.removals = removals;
     lasting = new LastingCommands(graph, removals);
   }
 
@@ -43,7 +45,11 @@ final class CommandReader {
       slot = slots.from(index, true, 0).get(0);
     }
     Entry entry = slot.entryAt(index);
-    return lasting.has(index, entry) ? entry : null;
+    if (!lasting.has(index, entry)) {
+      return null;
+    }
+    boolean isDeedWithoutText = entry.isAdministration() && removals.hasText(index);
+    return isDeedWithoutText ? slot.withoutTexts(index).entryAt(index) : entry;
   }
 
   boolean isThere(long index, Command command) {

@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.PostingKind;
@@ -71,12 +72,18 @@ public final class MemoryTimeline {
 
   /** Applies commands of signed-in users as the next slot, by a producer of its own. */
   public synchronized AppliedSlot commit(Command... commands) {
+    return commit(true, Deed.NONE, commands);
+  }
+
+  /** Does the same for any sender. */
+  public synchronized AppliedSlot commit(boolean authenticated, Deed deed, Command... commands) {
     if (!state.knows(PRODUCER)) {
       apply(Script.register(PRODUCER, HOST, 0));
     }
     List<Entry> batch = new ArrayList<>();
     for (Command command : commands) {
-      batch.add(new Entry(PRODUCER, state.nextSequence(PRODUCER) + batch.size(), true, command));
+      long sequence = state.nextSequence(PRODUCER) + batch.size();
+      batch.add(new Entry(PRODUCER, sequence, authenticated, deed, command));
     }
     return apply(batch);
   }
@@ -220,11 +227,8 @@ public final class MemoryTimeline {
     }
     return all.stream()
         .filter(index -> index > wanted.behindIndex() && index <= wanted.upToIndex())
-        .filter(
-            index ->
-                PostingKind.REPLIES.has(key) || PostingKind.DEEDS.has(key)
-                    ? lasts(index)
-                    : !isRemovedAlone(index))
+        .filter(index -> PostingKind.DEEDS.has(key) || !isRemovedAlone(index))
+        .filter(index -> !PostingKind.REPLIES.has(key) || lasts(index))
         .limit(wanted.limit())
         .toList();
   }
