@@ -226,7 +226,7 @@ public final class Frontend implements AutoCloseable {
         new ParleyService(
             loop,
             services,
-            new ClusterMethods(cluster, access, host, addresses, pages),
+            new ClusterMethods(loop, cluster, access, host, addresses, pages),
             new PictureUploads(
                 loop,
                 services,
@@ -293,6 +293,7 @@ public final class Frontend implements AutoCloseable {
         CALLS_MS,
         () -> {
           openCalls.giveUpExpired();
+          services.gate().dropUnwanted();
           reads.dropUnwanted();
           reader.dropUnwanted();
         });

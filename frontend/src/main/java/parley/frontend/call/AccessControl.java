@@ -186,7 +186,12 @@ public final class AccessControl implements AccessListener {
 
   /** Returns whether only members may read. Until the settings are known, that may be so. */
   public boolean isClosed() {
-    return timeline.settings().map(CommunitySettings::closed).orElseGet(this::hasCommunity);
+    return timeline.settings().map(CommunitySettings::closed).orElse(true);
+  }
+
+  /** Returns whether a replica has told the settings since this frontend has started. */
+  public boolean knowsSettings() {
+    return timeline.settings().isPresent();
   }
 
   /** Returns whether all hosts know the commands of a community. */

@@ -2,6 +2,7 @@ package parley.frontend.call;
 
 import io.grpc.Status;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,9 @@ public final class Gate implements AccessListener {
 
   /** The calls that are in, by the user who has signed in. The empty name has all others. */
   private final Map<String, Set<Pass>> passes = new HashMap<>();
+
+  /** The calls that have come before the gate {@link #isReady}, each with its next step. */
+  private final Map<Entrant, Runnable> early = new LinkedHashMap<>();
 
   /** The place of a call that was let in. */
   final class Pass {
@@ -96,6 +100,22 @@ public final class Gate implements AccessListener {
     this.timeline = timeline;
     this.access = access;
     timeline.onAccess(this);
+    timeline.whenApplied(0, this::admitEarly);
+  }
+
+  /** Drops early calls that have ended. Call it regularly. */
+  public void dropUnwanted() {
+    early.keySet().removeIf(call -> !call.isPending());
+  }
+
+  private void admitEarly() {
+    early.forEach(
+        (call, admit) -> {
+          if (call.isPending()) {
+            admit.run();
+          }
+        });
+    early.clear();
   }
 
   /** Returns whether this frontend knows who may read. Until then, calls wait at the gate. */
@@ -111,13 +131,13 @@ public final class Gate implements AccessListener {
    * @param turn programs that watch the cluster do not wait until the gate {@link #isReady}
    */
   void admit(String authorization, Audience audience, Turn turn, Entrant call) {
+    if (!isReady() && turn != Turn.BESIDE_OTHERS) {
+      early.put(call, () -> admit(authorization, audience, turn, call));
+      return;
+    }
     BooleanSupplier isWanted = call::isPending;
     Runnable decide =
         () -> access.identify(authorization, isWanted, found -> decide(found, audience, call));
-    if (!isReady() && turn != Turn.BESIDE_OTHERS) {
-      access.whenCurrent(isWanted, decide);
-      return;
-    }
     access.identify(
         authorization,
         isWanted,

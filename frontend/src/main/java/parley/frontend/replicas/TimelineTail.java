@@ -88,12 +88,12 @@ public final class TimelineTail {
    */
   private void maybeBegin(int host) {
     long index = replicas.appliedIndex(host);
-    boolean isFresh = replicas.isFresh(host);
+    Runnable then = replicas.isFresh(host) ? () -> begin(host, index) : () -> {};
     if (replicas.logFormat() >= EntryCodec.COMMUNITY_FORMAT) {
-      maybeAskSettings(host, index, isFresh ? () -> begin(host, index) : () -> {});
-    } else if (isFresh) {
+      maybeAskSettings(host, index, then);
+    } else {
       timeline.learn(CommunitySettings.OPEN, 0);
-      begin(host, index);
+      then.run();
     }
   }
 

@@ -1,8 +1,10 @@
 package parley.frontend.v1;
 
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.ClusterWatch;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.GetClusterRequest;
@@ -15,18 +17,33 @@ import parley.proto.v1.GetClusterRequest;
  * @param pages the addresses of the hosts' pages
  */
 public record ClusterMethods(
+    FrontendLoop loop,
     ClusterWatch watch,
     AccessControl access,
     int ownHost,
     Map<Integer, String> addresses,
     Map<Integer, String> pages) {
 
+  /** A frontend that has just started learns within this time who may read. */
+  private static final long SETTINGS_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private static final int LOOK_MS = 50;
+
   void get(UnaryCall<GetClusterRequest, Cluster> call, GetClusterRequest request) {
-    watch.ask(
-        view -> {
-          Cluster whole = message(view);
-          call.reply(access.mayRead(call.caller()) ? whole : forStrangers(whole));
-        });
+    watch.ask(view -> answer(call, view));
+  }
+
+  private void answer(UnaryCall<?, Cluster> call, ClusterWatch.View view) {
+    // If no replica has ever answered, this frontend knows nothing about members.
+    boolean hasNoSecrets =
+        !access.knowsSettings() && view.hosts().stream().noneMatch(ClusterWatch.Host::answers);
+    if (hasNoSecrets || access.mayRead(call.caller())) {
+      call.reply(message(view));
+    } else if (access.knowsSettings() || System.nanoTime() - call.startedNanos() > SETTINGS_NANOS) {
+      call.reply(forStrangers(message(view)));
+    } else {
+      loop.after(LOOK_MS, () -> answer(call, view));
+    }
   }
 
   /** Keeps what a page needs to change hosts, and a monitor to warn. No number tells of members. */

@@ -31,6 +31,9 @@ class FanoutTest {
   private final List<TimelineEvent> log = new ArrayList<>();
   private final Log backlog = new Log();
 
+  /** Each block as the user and the blocked one, as of the newest index. */
+  private final Set<List<Integer>> blocks = new HashSet<>();
+
   /** By their users, those of clients that have one session each. */
   private final Map<Integer, Session> receivers = new HashMap<>();
 
@@ -127,7 +130,7 @@ class FanoutTest {
       int other = random.nextInt(users);
       int post = posts.isEmpty() ? 0 : posts.get(random.nextInt(posts.size()));
       TimelineEvent event = null;
-      switch (random.nextInt(20)) {
+      switch (random.nextInt(21)) {
         case 0 -> {
           if (sessions.size() < 30) {
             sessions.add(open(one, random, follows, mutes));
@@ -138,7 +141,7 @@ class FanoutTest {
           sessions.removeIf(session -> session.isClosed);
         }
         case 1, 2 -> {
-          if (one != other && follows.add(List.of(one, other))) {
+          if (one != other && !isBlocked(one, other) && follows.add(List.of(one, other))) {
             event = new TimelineEvent.Followed(one, other);
           }
         }
@@ -172,6 +175,13 @@ class FanoutTest {
         case 11 -> backlog.answer(random);
         case 12 -> olderPosts.answer(random);
         case 13, 14 -> timeline.fanout().turn();
+        case 15 -> {
+          boolean off = blocks.remove(List.of(one, other));
+          if (off || one != other && random.nextInt(4) == 0 && blocks.add(List.of(one, other))) {
+            follows.removeAll(List.of(List.of(one, other), List.of(other, one)));
+            event = new TimelineEvent.Blocked(one, other, off);
+          }
+        }
         default -> {
           posts.add(log.size() + 1);
           int answered = random.nextBoolean() ? TimelineEvent.NOBODY : other;
@@ -325,6 +335,10 @@ class FanoutTest {
     return session;
   }
 
+  private boolean isBlocked(int one, int other) {
+    return blocks.contains(List.of(one, other)) || blocks.contains(List.of(other, one));
+  }
+
   private static byte[] bytes(String text) {
     return text.getBytes(UTF_8);
   }
@@ -343,6 +357,23 @@ class FanoutTest {
       timeline.fanout().turn();
       backlog.answer(random);
     }
+  }
+
+  @Test
+  void olderCursorShowsNothingOfUserWhoIsBlockedAgain() {
+    timeline.start(0, 0);
+    apply(new TimelineEvent.Blocked(AUTHOR, READER, false));
+    apply(new TimelineEvent.Blocked(AUTHOR, READER, true));
+    apply(new TimelineEvent.Followed(READER, AUTHOR));
+    apply(new TimelineEvent.Posted(AUTHOR, 0, bytes("between the blocks")));
+    apply(new TimelineEvent.Blocked(AUTHOR, READER, false));
+    Session session = new Session(READER, new Random(1));
+    Followees now = followees(READER, log.size(), log.size());
+    session.subscription = timeline.fanout().subscribeFrom(0, now, Selection.POSTS, session);
+    timeline.fanout().start(session.subscription);
+    drain(List.of(session), 10);
+    assertThat(timeline.fanout().position(session.subscription)).isEqualTo(log.size());
+    assertThat(session.received).isEmpty();
   }
 
   @Test
@@ -380,6 +411,8 @@ class FanoutTest {
   private Followees followees(int user, int index, int upTo) {
     Map<Integer, Long> since = new LinkedHashMap<>();
     Set<Integer> muted = new LinkedHashSet<>();
+    Set<Integer> blocked = new LinkedHashSet<>();
+    Set<Integer> blockers = new LinkedHashSet<>();
     for (int i = 0; i < upTo; i++) {
       if (log.get(i) instanceof TimelineEvent.Followed f && f.follower() == user) {
         since.put(f.followee(), i + 1L);
@@ -387,6 +420,12 @@ class FanoutTest {
         since.remove(u.followee());
       } else if (log.get(i) instanceof TimelineEvent.Muted m && m.user() == user) {
         change(muted, m.muted(), !m.off());
+      } else if (log.get(i) instanceof TimelineEvent.Blocked b && b.user() == user) {
+        change(blocked, b.blocked(), !b.off());
+        since.remove(b.blocked());
+      } else if (log.get(i) instanceof TimelineEvent.Blocked b && b.blocked() == user) {
+        change(blockers, b.user(), !b.off());
+        since.remove(b.user());
       }
     }
     return new Followees(
@@ -395,8 +434,8 @@ class FanoutTest {
         since.keySet().stream().mapToInt(id -> id).toArray(),
         since.values().stream().mapToLong(i -> i).toArray(),
         muted.stream().collect(Collectors.toMap(id -> id, id -> 0L)),
-        List.of(),
-        List.of());
+        List.copyOf(blocked),
+        List.copyOf(blockers));
   }
 
   private static void change(Set<Integer> ids, int id, boolean on) {
@@ -441,6 +480,8 @@ class FanoutTest {
         follows.remove(follow.followee());
       } else if (event instanceof TimelineEvent.Muted mute && mute.user() == user) {
         change(muted, mute.muted(), !mute.off());
+      } else if (event instanceof TimelineEvent.Blocked) {
+        follows.removeIf(followee -> isBlocked(user, followee));
       } else if (event instanceof TimelineEvent.Posted post && sees(post.author())) {
         int answered = post.more().answered();
         if (!selection.fewerReplies()
@@ -453,6 +494,7 @@ class FanoutTest {
       } else if (event instanceof TimelineEvent.Boosted boost
           && selection.withBoosts()
           && sees(boost.user())
+          && !isBlocked(user, boost.author())
           && (selection.withMuted() || !muted.contains(boost.author()))
           && !shown.subList(Math.max(0, shown.size() - 40), shown.size()).contains(boost.post())) {
         expect(boost.post(), "post %d by %d".formatted(boost.post(), boost.user()));

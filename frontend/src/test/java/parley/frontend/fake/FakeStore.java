@@ -48,6 +48,7 @@ import parley.log.Standing;
 import parley.proto.store.Applied;
 import parley.proto.store.Claim;
 import parley.proto.store.Claimed;
+import parley.proto.store.CommunityRequest;
 import parley.proto.store.FollowRequest;
 import parley.proto.store.FrontendHello;
 import parley.proto.store.FrontendMessage;
@@ -123,6 +124,7 @@ public final class FakeStore implements AutoCloseable {
   private int historyCut = Integer.MAX_VALUE;
   private boolean countsPosts = true;
   private final Set<String> untold = new HashSet<>();
+  private boolean withholdsSettings;
   private boolean full;
   private long timeMs;
   private int format = EntryCodec.FORMAT;
@@ -346,6 +348,11 @@ public final class FakeStore implements AutoCloseable {
     untold.add(reader);
   }
 
+  /** Sets whether replicas fail to answer questions for the settings of the community. */
+  public synchronized void withholdSettings(boolean withholds) {
+    withholdsSettings = withholds;
+  }
+
   /** From now on the replicas have no room for further users and follows. */
   public synchronized void fill() {
     full = true;
@@ -357,11 +364,13 @@ public final class FakeStore implements AutoCloseable {
    */
   public synchronized void setTime(long ms) {
     timeMs = ms;
+    pump();
   }
 
   /** Not all hosts know more than this format of the log; until this is called they know all. */
   public synchronized void setFormat(int newFormat) {
     format = newFormat;
+    pump();
   }
 
   /** From now on the host takes no files of pictures, and says why. */
@@ -748,7 +757,8 @@ public final class FakeStore implements AutoCloseable {
         public void onHalfClose() {
           synchronized (FakeStore.this) {
             calls.add(getMethodDescriptor().getBareMethodName());
-            if (request instanceof HistoryRequest history && untold.contains(history.getReader())) {
+            if (request instanceof HistoryRequest history && untold.contains(history.getReader())
+                || request instanceof CommunityRequest && withholdsSettings) {
               Question.this.close(Status.FAILED_PRECONDITION, new Metadata());
             } else {
               super.onHalfClose();
