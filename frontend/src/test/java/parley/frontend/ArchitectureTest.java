@@ -154,7 +154,8 @@ class ArchitectureTest {
           .that()
           .haveNameNotMatching(
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
-                  + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames)")
+                  + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames"
+                  + "|Profiles|CommunityReader|ReportMethods)")
           .should()
           .accessField(Reader.class, "HOST")
           .because(

@@ -73,6 +73,11 @@ public record InputRules(int nameBytesMax, int textBytesMax) {
   /** Refuses a label that does not fit into one line. It may be empty. */
   public void checkLabel(String what, String label) throws InvalidInput {
     checkBytes(what, label, DISPLAY_NAME_BYTES_MAX);
+    checkOneLine(what, label);
+  }
+
+  /** Refuses line breaks and other control characters. */
+  public static void checkOneLine(String what, String label) throws InvalidInput {
     for (int i = 0; i < label.length(); i++) {
       if (Character.isISOControl(label.charAt(i))) {
         throw new InvalidInput(
@@ -111,11 +116,16 @@ public record InputRules(int nameBytesMax, int textBytesMax) {
 
   /** Refuses a description of a picture that is too long. It may be empty. */
   public static void checkDescription(String what, String description) throws InvalidInput {
-    if (description.length() > Picture.ABOUT_CHARS_MAX) {
+    checkChars(what, description, Picture.ABOUT_CHARS_MAX);
+  }
+
+  /** Refuses a text with more than so many characters. */
+  public static void checkChars(String what, String text, int max) throws InvalidInput {
+    if (text.length() > max) {
       throw new InvalidInput(
           what,
           "the %s %s is too long: it has %d characters, and the limit is %d"
-              .formatted(what, shown(description), description.length(), Picture.ABOUT_CHARS_MAX));
+              .formatted(what, shown(text), text.length(), max));
     }
   }
 

@@ -6,6 +6,7 @@ import parley.frontend.call.AccessControl;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.ClusterWatch;
+import parley.frontend.v1.pages.PostMapping;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.GetClusterRequest;
 

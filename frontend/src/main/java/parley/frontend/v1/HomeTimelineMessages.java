@@ -6,6 +6,8 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import parley.frontend.delivery.TimelineEvent;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
 import parley.proto.v1.Post;
 import parley.proto.v1.WatchHomeTimelineResponse;

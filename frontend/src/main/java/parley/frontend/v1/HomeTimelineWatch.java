@@ -9,6 +9,7 @@ import parley.frontend.delivery.Selection;
 import parley.frontend.delivery.Subscriber;
 import parley.frontend.delivery.Subscription;
 import parley.frontend.delivery.TimelineEvent;
+import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;

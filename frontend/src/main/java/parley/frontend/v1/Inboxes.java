@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
+import parley.log.Standing;
 
 /**
  * Tells open home timelines how many notifications their users have not read. It does so when they
@@ -24,7 +26,7 @@ import parley.frontend.loop.FrontendLoop;
  * PAUSING   becomes IDLE      after a second, and COUNTING at once if something has changed
  * </pre>
  */
-final class Inboxes implements NoticeListener {
+final class Inboxes implements NoticeListener, AccessListener {
   private static final int PAUSE_MS = 1_000;
 
   private final FrontendLoop loop;
@@ -77,6 +79,22 @@ final class Inboxes implements NoticeListener {
     }
   }
 
+  /** A user who is approved no longer waits, and only administrators have reports. */
+  @Override
+  public void onStandingChanged(String user, Standing standing) {
+    onRemoved(user, 0);
+    onNoticed(user);
+  }
+
+  @Override
+  public void onAccountChanged(String user, boolean hasNewPassword) {}
+
+  @Override
+  public void onUserRemoved(String user) {}
+
+  @Override
+  public void onSettingsChanged() {}
+
   /** Returns a number for a user that no index has. Two users may have the same one. */
   private static long key(String user) {
     return Integer.MIN_VALUE + (long) user.hashCode();
@@ -90,9 +108,7 @@ final class Inboxes implements NoticeListener {
     /** Whether something has changed since the last question. */
     private boolean changed;
 
-    /**
-     * The indexes of the counted notifications, and keys of the users who caused them; ascending.
-     */
+    /** The indexes of the counted notifications, and keys of the users in them; ascending. */
     private long[] counted = {};
 
     /** The encoded count for clients; empty before the first answer. */
@@ -118,7 +134,11 @@ final class Inboxes implements NoticeListener {
     private void onCounted(UnreadCount.Unread unread) {
       counted =
           unread.postings().stream()
-              .flatMapToLong(one -> LongStream.of(one.index(), key(one.user())))
+              .flatMapToLong(
+                  one ->
+                      LongStream.concat(
+                          LongStream.of(one.index()),
+                          one.command().users().stream().mapToLong(Inboxes::key)))
               .sorted()
               .toArray();
       byte[] before = message;

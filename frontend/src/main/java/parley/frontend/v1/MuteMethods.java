@@ -7,8 +7,13 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.UserPage;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.Relations;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.proto.v1.ListMutedRequest;
@@ -28,13 +33,13 @@ final class MuteMethods {
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final Pages pages;
-  private final FollowMethods follows;
+  private final Relations relations;
 
-  MuteMethods(FrontendServices services, ReadBarrier readings, Pages pages, FollowMethods follows) {
+  MuteMethods(FrontendServices services, ReadBarrier readings, Pages pages, Relations relations) {
     this.services = services;
     this.readings = readings;
     this.pages = pages;
-    this.follows = follows;
+    this.relations = relations;
   }
 
   void mute(UnaryCall<?, MuteUserResponse> call, MuteUserRequest request) throws InvalidInput {
@@ -69,9 +74,9 @@ final class MuteMethods {
       throws InvalidInput {
     NamedUser user = new NamedUser("user", mute.name());
     NamedUser muted = new NamedUser("muted", mute.muted());
-    follows.check(user, muted, "mute");
+    relations.check(user, muted, "mute");
     if (seconds == 0) {
-      readings.whenConversing(call, () -> follows.change(call, mute, user, muted, response));
+      readings.whenConversing(call, () -> relations.change(call, mute, user, muted, response));
       return;
     }
     // A frontend that has just started learns the cluster's time with the newest index.
@@ -81,7 +86,7 @@ final class MuteMethods {
         () -> {
           long untilMs = services.time().nowMs() + TimeUnit.SECONDS.toMillis(seconds);
           Command.Mute ending = new Command.Mute(user.name(), muted.name(), false, untilMs);
-          follows.change(call, ending, user, muted, response);
+          relations.change(call, ending, user, muted, response);
         });
   }
 
@@ -109,7 +114,7 @@ final class MuteMethods {
 
   private ListMutedResponse muted(UserPage found, long asOf) {
     return ListMutedResponse.newBuilder()
-        .addAllUsers(UserMethods.encode(found.profiles()))
+        .addAllUsers(Profiles.encode(found.profiles()))
         .setNextPageToken(pages.next(ResumeToken.MUTED, found, asOf))
         .build();
   }

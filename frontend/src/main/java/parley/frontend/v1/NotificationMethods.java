@@ -6,7 +6,15 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.v1.PostingPage.Posting;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostDetails;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostingPage.Posting;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
@@ -46,7 +54,9 @@ final class NotificationMethods {
     List<Kind> kinds = request.getKindsList();
     if (kinds.contains(Kind.KIND_UNSPECIFIED) || kinds.contains(Kind.UNRECOGNIZED)) {
       throw new InvalidInput(
-          "kinds", "the kinds can be REPLY, MENTION, LIKED, BOOSTED and FOLLOWED");
+          "kinds",
+          "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED and"
+              + " MODERATED");
     }
     pages.whenHere(
         call,
@@ -108,11 +118,16 @@ final class NotificationMethods {
 
   private static Notification encode(Posting posting, String user, UnaryOperator<Post> detailed) {
     Notification.Builder notification =
-        Notification.newBuilder()
-            .setIndex(posting.index())
-            .setKind(kind(posting, user))
-            .setUser(posting.user());
-    long timeMs = timeMs(posting.command());
+        Notification.newBuilder().setIndex(posting.index()).setKind(kind(posting, user));
+    if (notification.getKind() == Kind.MODERATED) {
+      notification.setRule(posting.deed().rule());
+    } else {
+      notification.setUser(posting.user());
+    }
+    if (posting.command() instanceof Command.Report report) {
+      notification.setAbout(report.about());
+    }
+    long timeMs = posting.deed().isNone() ? posting.command().timeMs() : posting.deed().timeMs();
     if (timeMs != 0) {
       notification.setTime(PostMapping.time(timeMs));
     }
@@ -123,17 +138,16 @@ final class NotificationMethods {
   private static Kind kind(Posting posting, String user) {
     if (posting.command() instanceof React react) {
       return react.kind() == React.Kind.LIKE ? Kind.LIKED : Kind.BOOSTED;
+    } else if (posting.command() instanceof Command.CreateUser) {
+      return Kind.WAITS;
+    } else if (posting.command() instanceof Command.Report) {
+      return Kind.REPORTED;
+    } else if (posting.command() instanceof Command.RemovePost) {
+      return Kind.MODERATED;
     }
     return posting
         .post()
         .map(post -> post.getReplyToAuthor().equals(user) ? Kind.REPLY : Kind.MENTION)
         .orElse(Kind.FOLLOWED);
-  }
-
-  private static long timeMs(Command command) {
-    if (command instanceof Command.Post post) {
-      return post.timeMs();
-    }
-    return command instanceof React react ? react.timeMs() : ((Command.Follow) command).timeMs();
   }
 }

@@ -12,11 +12,21 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.ServiceBuilder;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.v1.community.BlockMethods;
+import parley.frontend.v1.community.CommunityMethods;
+import parley.frontend.v1.community.CommunityReader;
+import parley.frontend.v1.community.DeedsMethod;
+import parley.frontend.v1.community.InvitationMethods;
+import parley.frontend.v1.community.ReportMethods;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostDetails;
+import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.Relations;
 import parley.frontend.v1.steps.UserNames;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.UpdateUserRequest;
@@ -61,11 +71,15 @@ public final class ParleyService {
     Passwords passwords = new Passwords(loop);
     UploadedPictures uploadedPictures = new UploadedPictures(services, readings);
     PictureMethods pictureMethods = new PictureMethods(services, readings, uploadedPictures);
+    Profiles profiles = new Profiles(services, readings);
+    Relations relations = new Relations(services, readings);
+    CommunityReader community = new CommunityReader(services);
+    SignUpMethod signUp = new SignUpMethod(services, readings, profiles, passwords, community);
     UserMethods userMethods =
-        new UserMethods(services, readings, pages, uploadedPictures, passwords);
-    SignInMethods signInMethods = new SignInMethods(services, readings, passwords);
-    FollowMethods followMethods = new FollowMethods(services, readings, pages, userMethods);
-    MuteMethods mutes = new MuteMethods(services, readings, pages, followMethods);
+        new UserMethods(services, readings, pages, uploadedPictures, profiles);
+    SignInMethods signInMethods = new SignInMethods(services, readings, passwords, community);
+    FollowMethods followMethods = new FollowMethods(services, relations, pages, profiles);
+    MuteMethods mutes = new MuteMethods(services, readings, pages, relations);
     PostMethods posts = new PostMethods(services, readings, uploadedPictures, resentPostLookup);
     TimelineMethods timelineMethods = new TimelineMethods(services, readings, pages);
     SearchMethods searchMethods = new SearchMethods(services, pages);
@@ -74,72 +88,108 @@ public final class ParleyService {
         new NotificationMethods(services, readings, pages, details, unreadCount);
     Inboxes inboxes = new Inboxes(loop, unreadCount);
     services.timeline().onNotices(inboxes);
+    services.timeline().onAccess(inboxes);
     ReactionMethods reactions = new ReactionMethods(services, readings);
     ReactionListMethods reactionLists =
-        new ReactionListMethods(services, readings, pages, userMethods);
+        new ReactionListMethods(services, readings, pages, profiles);
     ThreadMethods threadMethods = new ThreadMethods(services, readings, pages, details);
-    return new ServiceBuilder(ParleyGrpc.getServiceDescriptor(), loop, services)
-            .anybody()
-            .unary(ParleyGrpc.getCreateUserMethod(), refusing(userMethods::create))
-            .unary(ParleyGrpc.getGetUserMethod(), refusing(userMethods::get))
-            .unary(ParleyGrpc.getBatchGetUsersMethod(), refusing(userMethods::batchGet))
-            .anybodyIf(UpdateUserRequest.class, it -> it.getName().equals(InputRules.CHECK_NAME))
-            .unary(ParleyGrpc.getUpdateUserMethod(), refusing(userMethods::update))
-            .anybody()
-            .unary(ParleyGrpc.getSignInMethod(), refusing(signInMethods::signIn))
-            .signedIn()
-            .unary(ParleyGrpc.getSignOutMethod(), refusing(signInMethods::signOut))
-            .unary(ParleyGrpc.getListTokensMethod(), refusing(signInMethods::listTokens))
-            .anybody()
-            .unary(ParleyGrpc.getSetPasswordMethod(), refusing(signInMethods::setPassword))
-            .signedIn()
-            .unary(ParleyGrpc.getDeleteUserMethod(), refusing(userMethods::delete))
-            .unary(ParleyGrpc.getListUsersMethod(), refusing(userMethods::list))
-            .unary(ParleyGrpc.getFollowUserMethod(), refusing(followMethods::follow))
-            .unary(ParleyGrpc.getUnfollowUserMethod(), refusing(followMethods::unfollow))
-            .unary(ParleyGrpc.getListFolloweesMethod(), refusing(followMethods::listFollowees))
-            .unary(ParleyGrpc.getListFollowersMethod(), refusing(followMethods::listFollowers))
-            .unary(ParleyGrpc.getCreatePostMethod(), refusing(posts::create))
-            .unary(ParleyGrpc.getDeletePostMethod(), refusing(posts::delete))
-            .unary(ParleyGrpc.getGetPictureMethod(), refusing(pictureMethods::get))
-            .unary(ParleyGrpc.getUpdatePictureMethod(), refusing(pictureMethods::update))
-            .unary(ParleyGrpc.getDeletePictureMethod(), refusing(pictureMethods::delete))
-            .unary(ParleyGrpc.getListPostsMethod(), refusing(timelineMethods::listPosts))
-            .unary(
-                ParleyGrpc.getListHomeTimelineMethod(), refusing(timelineMethods::listHomeTimeline))
-            .unary(
-                ParleyGrpc.getListPublicTimelineMethod(),
-                refusing(timelineMethods::listPublicTimeline))
-            .unary(ParleyGrpc.getSearchPostsMethod(), refusing(searchMethods::search))
-            .unary(ParleyGrpc.getGetPostMethod(), refusing(threadMethods::getPost))
-            .unary(ParleyGrpc.getMarkReadMethod(), refusing(timelineMethods::markRead))
-            .unary(ParleyGrpc.getGetThreadMethod(), refusing(threadMethods::getThread))
-            .unary(ParleyGrpc.getAddReactionMethod(), refusing(reactions::add))
-            .unary(ParleyGrpc.getRemoveReactionMethod(), refusing(reactions::remove))
-            .unary(ParleyGrpc.getListReactedPostsMethod(), refusing(reactionLists::listPosts))
-            .unary(ParleyGrpc.getListReactorsMethod(), refusing(reactionLists::listReactors))
-            .unary(ParleyGrpc.getListNotificationsMethod(), refusing(notificationMethods::list))
-            .unary(ParleyGrpc.getMuteUserMethod(), refusing(mutes::mute))
-            .unary(ParleyGrpc.getUnmuteUserMethod(), refusing(mutes::unmute))
-            .unary(ParleyGrpc.getListMutedMethod(), refusing(mutes::list))
-            .stream(
-                ParleyGrpc.getStreamPostsMethod(),
-                ParleyGrpc.getStreamPostsMethod().getResponseMarshaller(),
-                call -> new PostStream(services, readings, userNames, resentPostLookup, loop, call))
-            .stream(
-                ParleyGrpc.getAddPictureMethod(),
-                ParleyGrpc.getAddPictureMethod().getResponseMarshaller(),
-                call -> uploads.open(userNames, call))
-            .stream(
-                ParleyGrpc.getWatchHomeTimelineMethod(),
-                new EncodedMarshaller(),
-                call ->
-                    new HomeTimelineWatch(
-                        services, readings, userNames, openWatches, inboxes, call))
-            .watching()
-            .anybody()
-            .unary(ParleyGrpc.getGetClusterMethod(), cluster::get)
-            .build();
+    ServiceBuilder service = new ServiceBuilder(ParleyGrpc.getServiceDescriptor(), loop, services);
+    addCommunity(service, community, pages, profiles, relations);
+    return service
+        .anybody()
+        .unary(ParleyGrpc.getCreateUserMethod(), refusing(signUp::create))
+        .unary(ParleyGrpc.getGetUserMethod(), refusing(userMethods::get))
+        .unary(ParleyGrpc.getBatchGetUsersMethod(), refusing(userMethods::batchGet))
+        .anybodyIf(UpdateUserRequest.class, it -> it.getName().equals(InputRules.CHECK_NAME))
+        .unary(ParleyGrpc.getUpdateUserMethod(), refusing(userMethods::update))
+        .anybody()
+        .unary(ParleyGrpc.getSignInMethod(), refusing(signInMethods::signIn))
+        .signedIn()
+        .unary(ParleyGrpc.getSignOutMethod(), refusing(signInMethods::signOut))
+        .unary(ParleyGrpc.getListTokensMethod(), refusing(signInMethods::listTokens))
+        .anybody()
+        .unary(ParleyGrpc.getSetPasswordMethod(), refusing(signInMethods::setPassword))
+        .signedIn()
+        .unary(ParleyGrpc.getDeleteUserMethod(), refusing(userMethods::delete))
+        .unary(ParleyGrpc.getListUsersMethod(), refusing(userMethods::list))
+        .unary(ParleyGrpc.getFollowUserMethod(), refusing(followMethods::follow))
+        .unary(ParleyGrpc.getUnfollowUserMethod(), refusing(followMethods::unfollow))
+        .unary(ParleyGrpc.getListFolloweesMethod(), refusing(followMethods::listFollowees))
+        .unary(ParleyGrpc.getListFollowersMethod(), refusing(followMethods::listFollowers))
+        .unary(ParleyGrpc.getCreatePostMethod(), refusing(posts::create))
+        .unary(ParleyGrpc.getDeletePostMethod(), refusing(posts::delete))
+        .unary(ParleyGrpc.getGetPictureMethod(), refusing(pictureMethods::get))
+        .unary(ParleyGrpc.getUpdatePictureMethod(), refusing(pictureMethods::update))
+        .unary(ParleyGrpc.getDeletePictureMethod(), refusing(pictureMethods::delete))
+        .unary(ParleyGrpc.getListPostsMethod(), refusing(timelineMethods::listPosts))
+        .unary(ParleyGrpc.getListHomeTimelineMethod(), refusing(timelineMethods::listHomeTimeline))
+        .unary(
+            ParleyGrpc.getListPublicTimelineMethod(), refusing(timelineMethods::listPublicTimeline))
+        .unary(ParleyGrpc.getSearchPostsMethod(), refusing(searchMethods::search))
+        .unary(ParleyGrpc.getGetPostMethod(), refusing(threadMethods::getPost))
+        .unary(ParleyGrpc.getMarkReadMethod(), refusing(timelineMethods::markRead))
+        .unary(ParleyGrpc.getGetThreadMethod(), refusing(threadMethods::getThread))
+        .unary(ParleyGrpc.getAddReactionMethod(), refusing(reactions::add))
+        .unary(ParleyGrpc.getRemoveReactionMethod(), refusing(reactions::remove))
+        .unary(ParleyGrpc.getListReactedPostsMethod(), refusing(reactionLists::listPosts))
+        .unary(ParleyGrpc.getListReactorsMethod(), refusing(reactionLists::listReactors))
+        .unary(ParleyGrpc.getListNotificationsMethod(), refusing(notificationMethods::list))
+        .unary(ParleyGrpc.getMuteUserMethod(), refusing(mutes::mute))
+        .unary(ParleyGrpc.getUnmuteUserMethod(), refusing(mutes::unmute))
+        .unary(ParleyGrpc.getListMutedMethod(), refusing(mutes::list))
+        .stream(
+            ParleyGrpc.getStreamPostsMethod(),
+            ParleyGrpc.getStreamPostsMethod().getResponseMarshaller(),
+            call -> new PostStream(services, readings, userNames, resentPostLookup, loop, call))
+        .stream(
+            ParleyGrpc.getAddPictureMethod(),
+            ParleyGrpc.getAddPictureMethod().getResponseMarshaller(),
+            call -> uploads.open(userNames, call))
+        .stream(
+            ParleyGrpc.getWatchHomeTimelineMethod(),
+            new EncodedMarshaller(),
+            call ->
+                new HomeTimelineWatch(services, readings, userNames, openWatches, inboxes, call))
+        .watching()
+        .anybody()
+        .unary(ParleyGrpc.getGetClusterMethod(), cluster::get)
+        .build();
+  }
+
+  private void addCommunity(
+      ServiceBuilder service,
+      CommunityReader community,
+      Pages pages,
+      Profiles profiles,
+      Relations relations) {
+    CommunityMethods settings = new CommunityMethods(services, readings, community, profiles);
+    InvitationMethods invitations = new InvitationMethods(services, readings, community, pages);
+    BlockMethods blocks = new BlockMethods(services, readings, pages, relations);
+    ReportMethods reports = new ReportMethods(services, readings, community, pages, relations);
+    DeedsMethod deeds = new DeedsMethod(services, pages);
+    service
+        .anybody()
+        .unary(ParleyGrpc.getGetCommunityMethod(), refusing(settings::get))
+        .administrators()
+        .unary(ParleyGrpc.getUpdateCommunityMethod(), refusing(settings::update))
+        .administrators()
+        .unary(ParleyGrpc.getSetStandingMethod(), refusing(settings::setStanding))
+        .administrators()
+        .unary(ParleyGrpc.getAddInvitationsMethod(), refusing(invitations::add))
+        .administrators()
+        .unary(ParleyGrpc.getListInvitationsMethod(), refusing(invitations::list))
+        .administrators()
+        .unary(ParleyGrpc.getRemoveInvitationMethod(), refusing(invitations::remove))
+        .unary(ParleyGrpc.getBlockUserMethod(), refusing(blocks::block))
+        .unary(ParleyGrpc.getUnblockUserMethod(), refusing(blocks::unblock))
+        .unary(ParleyGrpc.getListBlockedMethod(), refusing(blocks::list))
+        .unary(ParleyGrpc.getAddReportMethod(), refusing(reports::add))
+        .administrators()
+        .unary(ParleyGrpc.getListReportsMethod(), refusing(reports::list))
+        .administrators()
+        .unary(ParleyGrpc.getCloseReportMethod(), refusing(reports::close))
+        .administrators()
+        .unary(ParleyGrpc.getListDeedsMethod(), refusing(deeds::list));
   }
 
   /** Answers a request, or throws the reason why it is wrong. */

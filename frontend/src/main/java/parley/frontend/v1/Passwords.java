@@ -85,12 +85,17 @@ final class Passwords {
       throw tooLong(field, prepare(password));
     }
     if (bytes == 0 && required) {
-      throw new InvalidInput(field, "the %s is empty; here every user needs one".formatted(field));
+      throw missing(field);
     }
     if (bytes != 0 && bytes < BYTES_MIN) {
       throw new InvalidInput(
           field, "the %s is too short: use at least %d characters".formatted(field, BYTES_MIN));
     }
+  }
+
+  /** Returns the error for an empty password where the user needs one. */
+  static InvalidInput missing(String field) {
+    return new InvalidInput(field, "the %s is empty; here every user needs one".formatted(field));
   }
 
   private static InvalidInput tooLong(String field, String password) {

@@ -20,6 +20,7 @@ import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
@@ -118,13 +119,14 @@ final class PostMethods {
       throws InvalidInput {
     NamedUser author = NamedUser.checked(services.rules(), "author", request.getAuthor());
     InputRules.checkIndex("index", request.getIndex());
-    readings.whenCurrent(
-        call, () -> findToRemove(call, author, request.getIndex(), request.getKeepPictures()));
+    Runnable find = () -> findToRemove(call, author, request);
+    readings.whenRuleExists(call, request.getRule(), () -> readings.whenCurrent(call, find));
   }
 
   private void findToRemove(
-      UnaryCall<?, DeletePostResponse> call, NamedUser author, long index, boolean keepsPictures) {
-    CallError gone = CallError.noPost(author.name(), index);
+      UnaryCall<?, DeletePostResponse> call, NamedUser author, DeletePostRequest request) {
+    long index = request.getIndex();
+    CallError gone = CallError.noPost("index", author.name(), index);
     if (index > services.timeline().appliedIndex()) {
       gone.end(call);
       return;
@@ -134,11 +136,13 @@ final class PostMethods {
           if (newest.posts().isEmpty() || newest.posts().get(0).index() != index) {
             gone.end(call);
           } else {
-            remove(call, newest.posts().get(0), keepsPictures, gone);
+            remove(call, newest.posts().get(0), request, gone);
           }
         };
     PostQuery query = PostQuery.newest(new PostQuery.Author(author.name()), index);
-    services.replicas().as(Reader.HOST).posts(query, 1, author.callback(call, answer));
+    // Administrators also remove the posts of users whom they block.
+    Reader reader = call.caller().administers() ? Reader.HOST : call.reader();
+    services.replicas().as(reader).posts(query, 1, author.callback(call, answer));
   }
 
   /**
@@ -148,9 +152,11 @@ final class PostMethods {
   private void remove(
       UnaryCall<?, DeletePostResponse> call,
       IndexedPost post,
-      boolean keepsPictures,
+      DeletePostRequest request,
       CallError gone) {
     String author = post.post().author();
+    boolean moderates = call.caller().administers() && !call.caller().mayActAs(author);
+    boolean keepsPictures = request.getKeepPictures() && !moderates;
     List<Picture> kept = keepsPictures ? More.decode(post.post().more()).pictures() : List.of();
     List<Command> commands = new ArrayList<>();
     kept.forEach(
@@ -158,6 +164,7 @@ final class PostMethods {
     commands.add(new Command.RemovePost(author, post.index(), !kept.isEmpty()));
     services.submit(
         call,
+        request.getRule(),
         commands,
         (command, outcome, index) -> {
           if (!(command instanceof Command.RemovePost)) {
@@ -166,7 +173,8 @@ final class PostMethods {
           switch (outcome) {
             case DONE -> call.reply(DeletePostResponse.getDefaultInstance());
             case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), author).end(call);
-            default -> gone.end(call);
+            case NO_SUCH_POST, INVALID_USER -> gone.end(call);
+            default -> CallError.unexpected(outcome).end(call);
           }
         });
   }
@@ -220,7 +228,7 @@ final class PostMethods {
     } else if (outcome == Outcome.NO_SUCH_POST) {
       CallError.noPostToAnswer("reply_to", post.post()).end(call);
     } else if (outcome != Outcome.DONE && outcome != Outcome.ALREADY_POSTED) {
-      throw new IllegalStateException("the only post of a writer came to " + outcome);
+      CallError.unexpected(outcome).end(call);
     } else if (post.index() > 0) {
       call.reply(PostMapping.encode(post));
     } else {

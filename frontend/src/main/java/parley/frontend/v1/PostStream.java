@@ -8,6 +8,7 @@ import parley.frontend.call.StreamCall;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.OutcomeListener;
+import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;
@@ -152,7 +153,7 @@ final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResp
       case NOT_PROVEN -> refuse(CallError.mayNotActAs(caller(), author));
       case NO_SUCH_POST -> refuse(CallError.noPostToAnswer("post.reply_to", post));
       case OUT_OF_SEQUENCE -> refuse(CallError.outOfSequence(SEQUENCE, post.key().sequence()));
-      default -> throw new IllegalStateException("a keyed post came to " + outcome);
+      default -> refuse(CallError.unexpected(outcome));
     }
     loop.atEndOfTurn(acknowledge);
   }

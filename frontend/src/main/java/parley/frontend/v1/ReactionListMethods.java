@@ -8,8 +8,15 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.v1.PostingPage.Posting;
+import parley.frontend.replicas.PublicProfile;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostingPage.Posting;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -30,14 +37,14 @@ final class ReactionListMethods {
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final Pages pages;
-  private final UserMethods userMethods;
+  private final Profiles profiles;
 
   ReactionListMethods(
-      FrontendServices services, ReadBarrier readings, Pages pages, UserMethods userMethods) {
+      FrontendServices services, ReadBarrier readings, Pages pages, Profiles profiles) {
     this.services = services;
     this.readings = readings;
     this.pages = pages;
-    this.userMethods = userMethods;
+    this.profiles = profiles;
   }
 
   void listPosts(UnaryCall<?, ListReactedPostsResponse> call, ListReactedPostsRequest request)
@@ -57,14 +64,23 @@ final class ReactionListMethods {
 
   /** Continues with the key of a user's reactions. Only the user may read the bookmarks. */
   private void findList(PendingCall call, NamedUser user, React.Kind kind, LongConsumer then) {
-    Consumer<PrivateAccount> found = account -> then.accept(kind.byUser().key(account.id()));
     if (kind == React.Kind.BOOKMARK) {
-      readings.whenAdmitted(call, user, found);
-    } else {
-      services
-          .access()
-          .read(user.name(), call::isPending, found, () -> CallError.noUser(user).end(call));
+      readings.whenAdmitted(call, user, account -> then.accept(kind.byUser().key(account.id())));
+      return;
     }
+    Consumer<List<PublicProfile>> answer =
+        found -> {
+          if (found.isEmpty()) {
+            CallError.noUser(user).end(call);
+          } else {
+            then.accept(kind.byUser().key(found.get(0).id()));
+          }
+        };
+    long asOf = services.timeline().appliedIndex();
+    services
+        .replicas()
+        .as(call.reader())
+        .profiles(List.of(user.name()), List.of(), "", asOf, call.callback(answer));
   }
 
   private void readPosts(
@@ -113,7 +129,6 @@ final class ReactionListMethods {
         call,
         ResumeToken.REACTORS,
         request.getPageToken(),
-        Range.getDefaultInstance(),
         stretch -> readReactors(call, request.getViewer(), selection, stretch));
   }
 
@@ -127,7 +142,7 @@ final class ReactionListMethods {
           List<String> names = postings.stream().map(Posting::user).toList();
           ListReactorsResponse.Builder page =
               ListReactorsResponse.newBuilder().setNextPageToken(stretch.token(next));
-          userMethods.read(
+          profiles.read(
               call, names, List.of(), viewer, users -> call.reply(page.addAllUsers(users).build()));
         };
     new PostingPage(services, call::isPending, selection, found).read(stretch);

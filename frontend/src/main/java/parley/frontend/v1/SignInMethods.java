@@ -11,13 +11,19 @@ import parley.frontend.call.FairRateLimit;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Refusals;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.community.CommunityReader;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.Standings;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
+import parley.log.Standing;
 import parley.proto.v1.ListTokensRequest;
 import parley.proto.v1.ListTokensResponse;
 import parley.proto.v1.SetPasswordRequest;
@@ -40,12 +46,18 @@ final class SignInMethods {
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final Passwords passwords;
+  private final CommunityReader community;
   private final PasswordAttemptLimit passwordAttemptLimit = new PasswordAttemptLimit();
 
-  SignInMethods(FrontendServices services, ReadBarrier readings, Passwords passwords) {
+  SignInMethods(
+      FrontendServices services,
+      ReadBarrier readings,
+      Passwords passwords,
+      CommunityReader community) {
     this.services = services;
     this.readings = readings;
     this.passwords = passwords;
+    this.community = community;
   }
 
   void signIn(UnaryCall<?, SignInResponse> call, SignInRequest request) throws InvalidInput {
@@ -56,8 +68,20 @@ final class SignInMethods {
         call,
         request.getName(),
         request.getPassword(),
-        privateAccount ->
-            giveToken(call, request.getName(), privateAccount.password(), request.getDevice()));
+        account -> {
+          if (account.standing() == Standing.SUSPENDED) {
+            call.fail(refusal(account));
+          } else {
+            giveToken(call, request.getName(), account, request.getDevice());
+          }
+        });
+  }
+
+  /** Returns why a caller with the right password gets no token. */
+  private Status refusal(PrivateAccount account) {
+    return account.standing() == Standing.SUSPENDED
+        ? Refusals.suspended(services.settings(), account.rule())
+        : WRONG;
   }
 
   /** Continues if the password is the user's. */
@@ -89,22 +113,26 @@ final class SignInMethods {
   }
 
   private void giveToken(
-      UnaryCall<?, SignInResponse> call, String name, String password, String device) {
+      UnaryCall<?, SignInResponse> call, String name, PrivateAccount proven, String device) {
     AccessToken token = AccessToken.draw(name);
     long expiresMs = services.access().newExpiryMs();
-    SignInResponse response =
+    SignInResponse.Builder response =
         SignInResponse.newBuilder()
             .setToken(token.text())
             .setName(name)
-            .setExpireTime(PostMapping.time(expiresMs))
-            .build();
+            .setExpireTime(PostMapping.time(expiresMs));
     // If the password changes meanwhile, the token may be behind this change. It must not count.
     Consumer<PrivateAccount> confirm =
         account -> {
-          if (account.password().equals(password)) {
-            call.reply(response);
-          } else {
+          if (!account.password().equals(proven.password())) {
             takeBack(call, name, token);
+          } else if (account.standing() == Standing.SUSPENDED) {
+            call.fail(refusal(account));
+          } else {
+            if (account.standing() != Standing.MEMBER) {
+              response.setStanding(Standings.encode(account.standing()));
+            }
+            call.reply(response.build());
           }
         };
     services.submit(
@@ -113,11 +141,9 @@ final class SignInMethods {
         List.of(
             new Command.AddToken(name, new Command.Token(token.digest(), device, 0, expiresMs))),
         (done, outcome, index) -> {
-          if (outcome == Outcome.DONE) {
-            services.access().find(name, call::isPending, confirm, () -> call.fail(WRONG));
-          } else {
-            call.fail(WRONG);
-          }
+          Consumer<PrivateAccount> then =
+              outcome == Outcome.DONE ? confirm : account -> call.fail(refusal(account));
+          services.access().find(name, call::isPending, then, () -> call.fail(WRONG));
         });
   }
 
@@ -155,7 +181,8 @@ final class SignInMethods {
             case DONE -> replyWhenKnown(call, SignOutResponse.getDefaultInstance());
             case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
             case NO_SUCH_TOKEN -> CallError.noToken(request.getTokenId()).end(call);
-            default -> CallError.noUser(user).end(call);
+            case INVALID_USER -> CallError.noUser(user).end(call);
+            default -> CallError.unexpected(outcome).end(call);
           }
         });
   }
@@ -202,40 +229,87 @@ final class SignInMethods {
       throws InvalidInput {
     String name = request.getName();
     services.rules().checkAsked("name", name);
-    Passwords.check("new_password", request.getNewPassword(), services.access().ownNamesOnly());
-    if (call.caller() == Principal.OPERATOR) {
+    String code = request.getInvitation();
+    Passwords.check(
+        "new_password",
+        request.getNewPassword(),
+        services.access().ownNamesOnly() || !code.isEmpty());
+    if (!code.isEmpty()) {
+      readings.whenCurrent(call, EntryCodec.COMMUNITY_FORMAT, () -> useLink(call, request));
+    } else if (call.caller() == Principal.OPERATOR) {
       replacePassword(call, request);
+    } else {
+      Passwords.checkGiven("old_password", request.getOldPassword());
+      readings.whenCurrent(call, () -> useOldPassword(call, request));
+    }
+  }
+
+  /** Looks at the link first, because hashing is slow. The log judges it again. */
+  private void useLink(UnaryCall<?, SetPasswordResponse> call, SetPasswordRequest request) {
+    community.readAsHost(
+        call,
+        request.getInvitation(),
+        view -> {
+          if (CommunityReader.isLinkFor(request.getName(), view)) {
+            replacePassword(call, request);
+          } else {
+            CallError.linkEnded().end(call);
+          }
+        });
+  }
+
+  /** A caller who may not know the names gets the same answer for each, after the same work. */
+  private void useOldPassword(UnaryCall<?, SetPasswordResponse> call, SetPasswordRequest request) {
+    NamedUser user = new NamedUser("name", request.getName());
+    Runnable verify =
+        () ->
+            whenRight(
+                call,
+                user.name(),
+                request.getOldPassword(),
+                right -> replacePassword(call, request));
+    if (!services.access().mayRead(call.caller())) {
+      verify.run();
       return;
     }
-    Passwords.checkGiven("old_password", request.getOldPassword());
     Consumer<PrivateAccount> found =
         account -> {
           if (account.hasPassword()) {
-            whenRight(
-                call, name, request.getOldPassword(), right -> replacePassword(call, request));
+            verify.run();
           } else {
             call.fail(NO_PASSWORD);
           }
         };
-    NamedUser user = new NamedUser("name", name);
-    services.access().find(name, call::isPending, found, () -> CallError.noUser(user).end(call));
+    services
+        .access()
+        .read(user.name(), call::isPending, found, () -> CallError.noUser(user).end(call));
   }
 
   private void replacePassword(UnaryCall<?, SetPasswordResponse> call, SetPasswordRequest request) {
+    ByteString link = community.digest(request.getInvitation());
     passwords.hash(
-        call, request.getNewPassword(), hash -> storeHash(call, request.getName(), hash));
+        call,
+        request.getNewPassword(),
+        hash -> storeHash(call, new Command.SetPassword(request.getName(), hash, link, 0)));
   }
 
-  private void storeHash(UnaryCall<?, SetPasswordResponse> call, String name, String hash) {
+  private void storeHash(UnaryCall<?, SetPasswordResponse> call, Command.SetPassword command) {
     services.submit(
         call,
-        userNamed(name),
-        List.of(new Command.SetPassword(name, hash)),
+        command.hasLink() ? Principal.ANYBODY : userNamed(command.name()),
+        List.of(command),
         (done, outcome, index) -> {
-          if (outcome == Outcome.DONE) {
-            replyWhenKnown(call, SetPasswordResponse.getDefaultInstance());
-          } else {
-            CallError.noUser(new NamedUser("name", name)).end(call);
+          switch (outcome) {
+            case DONE -> replyWhenKnown(call, SetPasswordResponse.getDefaultInstance());
+            case NOT_PROVEN ->
+                CallError.invalid(
+                        new InvalidInput(
+                            "new_password",
+                            "the new_password is empty; an administrator needs one"))
+                    .end(call);
+            case NOT_INVITED -> CallError.linkEnded().end(call);
+            case INVALID_USER -> CallError.noUser(new NamedUser("name", command.name())).end(call);
+            default -> CallError.unexpected(outcome).end(call);
           }
         });
   }

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
@@ -15,6 +16,12 @@ import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostQuery;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostDetails;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -100,7 +107,13 @@ final class ThreadMethods {
                 post.getIndex(),
                 behind,
                 viewer,
-                around -> reply(call, post, isFirst, around, viewer));
+                around ->
+                    findReplies(
+                        call,
+                        post.getIndex(),
+                        behind,
+                        around,
+                        replies -> reply(call, post, isFirst, around, replies, viewer)));
           } else {
             call.reply(GetThreadResponse.newBuilder().setPost(post).build());
           }
@@ -119,14 +132,32 @@ final class ThreadMethods {
     services.replicas().as(viewer.reader(call)).lookup(lookup, call.callback(then));
   }
 
+  /** Selects the replies of a page. If some are hidden, it must ask which of them are direct. */
+  private void findReplies(
+      PendingCall call, long post, long behind, Lookup.Found around, Consumer<ThreadReplies> then) {
+    if (around.commands().keySet().containsAll(around.lists().get(0))) {
+      then.accept(ThreadReplies.of(post, around, Set.of()));
+      return;
+    }
+    long asOf = services.timeline().appliedIndex();
+    Lookup lookup =
+        new Lookup(asOf)
+            .list(PostingKind.REPLIES.key(post))
+            .part(behind, asOf, true, ThreadReplies.LOOKED_UP);
+    Consumer<Lookup.Found> answer =
+        direct -> then.accept(ThreadReplies.of(post, around, Set.copyOf(direct.lists().get(0))));
+    services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
+  }
+
   private void reply(
       UnaryCall<?, GetThreadResponse> call,
       Post post,
       boolean isFirst,
       Lookup.Found around,
+      ThreadReplies replies,
       Viewer viewer) {
     List<Post> ancestors = isFirst ? ancestors(post.getIndex(), around) : List.of();
-    ThreadReplies replies = ThreadReplies.of(post.getIndex(), around);
+
     List<Post> all = new ArrayList<>(ancestors);
     all.add(post);
     all.addAll(replies.posts());

@@ -2,8 +2,11 @@ package parley.frontend.v1;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.PostMapping;
 import parley.log.Command;
 import parley.proto.v1.Post;
 
@@ -23,13 +26,14 @@ record ThreadReplies(List<Post> posts, long next) {
   /**
    * @param post the index of the post
    * @param found its only list has the replies, in reading order
+   * @param direct the direct replies, or at least those that are hidden from the reader
    */
-  static ThreadReplies of(long post, Lookup.Found found) {
+  static ThreadReplies of(long post, Lookup.Found found, Set<Long> direct) {
     List<Long> order = found.lists().get(0);
     List<Post> posts = new ArrayList<>();
     int bytes = 0;
     boolean complete = order.size() < LOOKED_UP;
-    // The position of the last direct reply.
+    // The position and the index of the last direct reply, which may be hidden.
     int begins = 0;
     long last = 0;
     for (long index : order) {
@@ -48,6 +52,9 @@ record ThreadReplies(List<Post> posts, long next) {
       } else if (found.cutBehind() != 0 && index > found.cutBehind()) {
         complete = false;
         break;
+      } else if (direct.contains(index)) {
+        begins = posts.size();
+        last = index;
       }
     }
     if (complete) {
@@ -57,8 +64,11 @@ record ThreadReplies(List<Post> posts, long next) {
     //   The page ends before 50. The next page begins behind index 49, with 50 and all its replies.
     // If 10 alone has too many, the page shows as many as fit, and the next one begins behind 10.
     // If the answer lacked even 10, the next page begins with it again.
-    return begins > 0
-        ? new ThreadReplies(posts.subList(0, begins), last - 1)
-        : new ThreadReplies(posts, order.get(0) - (posts.isEmpty() ? 1 : 0));
+    long first = order.get(0);
+    if (last > first) {
+      return new ThreadReplies(posts.subList(0, begins), last - 1);
+    }
+    boolean lacksFirst = found.cutBehind() != 0 && first > found.cutBehind();
+    return new ThreadReplies(posts, lacksFirst ? first - 1 : first);
   }
 }

@@ -6,7 +6,8 @@ import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Reader;
-import parley.frontend.v1.PostingPage.Posting;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.log.PostingKind;
 
 /**

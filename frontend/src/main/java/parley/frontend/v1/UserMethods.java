@@ -1,20 +1,27 @@
 package parley.frontend.v1;
 
 import com.google.common.collect.Streams;
+import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.Lookup;
-import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.ReaderQuestions;
 import parley.frontend.replicas.UserPage;
-import parley.frontend.v1.pictures.PictureMethods;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Standings;
+import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
@@ -22,9 +29,9 @@ import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.Picture;
 import parley.log.PostingKind;
+import parley.log.Standing;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.BatchGetUsersResponse;
-import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.DeleteUserRequest;
 import parley.proto.v1.DeleteUserResponse;
 import parley.proto.v1.GetUserRequest;
@@ -33,75 +40,65 @@ import parley.proto.v1.ListUsersResponse;
 import parley.proto.v1.UpdateUserRequest;
 import parley.proto.v1.User;
 
-/** Answers calls that create, show, change and delete users. Owned by the loop. */
+/** Answers calls that show, change and delete users. Owned by the loop. */
 final class UserMethods {
+  private static final Status ONLY_CLEAR =
+      Status.PERMISSION_DENIED.withDescription(
+          "administrators can only clear parts of another user's profile: send each part empty, or"
+              + " as it is");
+
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final Pages pages;
   private final UploadedPictures pictures;
-  private final Passwords passwords;
+  private final Profiles profiles;
 
   UserMethods(
       FrontendServices services,
       ReadBarrier readings,
       Pages pages,
       UploadedPictures pictures,
-      Passwords passwords) {
+      Profiles profiles) {
     this.services = services;
     this.readings = readings;
     this.pages = pages;
     this.pictures = pictures;
-    this.passwords = passwords;
-  }
-
-  void create(UnaryCall<?, User> call, CreateUserRequest request) throws InvalidInput {
-    String name = request.getName();
-    services.rules().checkName("name", name);
-    services.rules().checkProfile(request.getDisplayName(), request.getAbout());
-    Passwords.check("password", request.getPassword(), services.access().ownNamesOnly());
-    Command.Profile profile = new Command.Profile(request.getDisplayName(), request.getAbout());
-    if (services.full().getAsBoolean()) {
-      services
-          .access()
-          .find(
-              name,
-              call::isPending,
-              privateAccount -> CallError.userExists(new NamedUser("name", name)).end(call),
-              () -> call.fail(FrontendServices.NO_ROOM));
-      return;
-    }
-    passwords.hash(
-        call,
-        request.getPassword(),
-        hash -> create(call, new Command.CreateUser(name, profile, hash, 0)));
-  }
-
-  private void create(UnaryCall<?, User> call, Command.CreateUser command) {
-    NamedUser user = new NamedUser("name", command.name());
-    services.submit(
-        call,
-        List.of(command),
-        (done, outcome, index) -> {
-          switch (outcome) {
-            case DONE -> reply(call, user, "");
-            case USER_REMOVED -> CallError.nameOfRemovedUser(user).end(call);
-            case NAME_TOO_SIMILAR -> CallError.nameTooSimilar(user).end(call);
-            default -> CallError.userExists(user).end(call);
-          }
-        });
+    this.profiles = profiles;
   }
 
   void update(UnaryCall<?, User> call, UpdateUserRequest request) throws InvalidInput {
     NamedUser user = NamedUser.checked(services.rules(), "name", request.getName());
     services.rules().checkProfile(request.getDisplayName(), request.getAbout());
     InputRules.checkIndexIfAny("picture", request.getPicture());
-    Consumer<Picture> found =
-        picture ->
-            update(
-                call,
-                user,
-                new Command.Profile(request.getDisplayName(), request.getAbout(), picture));
-    readings.whenCurrent(call, () -> findPicture(call, user, request, found));
+    boolean moderates =
+        call.caller().administers()
+            && !call.caller().mayActAs(user.name())
+            && !user.name().equals(InputRules.CHECK_NAME);
+    Runnable update =
+        moderates
+            ? () -> pictures.readProfile(call, user, present -> clear(call, user, request, present))
+            : () ->
+                findPicture(call, user, request, picture -> replace(call, user, request, picture));
+    readings.whenRuleExists(call, request.getRule(), () -> readings.whenCurrent(call, update));
+  }
+
+  /** Lets an administrator clear parts of a profile. All that remains is the user's own. */
+  private void clear(
+      UnaryCall<?, User> call, NamedUser user, UpdateUserRequest request, Command.Profile present) {
+    boolean onlyClears =
+        isEmptyOr(present.displayName(), request.getDisplayName())
+            && isEmptyOr(present.about(), request.getAbout())
+            && (request.getPicture() == 0 || request.getPicture() == present.picture().upload());
+    if (onlyClears) {
+      boolean clearsPicture = request.hasPicture() && request.getPicture() == 0;
+      replace(call, user, request, clearsPicture ? Picture.NONE : present.picture());
+    } else {
+      call.fail(ONLY_CLEAR);
+    }
+  }
+
+  private static boolean isEmptyOr(String present, String wanted) {
+    return wanted.isEmpty() || wanted.equals(present);
   }
 
   /**
@@ -123,30 +120,39 @@ final class UserMethods {
     }
   }
 
-  private void update(UnaryCall<?, User> call, NamedUser user, Command.Profile profile) {
-    services.submit(
+  private void replace(
+      UnaryCall<?, User> call, NamedUser user, UpdateUserRequest request, Picture picture) {
+    Command.Profile profile =
+        new Command.Profile(request.getDisplayName(), request.getAbout(), picture);
+    submit(
         call,
-        List.of(new Command.SetProfile(user.name(), profile)),
-        (done, outcome, index) -> {
-          switch (outcome) {
-            case DONE -> reply(call, user, "");
-            case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
-            default -> CallError.noUser(user).end(call);
-          }
-        });
+        user,
+        request.getRule(),
+        new Command.SetProfile(user.name(), profile),
+        () -> profiles.reply(call, user, ""));
   }
 
   void delete(UnaryCall<?, DeleteUserResponse> call, DeleteUserRequest request)
       throws InvalidInput {
     NamedUser user = NamedUser.checked(services.rules(), "name", request.getName());
+    int rule = request.getRule();
+    Runnable reply = () -> call.reply(DeleteUserResponse.getDefaultInstance());
+    readings.whenRuleExists(
+        call, rule, () -> submit(call, user, rule, new Command.RemoveUser(user.name()), reply));
+  }
+
+  private void submit(
+      UnaryCall<?, ?> call, NamedUser user, int rule, Command command, Runnable then) {
     services.submit(
         call,
-        List.of(new Command.RemoveUser(user.name())),
+        rule,
+        List.of(command),
         (done, outcome, index) -> {
           switch (outcome) {
-            case DONE -> call.reply(DeleteUserResponse.getDefaultInstance());
+            case DONE -> then.run();
             case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
-            default -> CallError.noUser(user).end(call);
+            case INVALID_USER, USER_REMOVED -> CallError.noUser(user).end(call);
+            default -> CallError.unexpected(outcome).end(call);
           }
         });
   }
@@ -154,19 +160,7 @@ final class UserMethods {
   void get(UnaryCall<?, User> call, GetUserRequest request) throws InvalidInput {
     services.rules().checkAsked("name", request.getName());
     Viewer.check(services.rules(), request.getViewer());
-    reply(call, new NamedUser("name", request.getName()), request.getViewer());
-  }
-
-  private void reply(UnaryCall<?, User> call, NamedUser user, String viewer) {
-    Consumer<List<User>> then =
-        found -> {
-          if (found.isEmpty()) {
-            CallError.noUser(user).end(call);
-          } else {
-            call.reply(found.get(0));
-          }
-        };
-    readings.whenCurrent(call, () -> read(call, List.of(user.name()), List.of(), viewer, then));
+    profiles.reply(call, new NamedUser("name", request.getName()), request.getViewer());
   }
 
   void batchGet(UnaryCall<?, BatchGetUsersResponse> call, BatchGetUsersRequest request)
@@ -196,7 +190,7 @@ final class UserMethods {
     Consumer<List<User>> then =
         request.getWithLastPosts() ? users -> readLastPosts(call, users, reply) : reply;
     readings.whenCurrent(
-        call, () -> read(call, request.getNamesList(), ids, request.getViewer(), then));
+        call, () -> profiles.read(call, request.getNamesList(), ids, request.getViewer(), then));
   }
 
   /** Adds the time of the newest post to each user. */
@@ -233,100 +227,39 @@ final class UserMethods {
     int size = PageSize.of(request.getPageSize());
     services.rules().checkLabel("query", request.getQuery());
     Viewer.check(services.rules(), request.getViewer());
+    Optional<Standing> standing = Standings.read(request.getStanding());
     pages.whenResumed(
         call,
         ResumeToken.USERS,
         request.getPageToken(),
-        from -> readPage(call, request, from, size));
+        from -> readPage(call, request, standing, from, size));
   }
 
   private void readPage(
-      UnaryCall<?, ListUsersResponse> call, ListUsersRequest request, long from, int size) {
+      UnaryCall<?, ListUsersResponse> call,
+      ListUsersRequest request,
+      Optional<Standing> standing,
+      long from,
+      int size) {
+    if (!standing.map(Standing::isMember).orElse(true) && !call.caller().administers()) {
+      CallError.notAdministrator(call.caller()).end(call);
+      return;
+    }
     long asOf = services.timeline().appliedIndex();
     String viewer = request.getViewer();
     Consumer<UserPage> answer =
         found -> {
           String next = pages.next(ResumeToken.USERS, found, asOf);
           ListUsersResponse.Builder page = ListUsersResponse.newBuilder().setNextPageToken(next);
-          encode(
+          profiles.encode(
               call, viewer, found.profiles(), users -> call.reply(page.addAllUsers(users).build()));
         };
     ReaderQuestions questions = services.replicas().as(call.reader());
-    questions.usersWith(request.getQuery(), viewer, asOf, from, size, call.callback(answer));
-  }
-
-  /**
-   * Reads users as of the newest index that this frontend has applied. Leaves out users who do not
-   * exist.
-   *
-   * @param viewer the user who asks, or empty
-   */
-  void read(
-      UnaryCall<?, ?> call,
-      List<String> names,
-      List<Integer> ids,
-      String viewer,
-      Consumer<List<User>> then) {
-    if (names.isEmpty() && ids.isEmpty()) {
-      then.accept(List.of());
-      return;
+    if (standing.isPresent()) {
+      questions.usersWith(
+          standing.get(), request.getQuery(), viewer, asOf, from, size, call.callback(answer));
+    } else {
+      questions.usersWith(request.getQuery(), viewer, asOf, from, size, call.callback(answer));
     }
-    long asOf = services.timeline().appliedIndex();
-    Consumer<List<PublicProfile>> answer = profiles -> encode(call, viewer, profiles, then);
-    services.replicas().as(call.reader()).profiles(names, ids, viewer, asOf, call.callback(answer));
-  }
-
-  /** Encodes users. Only the viewer may learn whom the viewer has muted. */
-  private void encode(
-      UnaryCall<?, ?> call,
-      String viewer,
-      List<PublicProfile> profiles,
-      Consumer<List<User>> then) {
-    List<User> users = encode(profiles);
-    if (profiles.stream().noneMatch(PublicProfile::mutedByViewer)) {
-      then.accept(users);
-      return;
-    }
-    Viewer.find(
-        services,
-        call,
-        viewer,
-        found -> then.accept(found.mayActAs() ? users : withoutMutes(users)));
-  }
-
-  private static List<User> withoutMutes(List<User> users) {
-    return users.stream()
-        .map(user -> user.toBuilder().clearMutedByViewer().clearMuteEndTime().build())
-        .toList();
-  }
-
-  static List<User> encode(List<PublicProfile> profiles) {
-    return profiles.stream().map(UserMethods::encode).toList();
-  }
-
-  private static User encode(PublicProfile publicProfile) {
-    User.Builder user =
-        User.newBuilder()
-            .setName(publicProfile.name())
-            .setDisplayName(publicProfile.own().displayName())
-            .setAbout(publicProfile.own().about())
-            .setId(publicProfile.id() + 1)
-            .setHasPassword(publicProfile.hasPassword())
-            .setFollowerCount(publicProfile.followers())
-            .setFolloweeCount(publicProfile.followees())
-            .setFollowedByViewer(publicProfile.followedByViewer())
-            .setFollowsViewer(publicProfile.followsViewer())
-            .setMutedByViewer(publicProfile.mutedByViewer());
-    publicProfile.posts().ifPresent(user::setPostCount);
-    if (publicProfile.mutedUntilMs() != 0) {
-      user.setMuteEndTime(PostMapping.time(publicProfile.mutedUntilMs()));
-    }
-    if (!publicProfile.own().picture().isNone()) {
-      user.setPicture(PictureMethods.encode(publicProfile.own().picture()));
-    }
-    if (publicProfile.createdMs() != 0) {
-      user.setCreateTime(PostMapping.time(publicProfile.createdMs()));
-    }
-    return user.build();
   }
 }

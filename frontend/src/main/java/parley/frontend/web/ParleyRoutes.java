@@ -75,6 +75,19 @@ final class ParleyRoutes {
           new Route("GET /v1/users/{user}/home", ParleyGrpc.getListHomeTimelineMethod()),
           new Route("PUT /v1/users/{user}/home/read", ParleyGrpc.getMarkReadMethod()),
           new Route("GET /v1/users/{user}/home/events", ParleyGrpc.getWatchHomeTimelineMethod()),
+          new Route("GET /v1/community", ParleyGrpc.getGetCommunityMethod()),
+          new Route("PATCH /v1/community", ParleyGrpc.getUpdateCommunityMethod()),
+          new Route("GET /v1/community/deeds", ParleyGrpc.getListDeedsMethod()),
+          new Route("PUT /v1/users/{name}/standing", ParleyGrpc.getSetStandingMethod()),
+          new Route("POST /v1/invitations", ParleyGrpc.getAddInvitationsMethod()),
+          new Route("GET /v1/invitations", ParleyGrpc.getListInvitationsMethod()),
+          new Route("DELETE /v1/invitations/{index}", ParleyGrpc.getRemoveInvitationMethod()),
+          new Route("PUT /v1/users/{user}/blocked/{blocked}", ParleyGrpc.getBlockUserMethod()),
+          new Route("DELETE /v1/users/{user}/blocked/{blocked}", ParleyGrpc.getUnblockUserMethod()),
+          new Route("GET /v1/users/{user}/blocked", ParleyGrpc.getListBlockedMethod()),
+          new Route("POST /v1/reports", ParleyGrpc.getAddReportMethod()),
+          new Route("GET /v1/reports", ParleyGrpc.getListReportsMethod()),
+          new Route("DELETE /v1/reports/{index}", ParleyGrpc.getCloseReportMethod()),
           new Route("GET /v1/cluster", ParleyGrpc.getGetClusterMethod()));
 
   private ParleyRoutes() {}

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.hw2.OutgoingMessages;
+import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
 import parley.log.More;
 import parley.proto.v1.CreatePostRequest;

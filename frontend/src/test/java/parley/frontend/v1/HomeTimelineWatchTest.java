@@ -18,6 +18,7 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.frontend.fake.TestClient;
 import parley.frontend.fake.TestClient.ChatStream;
+import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
 import parley.proto.hw2.Message;
 import parley.proto.v1.ParleyGrpc;

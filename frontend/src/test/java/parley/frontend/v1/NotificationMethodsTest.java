@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.v1.pages.PostMapping;
 import parley.log.Command;
 import parley.log.Command.React.Kind;
 import parley.proto.v1.ListNotificationsResponse;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import parley.frontend.replicas.Lookup;
@@ -26,7 +27,7 @@ class ThreadRepliesTest {
 
   private ThreadReplies page(List<Long> order, long cutBehind) {
     return ThreadReplies.of(
-        1, new Lookup.Found(List.of(order), Map.of(), commands, Map.of(), cutBehind));
+        1, new Lookup.Found(List.of(order), Map.of(), commands, Map.of(), cutBehind), Set.of());
   }
 
   private static List<Long> indexes(ThreadReplies page) {

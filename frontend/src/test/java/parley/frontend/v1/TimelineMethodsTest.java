@@ -15,6 +15,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.WatchStream;
+import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
 import parley.log.Command.React.Kind;
 import parley.proto.v1.Boost;

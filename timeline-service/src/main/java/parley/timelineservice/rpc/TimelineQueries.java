@@ -161,7 +161,8 @@ final class TimelineQueries {
 
   private List<Profile> profiles(List<Integer> ids, String viewerName, Visibility visibility) {
     SocialGraph graph = reads.graph();
-    int viewer = graph.id(viewerName);
+    int viewer =
+        visibility.knows(graph.id(viewerName)) ? graph.id(viewerName) : SocialGraph.UNKNOWN;
     return ids.stream()
         .map(
             id ->

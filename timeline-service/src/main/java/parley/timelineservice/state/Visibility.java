@@ -1,7 +1,6 @@
 package parley.timelineservice.state;
 
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import parley.log.Command;
 import parley.log.Deed;
@@ -29,6 +28,12 @@ public final class Visibility {
   /** The users who block one of the two. Nobody hides from an administrator this way. */
   private final Set<String> blockers = new LinkedHashSet<>();
 
+  /** Those blockers who do not exist for the one whom they block. */
+  private final Set<String> unknown = new LinkedHashSet<>();
+
+  /** Whether the viewer's blocks count. They are secret, and a request may name any viewer. */
+  private final boolean isViewerOwn;
+
   private Visibility(SocialGraph graph, String caller, String viewer, long nowMs) {
     this.graph = graph;
     this.caller = caller;
@@ -36,10 +41,22 @@ public final class Visibility {
     this.nowMs = nowMs;
     community = graph.community();
     mutes = graph.mutes(graph.id(viewer));
-    for (String user : List.of(caller, viewer)) {
-      blocked.addAll(community.blockedBy(user));
-      if (community.standing(user) != Standing.ADMINISTRATOR) {
-        blockers.addAll(community.blockersOf(user));
+    isViewerOwn =
+        isOwn(viewer) || !community.isClosed() && !graph.account(graph.id(viewer)).hasPassword();
+    addBlocks(caller);
+    if (isViewerOwn) {
+      addBlocks(viewer);
+    }
+  }
+
+  private void addBlocks(String user) {
+    blocked.addAll(community.blockedBy(user));
+    if (community.standing(user) != Standing.ADMINISTRATOR) {
+      for (String blocker : community.blockersOf(user)) {
+        blockers.add(blocker);
+        if (community.blocksSince(user, blocker) == 0) {
+          unknown.add(blocker);
+        }
       }
     }
   }
@@ -48,8 +65,8 @@ public final class Visibility {
    * Returns the rule for one question, as of now.
    *
    * @param caller the user who has sent a valid token; a host; or empty for a stranger
-   * @param viewer the user as whom the caller may act, and whose mutes and blocks count, too; empty
-   *     for nobody
+   * @param viewer the user whose mutes count; empty for nobody. The viewer's blocks count, too, if
+   *     the caller may act as this user
    * @param nowMs the cluster's time since 1970, which decides whether a mute has ended; 0 if
    *     unknown, so that none has
    */
@@ -91,8 +108,7 @@ public final class Visibility {
       return false;
     }
     String name = graph.name(user);
-    boolean isHidden = blockers.contains(name) && !blocked.contains(name);
-    return !isHidden
+    return !unknown.contains(name)
         && (community.standing(name) != Standing.WAITING || isOwn(name) || administers());
   }
 
@@ -118,6 +134,11 @@ public final class Visibility {
     Command command = entry.command();
     if (command instanceof Command.Report report && report.about().equals(caller)) {
       // Not even an administrator learns who has reported them.
+      return false;
+    }
+    if (command instanceof Command.CreateUser create
+        && community.standing(create.name()) != Standing.WAITING) {
+      // Readers need this entry only as the notification that its user waits.
       return false;
     }
     if (isForAdministrators(entry)) {
@@ -163,6 +184,6 @@ public final class Visibility {
 
   /** Returns whether the viewer blocks this user. */
   public boolean isBlocked(int user) {
-    return community.blocksSince(viewer, graph.name(user)) != 0;
+    return isViewerOwn && community.blocksSince(viewer, graph.name(user)) != 0;
   }
 }

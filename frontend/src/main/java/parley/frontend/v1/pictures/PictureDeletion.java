@@ -9,14 +9,15 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
+import parley.log.Outcome;
 import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.proto.v1.DeletePictureResponse;
 
 /**
- * Answers one DeletePicture. It removes all posts that show the picture, then removes it from its
- * user's profile, and last the upload. Hosts delete the file as soon as nothing shows it. Use it
- * once, on the loop.
+ * Answers one DeletePicture. It removes all posts that show the picture, and closes all reports
+ * that have a copy of one. Then it removes the picture from its user's profile, and last the
+ * upload. Hosts delete the file as soon as nothing shows it. Use it once, on the loop.
  */
 final class PictureDeletion {
   /** This many posts of any length fit into one answer of a replica. */
@@ -26,6 +27,7 @@ final class PictureDeletion {
   private final UploadedPictures pictures;
   private final UnaryCall<?, DeletePictureResponse> call;
   private final ByteString file;
+  private final int rule;
 
   /** The user who uploaded the picture; empty until one of its uses is found. */
   private String owner = "";
@@ -34,16 +36,19 @@ final class PictureDeletion {
   private long id;
 
   private int posts;
+  private int reports;
 
   PictureDeletion(
       FrontendServices services,
       UploadedPictures pictures,
       UnaryCall<?, DeletePictureResponse> call,
-      ByteString file) {
+      ByteString file,
+      int rule) {
     this.services = services;
     this.pictures = pictures;
     this.call = call;
     this.file = file;
+    this.rule = rule;
   }
 
   void begin() {
@@ -75,6 +80,12 @@ final class PictureDeletion {
       if (UploadedPictures.isPostWith(use, file)) {
         owner = use.users().get(0);
         removals.add(new Command.RemovePost(owner, index));
+        posts++;
+      } else if (use instanceof Command.Report report
+          && report.copied().stream().anyMatch(copy -> UploadedPictures.isPostWith(copy, file))) {
+        owner = report.about();
+        removals.add(new Command.CloseReport(index));
+        reports++;
       } else if (use instanceof Command.AddPicture add
           && add.picture().file().equals(file)
           && !add.removed()) {
@@ -85,7 +96,7 @@ final class PictureDeletion {
         owner = set.name();
       }
     }
-    posts += removals.size();
+
     return removals;
   }
 
@@ -107,7 +118,7 @@ final class PictureDeletion {
           if (id != 0) {
             removals.add(new Command.RemovePicture(owner, id));
           }
-          if (posts == 0 && removals.isEmpty()) {
+          if (posts + reports == 0 && removals.isEmpty()) {
             CallError.noPicture(Picture.name(file)).end(call);
           } else {
             submit(
@@ -118,8 +129,8 @@ final class PictureDeletion {
   }
 
   /**
-   * Sends commands. Ignores their outcomes: a post that somebody else has removed meanwhile is
-   * removed, too.
+   * Sends commands. Only a refusal ends the call: a post that somebody else has removed meanwhile
+   * is removed, too.
    */
   private void submit(List<Command> commands, Runnable then) {
     if (commands.isEmpty()) {
@@ -129,9 +140,12 @@ final class PictureDeletion {
     Command last = commands.get(commands.size() - 1);
     services.submit(
         call,
+        rule,
         commands,
         (command, outcome, index) -> {
-          if (command == last) {
+          if (outcome == Outcome.NOT_PROVEN) {
+            CallError.notAdministrator(call.caller()).end(call);
+          } else if (command == last) {
             then.run();
           }
         });

@@ -8,7 +8,6 @@ import parley.common.PictureFolder;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
@@ -22,9 +21,10 @@ import parley.proto.v1.UpdatePictureRequest;
 
 /** Answers GetPicture, UpdatePicture and DeletePicture. Owned by the loop. */
 public final class PictureMethods {
-  private static final Status OPERATORS_ONLY =
+  private static final Status ADMINISTRATORS_ONLY =
       Status.PERMISSION_DENIED.withDescription(
-          "only operators of a host can delete pictures; users delete the posts that show them");
+          "only operators of a host and administrators can delete pictures; users delete the posts"
+              + " that show them");
 
   private final FrontendServices services;
   private final ReadBarrier readings;
@@ -86,13 +86,15 @@ public final class PictureMethods {
           "the name %s is not a picture's: these have 64 digits from 0 to 9 and a to f"
               .formatted(InputRules.shown(name)));
     }
-    if (call.caller() != Principal.OPERATOR) {
-      call.fail(OPERATORS_ONLY);
+    if (!call.caller().administers()) {
+      call.fail(ADMINISTRATORS_ONLY);
       return;
     }
     ByteString file = ByteString.copyFrom(HexFormat.of().parseHex(name));
-    readings.whenCurrentWithPictures(
-        call, () -> new PictureDeletion(services, pictures, call, file).begin());
+    PictureDeletion deletion =
+        new PictureDeletion(services, pictures, call, file, request.getRule());
+    readings.whenRuleExists(
+        call, request.getRule(), () -> readings.whenCurrentWithPictures(call, deletion::begin));
   }
 
   /** Converts a picture of the log for {@code parley.v1}. */

@@ -14,8 +14,10 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Refusals;
 import parley.log.Command;
 import parley.log.More;
+import parley.log.Outcome;
 import parley.proto.v1.User;
 
 /** The error of a call: a text for people, and a google.rpc.Status for programs. */
@@ -66,9 +68,9 @@ public record CallError(Status status, Metadata details) {
     return of(Code.NOT_FOUND, text, field("token_id", text));
   }
 
-  public static CallError noPost(String author, long index) {
+  public static CallError noPost(String field, String author, long index) {
     String text = "there is no post by %s at index %d".formatted(InputRules.shown(author), index);
-    return of(Code.NOT_FOUND, text, field("index", text));
+    return of(Code.NOT_FOUND, text, field(field, text));
   }
 
   public static CallError noPost(long index) {
@@ -116,6 +118,65 @@ public record CallError(Status status, Metadata details) {
         "post %d is out of order: an earlier post of this writer is missing, or the writer is unknown"
             .formatted(sequence);
     return unmet(SEQUENCE_TYPE, field, text);
+  }
+
+  /** The user blocks the other one, and so cannot follow them. */
+  public static CallError blocked(NamedUser other) {
+    return unmet(
+        USER_TYPE,
+        other.field(),
+        "you have blocked %s: unblock this user first".formatted(InputRules.shown(other.name())));
+  }
+
+  /** Anybody can act in a name without a password, so such a name can have no standing. */
+  public static CallError noPassword(NamedUser user) {
+    return unmet(
+        USER_TYPE,
+        user.field(),
+        "%s has no password, and needs one first: make a link for a new password"
+            .formatted(InputRules.shown(user.name())));
+  }
+
+  /** The link has ended, was used up or withdrawn, or never existed. The text omits its code. */
+  public static CallError linkEnded() {
+    String text = "This link no longer works. Ask the person who sent it for a new one.";
+    return of(Code.PERMISSION_DENIED, text, field("invitation", text));
+  }
+
+  /** Only people with a link can join, and the request has none. */
+  public static CallError linkNeeded() {
+    String text = "Only people with a link can join. Ask a member or an administrator for one.";
+    return of(Code.PERMISSION_DENIED, text, field("invitation", text));
+  }
+
+  /**
+   * Nothing of this kind is in force at an index.
+   *
+   * @param what such as "open report"
+   */
+  public static CallError nothingAt(String what, long index) {
+    String text = "there is no %s at index %d".formatted(what, index);
+    return of(Code.NOT_FOUND, text, field("index", text));
+  }
+
+  /** The hosts have no memory for a further block, report or link. */
+  public static CallError noRoom() {
+    return of(
+        Code.FAILED_PRECONDITION,
+        "the hosts' memory is full: you can post, but not add blocks, reports or links");
+  }
+
+  /** The caller may not do what administrators do, or no longer. */
+  public static CallError notAdministrator(Principal principal) {
+    return new CallError(Refusals.notAdministrator(principal), new Metadata());
+  }
+
+  /** The log has answered with an outcome that this release does not expect for the command. */
+  public static CallError unexpected(Outcome outcome) {
+    return of(
+        Code.INTERNAL,
+        "the hosts have answered %s, which this host does not expect here: tell an operator"
+            .formatted(outcome));
   }
 
   public void end(PendingCall call) {

@@ -76,6 +76,29 @@ public final class ReadBarrier {
     whenCurrent(call, EntryCodec.PICTURE_FORMAT, then);
   }
 
+  /**
+   * Continues if the community has the rule that a request names as its reason.
+   *
+   * @param rule the request's field of this name; 0 for none
+   */
+  public void whenRuleExists(PendingCall call, int rule, Runnable then) {
+    if (rule == 0) {
+      then.run();
+      return;
+    }
+    whenCurrent(
+        call,
+        EntryCodec.COMMUNITY_FORMAT,
+        () -> {
+          if (services.settings().rule(rule).isEmpty()) {
+            String text = "the community has no rule %d; use 0 to name none".formatted(rule);
+            CallError.invalid(new InvalidInput("rule", text)).end(call);
+          } else {
+            then.run();
+          }
+        });
+  }
+
   /** Continues if the user exists. */
   public void whenExisting(PendingCall call, NamedUser user, Runnable then) {
     services

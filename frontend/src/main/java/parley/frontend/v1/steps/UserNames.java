@@ -87,6 +87,8 @@ public final class UserNames {
   /** Continues with the users' own names in the request. Names that nobody has stay as they are. */
   public <Q extends Message> void find(PendingCall call, Q request, Consumer<Q> then) {
     boolean hasPassword = request instanceof SignInRequest || request instanceof SetPasswordRequest;
+    // A stranger must not learn from the time of an answer whether a name exists.
+    boolean isSecret = !services.access().mayRead(call.caller());
     // The users' names by the names in the request.
     Map<String, String> users = new HashMap<>();
     Set<String> unknown = new LinkedHashSet<>();
@@ -96,7 +98,7 @@ public final class UserNames {
           if (call.caller() instanceof Principal.SignedIn caller
               && Ascii.equalsIgnoreCase(name, caller.name())) {
             users.put(name, caller.name());
-          } else if (!name.isEmpty() && known.get(name) == null) {
+          } else if (!name.isEmpty() && (isSecret || known.get(name) == null)) {
             unknown.add(name);
           }
           return name;
@@ -105,7 +107,7 @@ public final class UserNames {
     if (unknown.isEmpty()
         || unknown.size() > ReplicaReader.PROFILES_MAX
         || unknown.contains(InputRules.CHECK_NAME)
-        || !hasPassword && !services.access().mayRead(call.caller())) {
+        || !hasPassword && isSecret) {
       answer.run();
       return;
     }
@@ -116,7 +118,7 @@ public final class UserNames {
         unknown,
         users,
         () -> {
-          if (users.keySet().containsAll(unknown)) {
+          if (!isSecret && users.keySet().containsAll(unknown)) {
             answer.run();
           } else {
             // The user may have been created a moment ago.

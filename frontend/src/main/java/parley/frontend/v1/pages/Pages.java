@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pages;
 
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -8,6 +8,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
+import parley.frontend.call.Principal;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReaderQuestions;
@@ -18,12 +19,12 @@ import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 
 /** Finds where the page of a request begins, and reads pages of posts. Owned by the loop. */
-final class Pages {
+public final class Pages {
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final PostDetails details;
 
-  Pages(FrontendServices services, ReadBarrier readings, PostDetails details) {
+  public Pages(FrontendServices services, ReadBarrier readings, PostDetails details) {
     this.services = services;
     this.readings = readings;
     this.details = details;
@@ -35,7 +36,7 @@ final class Pages {
    * @param kind its first number says where the page begins; its last one is an index
    * @param then takes the token's first number; 0 for the first page
    */
-  void whenResumed(PendingCall call, ResumeToken kind, String pageToken, LongConsumer then)
+  public void whenResumed(PendingCall call, ResumeToken kind, String pageToken, LongConsumer then)
       throws InvalidInput {
     if (pageToken.isEmpty()) {
       readings.whenCurrent(call, () -> then.accept(0));
@@ -54,12 +55,12 @@ final class Pages {
   /**
    * Returns the token for the users behind a page that was read as of this index, or "" at the end.
    */
-  String next(ResumeToken kind, UserPage page, long asOf) {
+  public String next(ResumeToken kind, UserPage page, long asOf) {
     return page.more() ? kind.of(services.timeline().cluster(), page.next(), asOf) : "";
   }
 
   /** Continues when this frontend has the part of the timeline that a request wants. */
-  void whenHere(
+  public void whenHere(
       PendingCall call, ResumeToken kind, String pageToken, Range range, Consumer<Stretch> then)
       throws InvalidInput {
     InputRules.checkIndexIfAny("range.before", range.getBefore());
@@ -82,8 +83,14 @@ final class Pages {
     readings.whenReached(call, token.field(), token.cluster(), asOf, () -> then.accept(rest));
   }
 
+  /** Does the same for a list whose requests have no range. */
+  public void whenHere(PendingCall call, ResumeToken kind, String pageToken, Consumer<Stretch> then)
+      throws InvalidInput {
+    whenHere(call, kind, pageToken, Range.getDefaultInstance(), then);
+  }
+
   /** Does the same, and also finds the user for whom posts are shown. */
-  void whenHere(
+  public void whenHere(
       PendingCall call,
       String viewer,
       ResumeToken kind,
@@ -114,7 +121,7 @@ final class Pages {
    * @param user the user in the query; the call ends if there is no such user
    * @param reader who reads the posts
    */
-  void read(
+  public void read(
       PendingCall call,
       NamedUser user,
       Viewer viewer,
@@ -126,12 +133,16 @@ final class Pages {
     PostPage.Source source =
         (rest, limit, page) -> questions.posts(rest, limit, user.callback(call, page));
     PostPage.Receiver found = (posts, next) -> addDetails(call, viewer, posts, next, then);
-    boolean leavesOut = query.filter().leavesOut() || !reader.muting().isEmpty();
+    // Blocks hide posts from a signed-in user, even if the request names no viewer.
+    boolean mayMeetBlocks =
+        call.caller() instanceof Principal.SignedIn
+            && (query.whose() instanceof PostQuery.Everybody || query.filter().withBoosts());
+    boolean leavesOut = query.filter().leavesOut() || !reader.muting().isEmpty() || mayMeetBlocks;
     new PostPage(size, leavesOut, source, found).read(query);
   }
 
   /** Does the same for the posts in a list of the posting index. */
-  void read(
+  public void read(
       PendingCall call,
       Viewer viewer,
       PostingPage.Selection selection,

@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pages;
 
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Timestamp;
@@ -15,14 +15,16 @@ import parley.proto.v1.Boost;
 import parley.proto.v1.Post;
 
 /** Converts posts between {@code parley.v1} and the log. */
-final class PostMapping {
+public final class PostMapping {
   private PostMapping() {}
 
   /**
+   * Converts the text of a request to a command.
+   *
    * @param timeField the request's field with the time
    * @throws InvalidInput if no calendar has the time
    */
-  static Command.Post command(
+  public static Command.Post command(
       String author,
       String text,
       String timeField,
@@ -58,7 +60,7 @@ final class PostMapping {
    * @param path the path of the request's fields, such as "post."
    * @throws InvalidInput if no post can have one of them
    */
-  static More readMore(String path, MessageOrBuilder request) throws InvalidInput {
+  public static More readMore(String path, MessageOrBuilder request) throws InvalidInput {
     More more = More.NONE.withPlainFieldsOf(request);
     InputRules.checkIndexIfAny(path + "reply_to", more.replyTo());
     More.Flaw flaw = more.flaw().orElse(null);
@@ -71,9 +73,11 @@ final class PostMapping {
   }
 
   /**
+   * Converts a time of the log.
+   *
    * @param ms since 1970; at least 0
    */
-  static Timestamp time(long ms) {
+  public static Timestamp time(long ms) {
     return Timestamp.newBuilder()
         .setSeconds(ms / 1_000)
         .setNanos((int) (ms % 1_000) * 1_000_000)
@@ -81,7 +85,7 @@ final class PostMapping {
   }
 
   /** Returns the fields that most posts lack: those beside the text. */
-  static Post more(Command.Post post) {
+  public static Post more(Command.Post post) {
     List<String> tags = TextLinks.tags(post.text());
     if (post.more().isEmpty() && tags.isEmpty()) {
       return Post.getDefaultInstance();
@@ -93,7 +97,8 @@ final class PostMapping {
     return encoded.build();
   }
 
-  static Post encode(IndexedPost placed) {
+  /** Converts a post of the log, without its {@link PostDetails}. */
+  public static Post encode(IndexedPost placed) {
     Command.Post post = placed.post();
     Post.Builder encoded =
         more(post).toBuilder()
@@ -114,9 +119,11 @@ final class PostMapping {
   }
 
   /**
+   * Converts a boost.
+   *
    * @param index the index of the boost
    */
-  static Boost boost(String user, long index, long timeMs) {
+  public static Boost boost(String user, long index, long timeMs) {
     Boost.Builder encoded = Boost.newBuilder().setUser(user).setIndex(index);
     if (timeMs != 0) {
       encoded.setTime(time(timeMs));

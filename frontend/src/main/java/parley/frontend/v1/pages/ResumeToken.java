@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pages;
 
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -11,7 +11,7 @@ import parley.frontend.call.InvalidInput;
  * the cluster, and index 46,028 in base 36. The kind prevents use for another method. The cluster
  * prevents use after a backup was restored, when indexes mean other posts.
  */
-enum ResumeToken {
+public enum ResumeToken {
   /** For ListUsers: the number of earlier users, and the index as of which they were counted. */
   USERS("u1", 2),
   /** For ListFollowees: the index of the last follow on the page. */
@@ -20,6 +20,8 @@ enum ResumeToken {
   FOLLOWERS("r1", 2),
   /** For ListMuted: see {@link #FOLLOWERS}. */
   MUTED("m1", 2),
+  /** For ListBlocked: see {@link #FOLLOWERS}. */
+  BLOCKED("k1", 2),
   /** For ListPosts: the next page has posts before this index. */
   POSTS("p1", 1, true),
   /** For ListPublicTimeline: see {@link #POSTS}. */
@@ -36,6 +38,12 @@ enum ResumeToken {
   REACTORS("b1", 1, true),
   /** For SearchPosts with a tag: see {@link #POSTS}. */
   TAG("t1", 1, true),
+  /** For ListInvitations: the next page has invitations before this index. */
+  INVITATIONS("i1", 1, true),
+  /** For ListReports: see {@link #INVITATIONS}. */
+  REPORTS("o1", 1, true),
+  /** For ListDeeds: see {@link #INVITATIONS}. */
+  DEEDS("g1", 1, true),
   /** For GetThread: the next page has replies to the post behind this index. */
   THREAD("d1", 1),
   /** For live home timelines: they continue behind this index. */
@@ -47,7 +55,7 @@ enum ResumeToken {
    * @param cluster the digest of the founders' record, which identifies the cluster
    * @param field the request's field with the token
    */
-  record Place(long cluster, String field, long... numbers) {}
+  public record Place(long cluster, String field, long... numbers) {}
 
   private static final int LENGTH_MAX = 64;
   private static final String SEPARATOR = ".";
@@ -75,7 +83,7 @@ enum ResumeToken {
    *
    * @param cluster the cluster whose timeline they refer to
    */
-  String of(long cluster, long... values) {
+  public String of(long cluster, long... values) {
     StringBuilder token = new StringBuilder(name);
     token.append(SEPARATOR).append(Long.toUnsignedString(cluster, Character.MAX_RADIX));
     for (int i = 0; i < values.length; i++) {
@@ -92,7 +100,7 @@ enum ResumeToken {
    * @param field the request's field with the token
    * @throws InvalidInput if no response can have had this token
    */
-  Place read(String field, String token) throws InvalidInput {
+  public Place read(String field, String token) throws InvalidInput {
     String[] parts = token.length() > LENGTH_MAX ? new String[0] : token.split("\\.", -1);
     int given = parts.length - 2;
     if (given != numbers && !(bounded && given == numbers + 1) || !parts[0].equals(name)) {

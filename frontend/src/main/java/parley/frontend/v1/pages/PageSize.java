@@ -1,22 +1,24 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pages;
 
 import parley.frontend.call.InvalidInput;
 
 /** The limits for pages. */
-final class PageSize {
-  static final int MAX = 1_000;
-  static final int DEFAULT = 50;
+public final class PageSize {
+  /** The most entries of a page. */
+  public static final int MAX = 1_000;
+
+  private static final int DEFAULT = 50;
 
   /**
    * A page ends with the post that reaches this size. It has room for a thousand posts of usual
    * length. A client may request many pages at once.
    */
-  static final int BYTES_MAX = 256 << 10;
+  public static final int BYTES_MAX = 256 << 10;
 
   private PageSize() {}
 
   /** Returns the requested size, or the default. */
-  static int of(int asked) throws InvalidInput {
+  public static int of(int asked) throws InvalidInput {
     if (asked < 0 || asked > MAX) {
       throw new InvalidInput("page_size", "the page_size is %d; use 0 to %d".formatted(asked, MAX));
     }

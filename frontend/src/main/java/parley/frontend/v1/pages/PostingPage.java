@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pages;
 
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
@@ -14,13 +14,14 @@ import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Command.React;
+import parley.log.Deed;
 import parley.proto.v1.Post;
 
 /**
  * Reads one page of a list of the posting index. It often needs several answers of a replica,
  * because some entries must not be shown. Use it once, on the loop.
  */
-final class PostingPage {
+public final class PostingPage {
   /** This many posts of any length fit into one answer of a replica. */
   private static final int AT_ONCE = 100;
 
@@ -31,12 +32,12 @@ final class PostingPage {
    * An entry of the list.
    *
    * @param index the index of the command
-   * @param post the command's post, or the post that it reacts to; empty for a follow
+   * @param post the command's post, or the post that it reacts to; empty for other commands
    */
-  record Posting(long index, Command command, Optional<Post> post) {
-    /** Returns the user who sent the command. */
-    String user() {
-      return command.users().get(0);
+  public record Posting(long index, Deed deed, Command command, Optional<Post> post) {
+    /** Returns the user who acts, or whom a deed concerns. */
+    public String user() {
+      return command.user();
     }
   }
 
@@ -48,11 +49,11 @@ final class PostingPage {
    * @param isShown whether an entry may be shown
    * @param bytesMax the page ends with the post that reaches this size
    */
-  record Selection(
+  public record Selection(
       List<Long> keys, Reader reader, Predicate<Posting> isShown, int size, int bytesMax) {}
 
   /** Takes the finished page. */
-  interface Receiver {
+  public interface Receiver {
     /**
      * @param postings newest first
      * @param next see {@link PostPage.Receiver}
@@ -72,7 +73,7 @@ final class PostingPage {
   private int bytes;
   private int answers;
 
-  PostingPage(
+  public PostingPage(
       FrontendServices services, BooleanSupplier isWanted, Selection selection, Receiver then) {
     this.services = services;
     this.isWanted = isWanted;
@@ -81,16 +82,17 @@ final class PostingPage {
   }
 
   /** Returns the posts of these entries. */
-  static List<Post> posts(List<Posting> postings) {
+  public static List<Post> posts(List<Posting> postings) {
     return postings.stream().map(Posting::post).flatMap(Optional::stream).toList();
   }
 
-  void read(Stretch stretch) {
+  /** Reads the page at the beginning of this part of the list. */
+  public void read(Stretch stretch) {
     read(stretch.behind(), stretch.upTo(), stretch.oldest());
   }
 
   /** Reads on, until it is known whether further entries follow. */
-  void read(long behind, long upTo, boolean oldestWanted) {
+  public void read(long behind, long upTo, boolean oldestWanted) {
     if (!services.hasConversations()) {
       // Replicas of older releases have no such lists.
       then.accept(List.of(), 0);
@@ -137,7 +139,8 @@ final class PostingPage {
     for (long index : indexes) {
       Command command = found.commands().get(index);
       if (command != null) {
-        Posting posting = new Posting(index, command, post(index, command, found));
+        Deed deed = found.deeds().getOrDefault(index, Deed.NONE);
+        Posting posting = new Posting(index, deed, command, post(index, command, found));
         if (selection.isShown().test(posting)) {
           if (postings.size() == selection.size() || bytes >= selection.bytesMax()) {
             return postings.get(postings.size() - 1).index();

@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

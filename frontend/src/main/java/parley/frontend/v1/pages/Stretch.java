@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pages;
 
 import parley.frontend.replicas.PostQuery;
 
@@ -8,21 +8,25 @@ import parley.frontend.replicas.PostQuery;
  * @param kind the kind of tokens for the next page
  * @param asOf the index as of which the first page was read
  */
-record Stretch(ResumeToken kind, long cluster, long behind, long upTo, boolean oldest, long asOf) {
+public record Stretch(
+    ResumeToken kind, long cluster, long behind, long upTo, boolean oldest, long asOf) {
 
-  PostQuery query(PostQuery.Whose whose, PostQuery.Filter filter) {
+  /** Returns a query for the posts in this part. */
+  public PostQuery query(PostQuery.Whose whose, PostQuery.Filter filter) {
     return new PostQuery(whose, behind, upTo, oldest, filter);
   }
 
   /** Returns the same part, but at most this many indexes back from the first page. */
-  Stretch newest(long indexes) {
+  public Stretch newest(long indexes) {
     return new Stretch(kind, cluster, Math.max(behind, asOf - indexes), upTo, oldest, asOf);
   }
 
   /**
+   * Returns the token for the next page; empty if there is none.
+   *
    * @param next the next page begins before this index; 0 if there is none
    */
-  String token(long next) {
+  public String token(long next) {
     if (next == 0) {
       return "";
     }

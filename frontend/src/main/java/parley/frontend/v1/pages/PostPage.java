@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pages;
 
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import parley.proto.v1.Post;
  * Reads one page of posts. It often needs several answers of a replica, because posts are long, or
  * few of them match. Use it once, on the loop.
  */
-final class PostPage {
+public final class PostPage {
   private static final int FIRST_POSTS = 128;
 
   /** After this many answers, a filtered page ends early. The next page continues there. */
@@ -28,7 +28,7 @@ final class PostPage {
   }
 
   /** Takes the finished page. */
-  interface Receiver {
+  public interface Receiver {
     /**
      * @param posts newest first
      * @param next the index before which the next page continues; 0 if there are no older posts, or

@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pages;
 
 import static parley.log.PostingKind.BOOSTS;
 import static parley.log.PostingKind.BOOSTS_ENDED;
@@ -27,14 +27,14 @@ import parley.proto.v1.Reaction;
  * boosts, and the viewer's own reactions. One question to a replica serves all posts of a page.
  * Owned by the loop.
  */
-final class PostDetails {
+public final class PostDetails {
   /** The lists whose lengths are needed for each post. */
   private static final List<PostingKind> COUNTED =
       List.of(REPLIES, LIKES, LIKES_ENDED, BOOSTS, BOOSTS_ENDED);
 
   private final FrontendServices services;
 
-  PostDetails(FrontendServices services) {
+  public PostDetails(FrontendServices services) {
     this.services = services;
   }
 
@@ -43,7 +43,8 @@ final class PostDetails {
    *
    * @param then takes a function that adds the details to any of these posts
    */
-  void read(PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
+  public void read(
+      PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
     if (posts.isEmpty() || !services.hasConversations()) {
       then.accept(UnaryOperator.identity());
       return;

@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.pages;
 
 import java.util.function.Consumer;
 import parley.frontend.call.AccessControl;
@@ -15,11 +15,11 @@ import parley.frontend.replicas.Reader;
  * @param id the user's id, from 0; -1 for nobody
  * @param mayActAs whether the caller may act in the user's name, and so see bookmarks and mutes
  */
-record Viewer(String name, int id, boolean mayActAs) {
+public record Viewer(String name, int id, boolean mayActAs) {
   static final Viewer NOBODY = new Viewer("", -1, false);
 
   /** Refuses names that no user can have. An empty name stands for nobody. */
-  static void check(InputRules rules, String name) throws InvalidInput {
+  public static void check(InputRules rules, String name) throws InvalidInput {
     if (!name.isEmpty()) {
       rules.checkAsked("viewer", name);
     }
@@ -30,12 +30,12 @@ record Viewer(String name, int id, boolean mayActAs) {
   }
 
   /** Returns who reads for this viewer: the caller, without what the viewer has muted. */
-  Reader reader(PendingCall call) {
+  public Reader reader(PendingCall call) {
     return call.reader().withoutMutedBy(mayActAs ? name : "");
   }
 
   /** Continues with the user of this name, or with nobody if there is no such user. */
-  static void find(
+  public static void find(
       FrontendServices services, PendingCall call, String name, Consumer<Viewer> then) {
     if (name.isEmpty() || !services.hasConversations()) {
       then.accept(NOBODY);

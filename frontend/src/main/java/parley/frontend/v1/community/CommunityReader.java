@@ -1,0 +1,85 @@
+package parley.frontend.v1.community;
+
+import com.google.common.hash.Hashing;
+import com.google.protobuf.ByteString;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.Reader;
+import parley.log.Command;
+
+/**
+ * Reads the community from a replica, and finds the links that people send. It answers as of the
+ * newest index that this frontend has applied. Owned by the loop.
+ */
+public final class CommunityReader {
+  private final FrontendServices services;
+
+  public CommunityReader(FrontendServices services) {
+    this.services = services;
+  }
+
+  /**
+   * Returns what the log has of a link: a hash of its code and the cluster's identity. So all links
+   * end with a restore, and a withdrawn one never works again.
+   *
+   * @return empty for an empty code
+   */
+  public ByteString digest(String code) {
+    if (code.isEmpty()) {
+      return ByteString.EMPTY;
+    }
+    return ByteString.copyFrom(
+        Hashing.sha256()
+            .newHasher()
+            .putLong(services.timeline().cluster())
+            .putString(code, StandardCharsets.UTF_8)
+            .hash()
+            .asBytes());
+  }
+
+  /**
+   * Reads as much as the caller may know.
+   *
+   * @param code that of a link to look up; empty for none
+   */
+  void read(PendingCall call, String code, Consumer<CommunityView> then) {
+    read(call, call.reader(), code, then);
+  }
+
+  /** Does the same with all administrators, for a command. The caller must not see the answer. */
+  public void readAsHost(PendingCall call, String code, Consumer<CommunityView> then) {
+    read(call, Reader.HOST, code, then);
+  }
+
+  private void read(PendingCall call, Reader reader, String code, Consumer<CommunityView> then) {
+    services
+        .replicas()
+        .as(reader)
+        .community(digest(code), services.timeline().appliedIndex(), call.callback(then));
+  }
+
+  /**
+   * Returns whether the link of the question works, and has this purpose.
+   *
+   * @param user the user who wants a new password; empty for a new member
+   */
+  public static boolean isLinkFor(String user, CommunityView view) {
+    return view.ofLink().filter(link -> link.forUser().equals(user)).isPresent();
+  }
+
+  /**
+   * Returns the administrators whom a command notifies.
+   *
+   * @param concerned a user who must not learn of the command; empty for none
+   */
+  public static List<String> toTell(CommunityView view, String concerned) {
+    return view.administrators().stream()
+        .filter(name -> !name.equals(concerned))
+        .limit(Command.Report.TOLD_MAX)
+        .toList();
+  }
+}

@@ -1,0 +1,126 @@
+package parley.frontend.v1.steps;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
+import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.PublicProfile;
+import parley.log.Command;
+import parley.log.EntryCodec;
+
+/**
+ * Begins and ends relations between two users: follows, mutes and blocks. For a blocked user, the
+ * other one does not exist. Owned by the loop.
+ */
+public final class Relations {
+  private final FrontendServices services;
+  private final ReadBarrier readings;
+
+  public Relations(FrontendServices services, ReadBarrier readings) {
+    this.services = services;
+    this.readings = readings;
+  }
+
+  /**
+   * Refuses names that are invalid or the same.
+   *
+   * @param verb what users can't do with themselves
+   */
+  public void check(NamedUser user, NamedUser other, String verb) throws InvalidInput {
+    services.rules().checkAsked(user.field(), user.name());
+    services.rules().checkAsked(other.field(), other.name());
+    if (user.name().equals(other.name())) {
+      throw new InvalidInput(
+          other.field(),
+          "%s and %s are both %s; users can't %s themselves"
+              .formatted(user.field(), other.field(), InputRules.shown(other.name()), verb));
+    }
+  }
+
+  /**
+   * Begins or ends a relation. A repeated request changes nothing.
+   *
+   * @param response makes the response; takes whether something has changed
+   */
+  public <R> void change(
+      UnaryCall<?, R> call,
+      Command command,
+      NamedUser user,
+      NamedUser other,
+      Function<Boolean, R> response) {
+    boolean mutes = command instanceof Command.Mute mute && !mute.off();
+    Runnable submit = () -> submit(call, command, user, other, response);
+    if ((mutes || command instanceof Command.Follow) && services.full().getAsBoolean()) {
+      call.fail(FrontendServices.NO_ROOM);
+    } else if (mutes) {
+      whenKnown(call, user, other, submit);
+    } else {
+      submit.run();
+    }
+  }
+
+  private <R> void submit(
+      UnaryCall<?, R> call,
+      Command command,
+      NamedUser user,
+      NamedUser other,
+      Function<Boolean, R> response) {
+    services.submit(
+        call,
+        List.of(command),
+        (done, outcome, index) -> {
+          switch (outcome) {
+            case DONE -> call.reply(response.apply(true));
+            case ALREADY_FOLLOWING -> call.reply(response.apply(false));
+            case NOT_FOLLOWING ->
+                whenKnown(call, user, other, () -> call.reply(response.apply(false)));
+            case INVALID_USER -> readings.whenExisting(call, user, () -> refuse(call, user, other));
+            case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
+            default -> CallError.unexpected(outcome).end(call);
+          }
+        });
+  }
+
+  /** Tells why the log has refused the other user. Only a user who blocks learns of the block. */
+  private void refuse(PendingCall call, NamedUser user, NamedUser other) {
+    find(
+        call,
+        user,
+        other,
+        found -> {
+          boolean isBlocked = found.stream().anyMatch(PublicProfile::blockedByViewer);
+          (isBlocked ? CallError.blocked(other) : CallError.noUser(other)).end(call);
+        });
+  }
+
+  /** Continues if the other user exists for this one. The log's outcomes ignore most blocks. */
+  private void whenKnown(PendingCall call, NamedUser user, NamedUser other, Runnable then) {
+    if (!services.knows(EntryCodec.COMMUNITY_FORMAT)) {
+      then.run();
+      return;
+    }
+    Consumer<List<PublicProfile>> answer =
+        found -> {
+          if (found.isEmpty()) {
+            readings.whenAdmitted(call, user, account -> CallError.noUser(other).end(call));
+          } else {
+            then.run();
+          }
+        };
+    readings.whenCurrent(call, () -> find(call, user, other, answer));
+  }
+
+  /** Reads the other user as this one sees them; none if there is no such user. */
+  private void find(
+      PendingCall call, NamedUser user, NamedUser other, Consumer<List<PublicProfile>> then) {
+    long asOf = services.timeline().appliedIndex();
+    services
+        .replicas()
+        .as(call.readerAs(user.name()))
+        .profiles(List.of(other.name()), List.of(), user.name(), asOf, call.callback(then));
+  }
+}
