@@ -1,5 +1,6 @@
 package parley.timelineservice.state;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.LinkDigest;
 
 /** The social graph by names, as a whole. */
 public final class Graphs {
@@ -25,6 +27,27 @@ public final class Graphs {
     return IntStream.range(0, graph.users())
         .mapToObj(id -> List.of(graph.user(id), graph.account(id)))
         .toList();
+  }
+
+  /** Returns all that readers can learn of the community. */
+  public static List<Object> community(SocialGraph graph) {
+    Community community = graph.community();
+    List<Object> facts = new ArrayList<>();
+    facts.add(community.settings());
+    facts.add(community.reportsFor("", Integer.MAX_VALUE));
+    for (Invitations.Invitation invitation : community.invitations().working(0)) {
+      facts.add(invitation);
+      for (LinkDigest link : invitation.command().links()) {
+        facts.add(community.invitations().ofLink(link, 0).isPresent());
+      }
+    }
+    for (int id = 0; id < graph.users(); id++) {
+      String user = graph.name(id);
+      facts.add(
+          List.of(
+              user, community.status(user), community.blockedBy(user), community.blockersOf(user)));
+    }
+    return facts;
   }
 
   /** Whom the user follows, in the order of following. */
@@ -49,6 +72,9 @@ public final class Graphs {
         lists.get(follow.follower()).put(follow.followee(), i + 1L);
       } else if (command instanceof Command.Unfollow unfollow) {
         lists.get(unfollow.follower()).remove(unfollow.followee());
+      } else if (command instanceof Command.Block block && !block.off()) {
+        lists.get(block.name()).remove(block.blocked());
+        lists.get(block.blocked()).remove(block.name());
       } else if (command instanceof Command.RemoveUser remove) {
         lists.remove(remove.name());
         lists.values().forEach(followees -> followees.remove(remove.name()));

@@ -6,8 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.More;
 import parley.log.Picture;
@@ -34,7 +36,8 @@ public final class RandomEntries {
   public List<Entry> batch(StateMachine timeline) {
     List<Entry> entries = new ArrayList<>();
     long[] next = new long[HOSTS + 1];
-    int size = random.nextInt(9);
+    RandomCommunity community = new RandomCommunity(random, timeline, this::postWithPicture);
+    int size = random.nextInt(12);
     for (int i = 0; i < size; i++) {
       int host = 1 + random.nextInt(HOSTS);
       long current = current(timeline, host);
@@ -52,10 +55,19 @@ public final class RandomEntries {
         case 1 -> sequence -= random.nextInt(5);
         default -> next[host]++;
       }
-      boolean authenticated = random.nextInt(4) > 0;
-      entries.add(new Entry(current, sequence, authenticated, command(timeline)));
+      entries.add(
+          random.nextInt(4) == 0
+              ? community.entry(current, sequence)
+              : entry(current, sequence, command(timeline)));
     }
     return entries;
+  }
+
+  private Entry entry(long producerId, long sequence, Command command) {
+    boolean authenticated = random.nextInt(4) > 0;
+    boolean isDeed = authenticated && Deed.isPossibleFor(command) && random.nextInt(4) == 0;
+    Deed deed = isDeed ? new Deed(Deed.host(1), 1, 2) : Deed.NONE;
+    return new Entry(producerId, sequence, authenticated, deed, command);
   }
 
   /**
@@ -81,7 +93,7 @@ public final class RandomEntries {
     if (random.nextInt(100) == 0) {
       return new Command.RemoveUser("user" + random.nextInt(REMOVABLE_USERS));
     }
-    if (timeline.graph().users() < USERS / 2 && random.nextInt(3) == 0) {
+    if (ownUsers(timeline.graph()) < USERS / 2 && random.nextInt(3) == 0) {
       return new Command.CreateUser(user());
     }
     return switch (random.nextInt(23)) {
@@ -98,6 +110,12 @@ public final class RandomEntries {
       case 19, 20 -> new Command.RemovePicture(pictureUser(), recent((int) appliedIndex));
       default -> new Command.Post(user(), text(), 1, 2, true);
     };
+  }
+
+  private static long ownUsers(SocialGraph graph) {
+    return IntStream.range(0, USERS)
+        .filter(user -> graph.idEver("user" + user) != SocialGraph.UNKNOWN)
+        .count();
   }
 
   /** Mostly an index that nobody has removed yet. */
@@ -125,9 +143,7 @@ public final class RandomEntries {
   /** By few users, so that each picture is shown, hidden and added again. */
   private Command pictureCommand(int appliedIndex) {
     String name = pictureUser();
-    byte[] file = new byte[32];
-    Arrays.fill(file, (byte) (name.hashCode() + random.nextInt(2) * 50));
-    Picture picture = new Picture(0, ByteString.copyFrom(file), 640, 480, text(), 9);
+    Picture picture = picture(name);
     return switch (random.nextInt(5)) {
       case 0 -> new Command.AddPicture(name, picture, random.nextInt(appliedIndex + 3));
       case 1 ->
@@ -136,6 +152,17 @@ public final class RandomEntries {
       case 2 -> new Command.SetProfile(name, new Command.Profile("", "", picture));
       default -> new Command.AddPicture(name, picture, 0);
     };
+  }
+
+  /** Returns one of two pictures that no other user has. */
+  private Picture picture(String user) {
+    ByteString file = ByteString.copyFromUtf8("%-32s".formatted(random.nextInt(2) + user));
+    return new Picture(0, file, 640, 480, text(), 9);
+  }
+
+  private Command.Post postWithPicture(String user) {
+    return new Command.Post(user, text(), 1, 2, true)
+        .with(More.NONE.withPictures(List.of(picture(user))));
   }
 
   private String pictureUser() {

@@ -188,6 +188,7 @@ class StateMachineTest extends TimelineTest {
     assertThat(again.stateHash()).isEqualTo(timeline.stateHash());
     assertThat(Graphs.users(again.graph())).isEqualTo(Graphs.users(timeline.graph()));
     assertThat(Graphs.accounts(again.graph())).isEqualTo(Graphs.accounts(timeline.graph()));
+    assertThat(Graphs.community(again.graph())).isEqualTo(Graphs.community(timeline.graph()));
     for (String user : Graphs.users(timeline.graph())) {
       assertThat(Graphs.followees(again.graph(), user))
           .isEqualTo(Graphs.followees(timeline.graph(), user));

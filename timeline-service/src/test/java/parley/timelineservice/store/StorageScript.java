@@ -82,6 +82,7 @@ final class StorageScript {
       long stateHash,
       long appliedIndex,
       List<List<Record>> accounts,
+      List<Object> community,
       List<List<Long>> posts,
       List<AcceptedBatch> log) {
 
@@ -98,6 +99,7 @@ final class StorageScript {
           storage.timeline().stateHash(),
           storage.reads().appliedIndex(),
           Graphs.accounts(storage.reads().graph()),
+          Graphs.community(storage.reads().graph()),
           posts(storage.reads()),
           log);
     }
@@ -174,6 +176,7 @@ final class StorageScript {
         restarted.stateHash(),
         restarted.appliedIndex(),
         Graphs.accounts(restarted.graph()),
+        Graphs.community(restarted.graph()),
         posts.stream().map(List::copyOf).toList(),
         List.copyOf(log.values()));
   }

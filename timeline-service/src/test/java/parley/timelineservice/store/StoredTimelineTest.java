@@ -163,6 +163,8 @@ class StoredTimelineTest {
     assertThat(newcomer.stateHash()).isEqualTo(replica.timeline.stateHash());
     assertThat(Graphs.accounts(newcomer.graph()))
         .isEqualTo(Graphs.accounts(replica.timeline.graph()));
+    assertThat(Graphs.community(newcomer.graph()))
+        .isEqualTo(Graphs.community(replica.timeline.graph()));
   }
 
   private static void compareGraph(List<Entry> entries, SocialGraph graph) {

@@ -1,0 +1,43 @@
+package parley.timelineservice.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import parley.timelineservice.traces.BrokenCore;
+import parley.timelineservice.traces.Mutation;
+
+/** All replicas have the community that the design describes, and the runs notice if they don't. */
+class CommunityRandomTest {
+
+  @Test
+  void replicasAgreeWithADumbReadingOfTheDesign() {
+    CommunityRuns runs = new CommunityRuns();
+    assertThat(runs.get()).isEmpty();
+    assertThat(runs.seen)
+        .contains("CreateUser NOT_INVITED", "CreateUser USER_EXISTS", "RemoveUser DONE")
+        .contains("SetCommunity DONE", "SetCommunity OUT_OF_SEQUENCE", "SetStanding DONE")
+        .contains("AddLinks DONE", "AddLinks ALREADY_POSTED", "RemoveLinks DONE")
+        .contains("SetPassword NOT_INVITED", "Block DONE", "Report DONE", "CloseReport DONE");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a link is not counted | a link works | Invitations.java | link.used++; | ''
+          an index is dropped too early | after a restart | CommandChanges.java \
+            | return invitation.isPresent() \
+            | if (invitation.isPresent()) return join(List.of(inForce()), ended(index)); return false
+          blocks hold one way | is hidden | Visibility.java \
+            | && !blockers.contains(user); | ;
+          """)
+  void brokenVariantIsNoticed(String what, String check, String source, String from, String to)
+      throws Exception {
+    Mutation mutation = new Mutation("", what, List.of(new Mutation.Change(source, from, to)));
+    assertThat(new BrokenCore(mutation).run(CommunityRuns.class)).asString().contains(check);
+  }
+}
