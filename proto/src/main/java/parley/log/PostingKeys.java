@@ -59,7 +59,7 @@ public final class PostingKeys {
     return Picture.shownBy(command).stream().map(Picture::file).mapToLong(PostingKind::picture);
   }
 
-  /** Returns the users that an entry notifies, without the user who has sent it. */
+  /** Returns the users that an entry notifies, without its sender and a reported user. */
   public static List<String> noticed(Entry entry) {
     List<String> moderated = moderated(entry);
     return moderated.isEmpty() ? noticed(entry.command()) : moderated;

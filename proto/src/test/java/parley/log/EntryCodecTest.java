@@ -51,6 +51,7 @@ class EntryCodecTest {
 
   private static final Picture BLURRED = blurred("höi", "LEHV6nWB2yk8");
 
+  /** Up to format 4. {@link CommunityEntriesTest} has those of format 5. */
   private static final List<Entry> ALL_KINDS =
       Stream.concat(
               FORMER_KINDS.stream(),
@@ -128,9 +129,15 @@ class EntryCodecTest {
   /** Hosts compare logs, and those of the release before have to come to the same bytes. */
   @Test
   void formerKindsHaveTheSameBytesForEver() throws GeneralSecurityException {
-    byte[] digest = MessageDigest.getInstance("SHA-256").digest(EntryCodec.encode(FORMER_KINDS));
-    assertThat(HexFormat.of().formatHex(digest))
+    assertThat(sha256(FORMER_KINDS))
         .isEqualTo("3aad73a5a0ba5ca51b8b544b6f5d77368f79ace16bb682bb8679fe75363ec935");
+    assertThat(sha256(ALL_KINDS))
+        .isEqualTo("e92e7922b02f38e134e8010f143130334c7e3e93645a171406fc5afee4f1ec9c");
+  }
+
+  private static String sha256(List<Entry> entries) throws GeneralSecurityException {
+    byte[] digest = MessageDigest.getInstance("SHA-256").digest(EntryCodec.encode(entries));
+    return HexFormat.of().formatHex(digest);
   }
 
   @Test

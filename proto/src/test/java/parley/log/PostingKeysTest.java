@@ -96,6 +96,36 @@ class PostingKeysTest {
   }
 
   @Test
+  void aDeedIsListedAndTheAuthorOfARemovedPostIsTold() {
+    long deeds = PostingKind.DEEDS.key(PostingKind.EVERYBODY);
+    assertThat(byAlice(new Command.CloseReport(7))).containsExactly(deeds);
+    assertThat(byAlice(new Command.RemovePost("alice", 7))).containsExactly(deeds);
+    assertThat(byAlice(new Command.RemovePost("bob", 7)))
+        .containsExactly(deeds, PostingKind.NOTICES.key(1));
+    assertThat(byAlice(post("alice", "Hear", More.NONE)))
+        .containsExactly(PostingKind.POSTS.key(0), deeds);
+    assertThat(of(new Command.RemovePost("bob", 7))).isEmpty();
+  }
+
+  private static long[] byAlice(Command command) {
+    return PostingKeys.of(new Entry(1, 1, true, new Deed("alice", 2), command), USERS::indexOf);
+  }
+
+  @Test
+  void administratorsAreToldOfSignUpsAndOfReportsBetweenOthers() {
+    List<String> told = List.of("alice", "alice", "nobody");
+    assertThat(
+            of(new Command.CreateUser("bob", Command.Profile.EMPTY, "", ByteString.EMPTY, told, 0)))
+        .containsExactly(PostingKind.NOTICES.key(0));
+    Picture cat = new Picture(0, ByteString.copyFrom(new byte[32]), 640, 480, "a cat", 9);
+    Command.Post post = post("bob", "look", More.NONE.withPictures(List.of(cat)));
+    ByteString copy = Command.Report.copyOf(List.of(post, post));
+    assertThat(of(new Command.Report("carol", "bob", List.of(7L, 8L), "", copy, USERS, 0)))
+        .containsExactly(PostingKind.picture(cat.file()), PostingKind.NOTICES.key(0));
+    assertThat(of(new Command.Block("carol", "bob", false))).isEmpty();
+  }
+
+  @Test
   void aKeyTellsItsKindAndItsId() {
     assertThat(Stream.of(PostingKind.values()).map(kind -> PostingKind.of(kind.key(-1L))))
         .containsExactly(PostingKind.values());

@@ -43,8 +43,8 @@ import picocli.CommandLine.Parameters;
       "posts(), posts('alice') and timeline('bob') show posts by index (idx): all, alice's, and"
           + " those of all whom bob follows; timeline() everything that took effect, follows() who"
           + " follows whom, profiles() what users tell of themselves and how far they have read,"
-          + " and tokens() where they are signed in. The tables users, clients, log and slots are"
-          + " the replica's own.",
+          + " tokens() where they are signed in, and deeds() what administrators and hosts did."
+          + " The tables users, clients, log and slots are the replica's own.",
       "",
       "Exit status: 0 done, 1 failed, 2 wrong usage.",
       "Example:",

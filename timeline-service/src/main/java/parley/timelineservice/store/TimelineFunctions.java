@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import org.h2.tools.SimpleResultSet;
 import org.h2.tools.SimpleRowSource;
 import parley.log.Command;
+import parley.log.Deed;
+import parley.log.Entry;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.store.tables.StoredRows;
 
@@ -54,7 +56,6 @@ public final class TimelineFunctions {
    * created_at.
    */
   public static ResultSet timeline(Connection connection) throws SQLException {
-
     SimpleResultSet rows =
         new SimpleResultSet(StoredRows.commands(connection, TimelineFunctions::commandRow));
     addColumn(rows, "IDX", Types.BIGINT, 19);
@@ -64,6 +65,23 @@ public final class TimelineFunctions {
     addColumn(rows, "OTHER", Types.VARCHAR, TEXT_LENGTH_MAX);
     addColumn(rows, "TEXT", Types.VARCHAR, TEXT_LENGTH_MAX);
     addColumn(rows, "POSTED_AT", Types.TIMESTAMP_WITH_TIMEZONE, 35);
+    addColumn(rows, "CREATED_AT", Types.TIMESTAMP_WITH_TIMEZONE, 35);
+    return rows;
+  }
+
+  /**
+   * Returns what administrators and hosts did: idx, sent_by, rule, then kind, name and other as in
+   * {@link #timeline(Connection)}, and created_at by the cluster's clock.
+   */
+  public static ResultSet deeds(Connection connection) throws SQLException {
+    SimpleResultSet rows =
+        new SimpleResultSet(StoredRows.commands(connection, TimelineFunctions::deedRow));
+    addColumn(rows, "IDX", Types.BIGINT, 19);
+    addColumn(rows, "SENT_BY", Types.VARCHAR, TEXT_LENGTH_MAX);
+    addColumn(rows, "RULE", Types.INTEGER, 10);
+    addColumn(rows, "KIND", Types.VARCHAR, TEXT_LENGTH_MAX);
+    addColumn(rows, "NAME", Types.VARCHAR, TEXT_LENGTH_MAX);
+    addColumn(rows, "OTHER", Types.VARCHAR, TEXT_LENGTH_MAX);
     addColumn(rows, "CREATED_AT", Types.TIMESTAMP_WITH_TIMEZONE, 35);
     return rows;
   }
@@ -148,40 +166,73 @@ public final class TimelineFunctions {
     rows.addColumn(name, type, precision, 0);
   }
 
-  private static Object[] postRow(long index, long slot, Command command) {
-    return command instanceof Command.Post post
+  private static Object[] postRow(long index, long slot, Entry entry) {
+    return entry.command() instanceof Command.Post post
         ? new Object[] {index, slot, post.author(), post.text(), time(post), came(post.timeMs())}
         : null;
   }
 
-  private static Object[] commandRow(long index, long slot, Command command) {
+  private static Object[] commandRow(long index, long slot, Entry entry) {
+    Command command = entry.command();
+    return command instanceof Command.Post post
+        ? new Object[] {
+          index, slot, kind(post), post.author(), null, post.text(), time(post), came(post.timeMs())
+        }
+        : new Object[] {
+          index, slot, kind(command), name(command), other(command), null, null, null
+        };
+  }
 
-    String kind =
-        command.getClass().getSimpleName().replaceAll("(?=\\B[A-Z])", " ").toLowerCase(Locale.ROOT);
-    List<String> users = command.users();
-    String other = users.size() > 1 ? users.get(1) : null;
+  private static Object[] deedRow(long index, long slot, Entry entry) {
+    Deed deed = entry.deed();
+    Command command = entry.command();
+    Integer rule = deed.rule() == 0 ? null : deed.rule();
+    return deed.isNone()
+        ? null
+        : new Object[] {
+          index, deed.by(), rule, kind(command), name(command), other(command), came(deed.timeMs())
+        };
+  }
+
+  private static String kind(Command command) {
+    return command instanceof Command.Block block && block.off()
+        ? "unblock"
+        : lowerCase(command.getClass().getSimpleName().replaceAll("(?=\\B[A-Z])", " "));
+  }
+
+  /** Returns null if the command has no user. */
+  private static String name(Command command) {
+    return command.users().isEmpty() ? null : command.user();
+  }
+
+  /** Returns the second user, or what else the command is about; null if there is nothing. */
+  private static String other(Command command) {
     if (command instanceof Command.RemovePost remove) {
-      other = Long.toString(remove.index());
+      return Long.toString(remove.index());
     } else if (command instanceof Command.AddPicture add) {
-      other = add.picture().name();
+      return add.picture().name();
     } else if (command instanceof Command.RemovePicture remove) {
-      other = Long.toString(remove.index());
+      return Long.toString(remove.index());
     } else if (command instanceof Command.MarkRead read) {
-      other = Long.toString(read.index());
+      return Long.toString(read.index());
     } else if (command instanceof Command.SetStanding set) {
-      other = set.standing().name().toLowerCase(Locale.ROOT);
+      return lowerCase(set.standing().name());
+    } else if (command instanceof Command.SetCommunity set) {
+      String readers = set.settings().closed() ? "closed" : "open";
+      return readers + ", " + lowerCase(set.settings().joiners().name());
+    } else if (command instanceof Command.AddLinks add) {
+      return add.forUser().isEmpty() ? null : add.forUser();
+    } else if (command instanceof Command.RemoveLinks remove) {
+      return Long.toString(remove.index());
+    } else if (command instanceof Command.CloseReport close) {
+      return Long.toString(close.index());
     }
-    boolean isPost = command instanceof Command.Post;
-    return new Object[] {
-      index,
-      slot,
-      kind,
-      users.isEmpty() ? null : users.get(0),
-      other,
-      isPost ? ((Command.Post) command).text() : null,
-      isPost ? time((Command.Post) command) : null,
-      isPost ? came(((Command.Post) command).timeMs()) : null
-    };
+    List<String> users = command.users();
+    return users.size() > 1 ? users.get(1) : null;
+  }
+
+  private static String lowerCase(String words) {
+    return words.toLowerCase(Locale.ROOT);
   }
 
   /** Returns null if the author sent no time. */

@@ -38,6 +38,9 @@ import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
 import parley.proto.store.StatusUpdate;
 import parley.timelineservice.paxos.DurableState;
+import parley.timelineservice.rpc.MemoryTimeline;
+import parley.timelineservice.state.ClosedCommunity;
+import parley.timelineservice.state.Graphs;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.tables.DatabaseFile;
@@ -105,7 +108,7 @@ class BackupMainTest {
     CommandRun recovered = onHost(1, "recover", file.toString(), "--yes");
     assertThat(recovered.err()).isEmpty();
     assertThat(recovered.out())
-        .contains("1 user and 2 posts, up to index 3", "The last 1 of 3 slots");
+        .contains("1 user and 2 posts, up to index 3; open to everybody", "The last 1 of 3 slots");
     CommandRun restored = onHost(2, "restore", file.toString());
     assertThat(restored.err()).isEmpty();
 
@@ -117,6 +120,20 @@ class BackupMainTest {
     assertThat(one.voter()).isFalse();
     assertThat(one.founders()).isEmpty();
     assertThat(data.resolve("host1/timeline.before-1")).isNotEmptyDirectory();
+  }
+
+  @Test
+  void closedCommunityIsRestoredAsItWas() {
+    TestLog.write(timeline(1), ClosedCommunity.batches());
+    onHost(1, "recover", file.toString(), "--yes");
+    assertThat(onHost(2, "restore", file.toString()).out())
+        .contains("; closed, 5 members, 1 suspended");
+    MemoryTimeline before = new MemoryTimeline();
+    ClosedCommunity.batches().forEach(before::apply);
+    try (ReplicaStorage restored = ReplicaStorage.open(timeline(2), () -> 0)) {
+      assertThat(Graphs.community(restored.reads().graph()))
+          .isEqualTo(Graphs.community(before.reads().graph()));
+    }
   }
 
   @Test

@@ -137,7 +137,8 @@ final class CommunityRuns implements Supplier<String> {
       Community.Status status = community.status(name);
       Account account = graph.account(graph.id(name));
       Visibility visibility = Visibility.of(graph, name, "", 0);
-      boolean isOut = Stream.of(Standing.WAITING, Standing.SUSPENDED).anyMatch(user.standing::equals);
+      boolean isOut =
+          Stream.of(Standing.WAITING, Standing.SUSPENDED).anyMatch(user.standing::equals);
       requireSame("standing", status.standing(), user.standing);
       requireSame("rule", isOut ? status.rule() : 0, user.rule);
       requireSame("signed in", !account.tokens().isEmpty(), user.isSignedIn);

@@ -40,10 +40,6 @@ final class RandomCommunity {
     community = timeline.graph().community();
   }
 
-  static ByteString link(int number) {
-    return ByteString.copyFromUtf8("%32d".formatted(number));
-  }
-
   Entry entry(long producerId, long sequence) {
     Command command = command();
     boolean needsNoProof =
@@ -136,7 +132,7 @@ final class RandomCommunity {
   }
 
   private ByteString link() {
-    return link(random.nextInt(LINKS));
+    return ClosedCommunity.link(1 + random.nextInt(LINKS));
   }
 
   private String password() {

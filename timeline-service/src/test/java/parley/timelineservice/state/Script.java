@@ -3,6 +3,7 @@ package parley.timelineservice.state;
 import java.util.ArrayList;
 import java.util.List;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 
 /** Writes down the entries of a test, counting each producer's commands from 1 as it goes. */
@@ -55,6 +56,12 @@ public final class Script {
 
   public Script add(Command command) {
     entries.add(new Entry(producerId, next++, command));
+    return this;
+  }
+
+  /** Adds a command whose sender is authenticated. */
+  public Script add(Deed deed, Command command) {
+    entries.add(new Entry(producerId, next++, true, deed, command));
     return this;
   }
 

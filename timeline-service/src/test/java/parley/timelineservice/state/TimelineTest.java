@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.Outcome;
 
@@ -38,10 +39,15 @@ abstract class TimelineTest {
 
   final AppliedSlot expect(
       Outcome outcome, long producerId, boolean authenticated, Command... commands) {
+    return expect(outcome, producerId, authenticated, Deed.NONE, commands);
+  }
+
+  final AppliedSlot expect(
+      Outcome outcome, long producerId, boolean authenticated, Deed deed, Command... commands) {
     List<Entry> entries = new ArrayList<>();
     long next = timeline.nextSequence(producerId);
     for (Command command : commands) {
-      entries.add(new Entry(producerId, next++, authenticated, command));
+      entries.add(new Entry(producerId, next++, authenticated, deed, command));
     }
     AppliedSlot applied = apply(entries);
     for (int i = 0; i < commands.length; i++) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.timelineservice.paxos.Batch;
@@ -71,22 +72,27 @@ public final class TestReplica implements AutoCloseable {
 
   /** The same for the next commands of one producer, which tests need not name. */
   public AppliedSlot commit(Command... commands) {
-    return commit(false, commands);
+    return commit(false, Deed.NONE, commands);
   }
 
   /** The same, of users who have shown who they are. */
   public AppliedSlot commitProven(Command... commands) {
-    return commit(true, commands);
+    return commit(Deed.NONE, commands);
   }
 
-  private AppliedSlot commit(boolean authenticated, Command... commands) {
+  /** The same, of an administrator or a host. */
+  public AppliedSlot commit(Deed deed, Command... commands) {
+    return commit(true, deed, commands);
+  }
+
+  private AppliedSlot commit(boolean authenticated, Deed deed, Command... commands) {
     if (!timeline.knows(PRODUCER)) {
       commit(Script.register(PRODUCER, 1, 0));
     }
     List<Entry> entries = new ArrayList<>();
     long next = timeline.nextSequence(PRODUCER);
     for (Command command : commands) {
-      entries.add(new Entry(PRODUCER, next++, authenticated, command));
+      entries.add(new Entry(PRODUCER, next++, authenticated, deed, command));
     }
     return commit(entries);
   }

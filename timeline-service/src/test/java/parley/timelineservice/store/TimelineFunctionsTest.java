@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Picture;
+import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.store.tables.DatabaseFile;
 
@@ -130,6 +131,34 @@ class TimelineFunctionsTest {
             "set profile|ann|null|null",
             "remove picture|ann|15|null",
             "set password|ann|null|null");
+  }
+
+  @Test
+  void deedsTellWhoSentThemAndWhy(@TempDir Path folder) throws SQLException {
+    try (TestReplica replica = new TestReplica(folder, 5)) {
+      ClosedCommunity.batches().forEach(replica::commit);
+      replica.commitProven(new Command.Block("cy", "bob", true));
+      replica.commit(
+          ClosedCommunity.ANN,
+          new Command.CloseReport(15),
+          new Command.RemoveLinks(8),
+          new Command.AddLinks(List.of(ClosedCommunity.link(3)), "bob", 1, 0));
+      replica.write();
+    }
+    assertThat(query(folder, "SELECT idx, sent_by, rule, kind, name, other FROM deeds()"))
+        .containsExactly(
+            "6|(host 2)|null|set standing|ann|administrator",
+            "7|ann|2|set community|null|closed, approved",
+            "8|ann|2|add links|null|null",
+            "11|ann|2|set standing|sue|suspended",
+            "17|ann|2|close report|null|15",
+            "18|ann|2|remove links|null|8",
+            "19|ann|2|add links|null|bob");
+    assertThat(query(folder, "SELECT DISTINCT created_at FROM deeds()"))
+        .containsExactly("1970-01-01 00:00:00.005+00");
+    assertThat(
+            query(folder, "SELECT kind, name, other FROM timeline() WHERE idx BETWEEN 14 AND 17"))
+        .containsExactly("block|cy|bob", "report|cy|bob", "unblock|cy|bob", "close report|null|15");
   }
 
   /** As people see it who open it now. */

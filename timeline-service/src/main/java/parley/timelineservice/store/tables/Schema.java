@@ -86,8 +86,8 @@ final class Schema {
   };
 
   /**
-   * Tables that were added without a new format, because older releases work without them. Data
-   * folders of those releases lack them.
+   * Tables and functions that were added without a new format, because older releases work without
+   * them. Data folders of those releases lack them.
    */
   private static final String[] LATER_TABLES = {
     // The keys of the newest reactions, by the indexes at which they began.
@@ -111,6 +111,8 @@ final class Schema {
     CREATE TABLE IF NOT EXISTS notifications(id INT PRIMARY KEY, read_idx BIGINT NOT NULL,
       cleared_idx BIGINT NOT NULL)
     """,
+    // The database of an older release opens with a function whose method is missing.
+    alias("deeds"),
   };
 
   private Schema() {}
@@ -145,6 +147,6 @@ final class Schema {
   }
 
   private static String alias(String function) {
-    return "CREATE ALIAS %s FOR '%s.%s'".formatted(function, FUNCTIONS, function);
+    return "CREATE ALIAS IF NOT EXISTS %s FOR '%s.%s'".formatted(function, FUNCTIONS, function);
   }
 }

@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.Stream;
 import org.h2.tools.SimpleRowSource;
-import parley.log.Command;
+import parley.log.Entry;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Change;
 
@@ -47,9 +47,9 @@ public final class StoredRows {
     return new Follows(connection);
   }
 
-  /** Makes a row of a command, or returns null to leave it out. */
+  /** Makes a row of an entry, or returns null to leave it out. */
   public interface Row {
-    Object[] of(long index, long slot, Command command);
+    Object[] of(long index, long slot, Entry entry);
   }
 
   /** Begins to read the log, whose batches are in this file. */
@@ -136,9 +136,7 @@ public final class StoredRows {
       }
       EntryCursor.IndexedEntry indexed = cursor.next();
       Object[] shown =
-          indexed == null
-              ? null
-              : row.of(indexed.index(), indexed.slot(), indexed.entry().command());
+          indexed == null ? null : row.of(indexed.index(), indexed.slot(), indexed.entry());
       if (shown != null) {
         rows.add(shown);
       }

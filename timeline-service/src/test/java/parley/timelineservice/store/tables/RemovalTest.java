@@ -30,6 +30,7 @@ import parley.log.Command;
 import parley.log.More;
 import parley.log.Picture;
 import parley.timelineservice.state.Account;
+import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.PictureUse;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.SocialGraph;
@@ -239,6 +240,33 @@ class RemovalTest {
     assertThat(use(cat).isRemoved()).isTrue();
     assertThat(use(dog).isRemoved()).isTrue();
     assertThat(use(picture(3, ""))).isEqualTo(new PictureUse(false, false, 0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"closed", "ann", "bob"})
+  void reportKeepsAPostAndItsPictureUntilItIsClosedOrOneOfItsUsersLeaves(String end)
+      throws IOException {
+    Picture cat = picture(1, "a cat");
+    Command.Post post = post("ann", "rude").with(More.NONE.withPictures(List.of(cat)));
+    Set<String> gone = heardOfPictures();
+    replica.commit(new Command.AddPicture("ann", cat, 0), post);
+    replica.commit(ClosedCommunity.report("bob", post), new Command.RemovePost("ann", 4));
+    replica.store();
+    assertThat(gone).isEmpty();
+    restart();
+    assertThat(use(cat).isShown()).isTrue();
+    assertThat(log()).containsOnlyOnce("rude").contains("please look");
+
+    Set<String> goneLater = heardOfPictures();
+    replica.commit(
+        ClosedCommunity.HOST,
+        end.equals("closed") ? new Command.CloseReport(5) : new Command.RemoveUser(end));
+    replica.write();
+    soon().untilAsserted(() -> assertThat(goneLater).containsExactly(cat.name()));
+    for (String text : List.of("rude", "please look", "a cat")) {
+      soon().until(() -> !isAnywhereOnDisk(text));
+    }
+    assertThat(use(cat).isRemoved()).isTrue();
   }
 
   @Test

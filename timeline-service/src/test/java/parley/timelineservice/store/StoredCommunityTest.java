@@ -1,0 +1,114 @@
+package parley.timelineservice.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static parley.timelineservice.state.ClosedCommunity.ANN;
+import static parley.timelineservice.state.ClosedCommunity.REPORT;
+import static parley.timelineservice.state.ClosedCommunity.signUp;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.log.Command;
+import parley.log.PostingKind;
+import parley.log.Standing;
+import parley.timelineservice.state.ClosedCommunity;
+import parley.timelineservice.state.Graphs;
+import parley.timelineservice.state.TimelineReads.Lists;
+import parley.timelineservice.store.postings.PostingIndexTest;
+import parley.timelineservice.store.tables.DatabaseFile;
+
+/** A start finds the community as it was. */
+class StoredCommunityTest {
+
+  @TempDir Path folder;
+
+  private TestReplica open() {
+    return new TestReplica(folder, 2);
+  }
+
+  /** Returns the state, the deeds, and the notifications of ann. */
+  private static List<Object> contents(TestReplica replica) {
+    long[] keys = {PostingKind.DEEDS.key(PostingKind.EVERYBODY), PostingKind.NOTICES.key(0)};
+    Lists lists = new Lists(keys, 0, replica.reads.appliedIndex(), 100, true);
+    return List.of(
+        replica.timeline.stateHash(),
+        replica.reads.graph().bytes(),
+        Graphs.community(replica.reads.graph()),
+        PostingIndexTest.whenComplete(() -> replica.reads.lists(lists)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"crash", "stop", "lost posting index"})
+  void closedCommunityIsTheSameAfter(String event) throws IOException {
+    List<Object> before;
+    try (TestReplica replica = open()) {
+      ClosedCommunity.batches().forEach(replica::commit);
+      // The sign-ups of dan and wes stay in force without their texts.
+      replica.commitProven(new Command.RemoveUser("dan"), new Command.SetPassword("wes", "other"));
+      before = contents(replica);
+      if (!event.equals("crash")) {
+        replica.store();
+      }
+    }
+    if (event.equals("lost posting index")) {
+      deletePostingIndex();
+    }
+    try (TestReplica replica = open()) {
+      assertThat(replica.reads.graph().community().isClosed()).isTrue();
+      assertThat(contents(replica)).isEqualTo(before);
+      replica.commit(signUp("eve", 1), signUp("fay", 2), signUp("gus", 2));
+      assertThat(replica.reads.graph().community().users(Standing.WAITING))
+          .containsExactly("eve", "gus", "wes");
+    }
+  }
+
+  private void deletePostingIndex() throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "index.*")) {
+      for (Path file : files) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  @Test
+  void folderWithoutTheTableOpensAndCanBeClosed() throws SQLException {
+    open().close();
+    try (Connection connection = new DatabaseFile(folder).open()) {
+      connection.createStatement().execute("DROP TABLE community");
+      DatabaseFile.shutDown(connection);
+    }
+    try (TestReplica replica = open()) {
+      assertThat(replica.reads.graph().community().isClosed()).isFalse();
+      ClosedCommunity.batches().forEach(replica::commit);
+      replica.store();
+    }
+    try (TestReplica replica = open()) {
+      assertThat(replica.reads.graph().community().reportsFor("ann", 9)).containsExactly(REPORT);
+    }
+  }
+
+  @Test
+  void deedOutlastsItsTextAndDoesNotShowIt() {
+    try (TestReplica replica = open()) {
+      ClosedCommunity.batches().forEach(replica::commit);
+      long deed =
+          replica
+              .commit(ANN, new Command.SetProfile("bob", new Command.Profile("", "text")))
+              .lastIndex();
+      replica.commitProven(new Command.RemoveUser("bob"));
+      assertThat(replica.reads.commands(new TreeSet<>(Set.of(deed))))
+          .extracting(found -> found.entry().command())
+          .containsExactly(new Command.SetProfile("bob", new Command.Profile("", "\0\0\0\0")));
+    }
+  }
+}
