@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.log.WordMatcher;
 import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.BlockUserRequest;
 import parley.proto.v1.FollowUserRequest;
 import parley.proto.v1.GetUserRequest;
+import parley.proto.v1.ListBlockedRequest;
 import parley.proto.v1.ListFolloweesRequest;
 import parley.proto.v1.ListFollowersRequest;
 import parley.proto.v1.ListMutedRequest;
@@ -26,19 +28,27 @@ import parley.proto.v1.ListUsersRequest;
 import parley.proto.v1.MuteUserRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
+import parley.proto.v1.Standing;
+import parley.proto.v1.UnblockUserRequest;
 import parley.proto.v1.UnfollowUserRequest;
 import parley.proto.v1.UnmuteUserRequest;
 import parley.proto.v1.UpdateUserRequest;
 import parley.proto.v1.User;
 
-/** Finds and shows users, and lets one follow or mute another. */
+/** Finds and shows users, and lets one follow, mute or block another. */
 final class AccountEndpoints {
   private static final int PAGE_MAX = 80;
+
+  /** An open community lets users read who wait. But apps wait only as long as they get this. */
+  private static final Status WAITING =
+      Status.PERMISSION_DENIED.withDescription(
+          "An administrator will look at your request. You can read and post after that.");
 
   private AccountEndpoints() {}
 
   /**
    * Answers with the app's user. Apps call this to learn whose token they have, so check the token.
+   * After signing up, they call it again and again until an administrator has approved the user.
    */
   static CompletionStage<Response> self(AppRequest request) {
     return token(request).thenCompose(token -> own(request));
@@ -46,7 +56,13 @@ final class AccountEndpoints {
 
   private static CompletionStage<Response> own(AppRequest request) {
     return named(request, request.self())
-        .thenApply(user -> Response.json(request.entities().ownAccount(user)));
+        .thenApply(
+            user -> {
+              if (user.getStanding() == Standing.WAITING) {
+                throw WAITING.asRuntimeException();
+              }
+              return Response.json(request.entities().ownAccount(user));
+            });
   }
 
   /** Returns the token that the app has sent, without its secret. */
@@ -185,7 +201,24 @@ final class AccountEndpoints {
         (self, other) -> UnmuteUserRequest.newBuilder().setUser(self).setMuted(other).build());
   }
 
-  /** Changes the relation between the app's user and another one, and answers with the new one. */
+  static CompletionStage<Response> block(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getBlockUserMethod(),
+        (self, other) -> BlockUserRequest.newBuilder().setUser(self).setBlocked(other).build());
+  }
+
+  static CompletionStage<Response> unblock(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getUnblockUserMethod(),
+        (self, other) -> UnblockUserRequest.newBuilder().setUser(self).setBlocked(other).build());
+  }
+
+  /**
+   * Changes the relation between the app's user and another one, and answers with the new one. If
+   * both block each other, the other one is hidden after an unblock. There is no relation then.
+   */
   private static <Q> CompletionStage<Response> change(
       AppRequest request, MethodDescriptor<Q, ?> method, BiFunction<String, String, Q> change) {
     String self = request.self();
@@ -198,7 +231,13 @@ final class AccountEndpoints {
               }
               return request.call(method, change.apply(self, other.getName()));
             })
-        .thenCompose(done -> relationship(request));
+        .thenCompose(
+            done ->
+                request.users(
+                    BatchGetUsersRequest.newBuilder().addIds(request.id()).setViewer(self)))
+        .thenApply(
+            found -> found.isEmpty() ? User.newBuilder().setId(request.id()).build() : found.get(0))
+        .thenApply(other -> Response.json(Entities.relationship(other)));
   }
 
   static CompletionStage<Response> followees(AppRequest request) {
@@ -254,6 +293,23 @@ final class AccountEndpoints {
                 .call(
                     ParleyGrpc.getListMutedMethod(),
                     ListMutedRequest.newBuilder()
+                        .setUser(self)
+                        .setPageSize(size)
+                        .setPageToken(token)
+                        .build())
+                .thenApply(
+                    found -> new ForwardPage<>(found.getUsersList(), found.getNextPageToken())));
+  }
+
+  static CompletionStage<Response> blocked(AppRequest request) {
+    String self = request.self();
+    return list(
+        request,
+        (size, token) ->
+            request
+                .call(
+                    ParleyGrpc.getListBlockedMethod(),
+                    ListBlockedRequest.newBuilder()
                         .setUser(self)
                         .setPageSize(size)
                         .setPageToken(token)

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.rpc.ResourceInfo;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -24,6 +25,10 @@ import java.util.stream.Stream;
 import parley.frontend.web.Request;
 import parley.frontend.web.WebSettings;
 import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.Cluster;
+import parley.proto.v1.Community;
+import parley.proto.v1.GetClusterRequest;
+import parley.proto.v1.GetCommunityRequest;
 import parley.proto.v1.GetPostRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -98,14 +103,20 @@ record AppRequest(Request http, WebSettings settings, String user) {
 
   /** Returns whether the call failed because the token's user was removed. */
   boolean isFromNobody(Throwable notFound) {
+    return detail(notFound, ResourceInfo.class)
+        .filter(missing -> missing.getResourceName().equals(user))
+        .isPresent();
+  }
+
+  /** Returns a detail of an error of {@code parley.v1}. */
+  static <T extends Message> Optional<T> detail(Throwable why, Class<T> kind) {
     try {
-      for (Any detail : StatusProto.fromThrowable(notFound).getDetailsList()) {
-        if (detail.is(ResourceInfo.class)
-            && detail.unpack(ResourceInfo.class).getResourceName().equals(user)) {
-          return true;
+      for (Any detail : StatusProto.fromThrowable(why).getDetailsList()) {
+        if (detail.is(kind)) {
+          return Optional.of(detail.unpack(kind));
         }
       }
-      return false;
+      return Optional.empty();
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("this frontend's own errors cannot be read", e);
     }
@@ -246,6 +257,31 @@ record AppRequest(Request http, WebSettings settings, String user) {
     return http.call(method, question);
   }
 
+  /** Reads what the caller may know of the hosts, and of the numbers of users and posts. */
+  CompletionStage<Cluster> cluster() {
+    return call(ParleyGrpc.getGetClusterMethod(), GetClusterRequest.getDefaultInstance());
+  }
+
+  /** Reads what the caller may know of the community. */
+  CompletionStage<Community> community() {
+    return community("");
+  }
+
+  /**
+   * Does the same, and looks at a link.
+   *
+   * @param invitation the code of the link; empty for none
+   */
+  CompletionStage<Community> community(String invitation) {
+    return call(
+        ParleyGrpc.getGetCommunityMethod(),
+        GetCommunityRequest.newBuilder().setInvitation(invitation).build());
+  }
+
+  static boolean isClosed(Community community) {
+    return community.getReaders() == Community.Who.MEMBERS;
+  }
+
   /** Reads users, with all that apps show of them. Leaves out removed ones. */
   CompletionStage<List<User>> users(BatchGetUsersRequest.Builder which) {
     return call(ParleyGrpc.getBatchGetUsersMethod(), which.setWithLastPosts(true).build())
@@ -259,8 +295,13 @@ record AppRequest(Request http, WebSettings settings, String user) {
 
   /** Reads the same user as another one sees it. */
   CompletionStage<User> accountInPath(String viewer) {
-    return users(BatchGetUsersRequest.newBuilder().addIds(id()).setViewer(viewer))
-        .thenApply(found -> first(found, "no user has the id " + http.part("id")));
+    return account(id(), viewer);
+  }
+
+  /** Reads the user with an id, as another one sees it. */
+  CompletionStage<User> account(long id, String viewer) {
+    return users(BatchGetUsersRequest.newBuilder().addIds(id).setViewer(viewer))
+        .thenApply(found -> first(found, "no user has the id " + id));
   }
 
   /** Reads a post as the app's user sees it. The index may be that of a boost. */

@@ -2,13 +2,13 @@ package parley.frontend.mastodon;
 
 import static parley.frontend.mastodon.Json.object;
 
+import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
 import parley.proto.v1.Cluster;
-import parley.proto.v1.GetClusterRequest;
-import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Community;
 
 /** Tells programs that know only an address what this server is, and where its users are. */
 final class DiscoveryEndpoints {
@@ -38,22 +38,24 @@ final class DiscoveryEndpoints {
 
   static CompletionStage<Response> nodeInfo(AppRequest request) {
     return request
-        .call(ParleyGrpc.getGetClusterMethod(), GetClusterRequest.getDefaultInstance())
-        .thenApply(
-            cluster ->
-                Response.json(
-                    object(
-                        "version", "2.0",
-                        "software", object("name", "parley", "version", version(cluster)),
-                        "protocols", List.of(),
-                        "services", object("inbound", List.of(), "outbound", List.of()),
-                        "openRegistrations", false,
-                        "usage",
-                            object(
-                                "users", object("total", cluster.getUsers()),
-                                "localPosts", cluster.getPosts()),
-                        // Tells apps that do not know Parley to treat it like Mastodon.
-                        "metadata", object("upstream", object("name", "mastodon")))));
+        .community()
+        .thenCompose(
+            community -> request.cluster().thenApply(cluster -> nodeInfo(community, cluster)));
+  }
+
+  private static Response nodeInfo(Community community, Cluster cluster) {
+    JsonObject usage =
+        object("users", object("total", cluster.getUsers()), "localPosts", cluster.getPosts());
+    return Response.json(
+        object(
+            "version", "2.0",
+            "software", object("name", "parley", "version", version(cluster)),
+            "protocols", List.of(),
+            "services", object("inbound", List.of(), "outbound", List.of()),
+            "openRegistrations", InstanceEndpoints.takesSignUps(community),
+            "usage", usage,
+            // Tells apps that do not know Parley to treat it like Mastodon.
+            "metadata", object("upstream", object("name", "mastodon"))));
   }
 
   private static String version(Cluster cluster) {

@@ -22,6 +22,8 @@ import parley.proto.v1.Notification;
 import parley.proto.v1.Picture;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
+import parley.proto.v1.Report;
+import parley.proto.v1.Standing;
 import parley.proto.v1.User;
 
 /**
@@ -39,6 +41,11 @@ record Entities(String origin, Map<String, User> users) {
 
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ISO_LOCAL_DATE.withZone(ZoneOffset.UTC);
+
+  /** With these two permissions of Mastodon, apps offer the notifications for administrators. */
+  private static final int MANAGE_REPORTS = 0x10;
+
+  private static final int MANAGE_USERS = 0x400;
 
   private String address(Picture picture) {
     return origin + "/media/" + picture.getName();
@@ -91,32 +98,80 @@ record Entities(String origin, Map<String, User> users) {
     // Apps know by the end of this address that there is no header. They show something else then.
     String header = origin + "/headers/original/missing.png";
     return object(
-        "id", id(user.getId()),
-        "username", user.getName(),
-        "acct", user.getName(),
-        "display_name", user.getDisplayName(),
-        "note", Html.of(user.getAbout(), origin, Optional::of),
-        "url", url(user),
-        "uri", url(user),
-        "avatar", avatar,
-        "avatar_static", avatar,
-        "header", header,
-        "header_static", header,
-        "created_at", time(user.getCreateTime()),
-        "last_status_at", user.hasLastPostTime() ? date(user.getLastPostTime()) : null,
-        "followers_count", user.getFollowerCount(),
-        "following_count", user.getFolloweeCount(),
-        "statuses_count", user.getPostCount(),
-        "locked", false,
-        "bot", false,
-        "group", false,
-        "discoverable", true,
-        "indexable", true,
-        "noindex", false,
-        "hide_collections", false,
-        "fields", List.of(),
-        "emojis", List.of(),
-        "roles", List.of());
+        "id",
+        id(user.getId()),
+        "username",
+        user.getName(),
+        "acct",
+        user.getName(),
+        "display_name",
+        user.getDisplayName(),
+        "note",
+        Html.of(user.getAbout(), origin, Optional::of),
+        "url",
+        url(user),
+        "uri",
+        url(user),
+        "avatar",
+        avatar,
+        "avatar_static",
+        avatar,
+        "header",
+        header,
+        "header_static",
+        header,
+        "created_at",
+        time(user.getCreateTime()),
+        "last_status_at",
+        user.hasLastPostTime() ? date(user.getLastPostTime()) : null,
+        "followers_count",
+        user.getFollowerCount(),
+        "following_count",
+        user.getFolloweeCount(),
+        "statuses_count",
+        user.getPostCount(),
+        "locked",
+        false,
+        "bot",
+        false,
+        "group",
+        false,
+        "discoverable",
+        true,
+        "indexable",
+        true,
+        "noindex",
+        false,
+        "hide_collections",
+        false,
+        "fields",
+        List.of(),
+        "emojis",
+        List.of(),
+        "roles",
+        isAdministrator(user) ? List.of(role(user)) : List.of());
+  }
+
+  private static boolean isAdministrator(User user) {
+    return user.getStanding() == Standing.ADMINISTRATOR;
+  }
+
+  /**
+   * Converts a user's standing into a Role. In Mastodon, -99 is the role of users who have none.
+   */
+  private static JsonObject role(User user) {
+    boolean administers = isAdministrator(user);
+    return object(
+        "id",
+        administers ? "1" : "-99",
+        "name",
+        administers ? "Administrator" : "",
+        "permissions",
+        Integer.toString(administers ? MANAGE_REPORTS | MANAGE_USERS : 0),
+        "color",
+        "",
+        "highlighted",
+        administers);
   }
 
   /** Does the same for a user whom the app's user has muted. */
@@ -151,10 +206,7 @@ record Entities(String origin, Map<String, User> users) {
             true,
             "indexable",
             true));
-    // This is the role of users who have none.
-    account.add(
-        "role",
-        object("id", "-99", "name", "", "permissions", "0", "color", "", "highlighted", false));
+    account.add("role", role(user));
     return account;
   }
 
@@ -174,7 +226,7 @@ record Entities(String origin, Map<String, User> users) {
         "languages",
         null,
         "blocking",
-        false,
+        user.getBlockedByViewer(),
         "blocked_by",
         false,
         "muting",
@@ -363,17 +415,47 @@ record Entities(String origin, Map<String, User> users) {
         false);
   }
 
-  /** Converts notifications, and leaves out those whose users are unknown. */
-  JsonArray notifications(List<Notification> notifications) {
+  /** Converts a report into Mastodon's. Its category and its rules are part of its text. */
+  JsonObject report(Report report, User reported) {
+    return object(
+        "id",
+        id(report.getIndex()),
+        "action_taken",
+        false,
+        "action_taken_at",
+        null,
+        "category",
+        "other",
+        "comment",
+        report.getText(),
+        "forwarded",
+        false,
+        "created_at",
+        time(report.getCreateTime()),
+        "status_ids",
+        report.getPostsList().stream().map(post -> id(post.getIndex())).toList(),
+        "rule_ids",
+        null,
+        "target_account",
+        account(reported));
+  }
+
+  /**
+   * Converts notifications, and leaves out those whose users are unknown.
+   *
+   * @param reports by index. Any other report is shown without its text and its posts
+   */
+  JsonArray notifications(List<Notification> notifications, Map<Long, Report> reports) {
     return Json.array(
         notifications.stream()
             .filter(each -> users.containsKey(each.getUser()))
             .filter(each -> !each.hasPost() || isKnown(each.getPost()))
-            .map(this::notification)
+            .filter(each -> each.getAbout().isEmpty() || users.containsKey(each.getAbout()))
+            .map(each -> notification(each, reports))
             .toList());
   }
 
-  private JsonObject notification(Notification notification) {
+  private JsonObject notification(Notification notification, Map<Long, Report> reports) {
     JsonObject entity =
         object(
             "id", id(notification.getIndex()),
@@ -383,6 +465,13 @@ record Entities(String origin, Map<String, User> users) {
             "account", account(users.get(notification.getUser())));
     if (notification.hasPost()) {
       entity.add("status", status(notification.getPost()));
+    }
+    if (notification.getKind() == Notification.Kind.REPORTED) {
+      long index = notification.getIndex();
+      Report bare =
+          Report.newBuilder().setIndex(index).setCreateTime(notification.getTime()).build();
+      entity.add(
+          "report", report(reports.getOrDefault(index, bare), users.get(notification.getAbout())));
     }
     return entity;
   }

@@ -29,6 +29,9 @@ import parley.proto.v1.WatchHomeTimelineResponse;
  * public posts whenever the home timeline sends a message. It sends one at least every 5 s. A slow
  * client gets fewer such messages, and so fewer public posts, too. The home timeline also tells of
  * all deleted posts, and when there are new notifications, which this class reads.
+ *
+ * <p>Each read has the app's token. All streams of a connection end with its home timeline, and so
+ * when its user is out.
  */
 final class LiveTimelines {
   private static final String HOME = "user";
@@ -230,8 +233,8 @@ final class LiveTimelines {
       return;
     }
     readingNotifications = true;
-    Range range = Range.newBuilder().setAfter(knownNotification).build();
     long newest = newestNotification;
+    Range range = Range.newBuilder().setAfter(knownNotification).setBefore(newest + 1).build();
     NotificationEndpoints.read(request, range, NOTIFICATIONS_AT_ONCE)
         .thenCompose(found -> NotificationEndpoints.entities(request, found))
         .thenAccept(

@@ -14,40 +14,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
-import parley.frontend.pictures.PictureFile;
-import parley.frontend.pictures.PictureSize;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.frontend.web.Router;
 import parley.frontend.web.WebSettings;
-import parley.log.Picture;
-import parley.proto.v1.Cluster;
-import parley.proto.v1.GetClusterRequest;
-import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Reaction;
 
 /** Connects each path of Mastodon's client API with the method that answers it. */
 public final class MastodonApi {
-  /**
-   * Apps read the version first, to learn which calls they may make. Mastodon.py reads only its
-   * numbers.
-   */
-  private static final String VERSION = "4.2.0 (compatible; Parley)";
-
-  private static final String ABOUT = "Follow people, and read what they write.";
-
-  /**
-   * The most bytes that a usual character takes. So a post that an app counts as short enough is
-   * accepted.
-   */
-  private static final int CHARACTER_BYTES = 4;
-
-  /**
-   * HEIC and WebP are missing on purpose. Apps then convert such pictures themselves, or say at
-   * once that they cannot. Parley reads some WebP, but apps cannot know which.
-   */
-  private static final List<String> PICTURE_TYPES = List.of("image/jpeg", "image/png", "image/gif");
-
   private static final int PAGE_MAX = 40;
 
   private static final Pattern LINK = Pattern.compile("^\\s*https?://", Pattern.CASE_INSENSITIVE);
@@ -70,6 +44,9 @@ public final class MastodonApi {
           Status.Code.ALREADY_EXISTS,
           Status.Code.FAILED_PRECONDITION);
 
+  private static final Set<Status.Code> NOT_LET_IN =
+      Set.of(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED);
+
   private final Router router;
   private final LongSupplier clusterMs;
   private final WebSettings settings;
@@ -91,8 +68,9 @@ public final class MastodonApi {
   }
 
   private void addAll(OAuth oauth, NotificationEndpoints notificationEndpoints) {
-    add("GET /api/v1/instance", this::instance);
-    add("GET /api/v2/instance", this::instance2);
+    add("GET /api/v1/instance", InstanceEndpoints::first);
+    add("GET /api/v2/instance", InstanceEndpoints::second);
+    add("GET /api/v1/instance/rules", InstanceEndpoints::rules);
 
     add("GET /.well-known/nodeinfo", DiscoveryEndpoints::nodeInfos);
     add("GET /nodeinfo/2.0", DiscoveryEndpoints::nodeInfo);
@@ -107,6 +85,9 @@ public final class MastodonApi {
     add("POST /oauth/authorize", oauth::grant);
     add("POST /oauth/token", oauth::token);
     add("POST /oauth/revoke", oauth::revoke);
+
+    add("POST /api/v1/accounts", request -> SignUpEndpoints.create(request, oauth));
+    router.addForJson("GET /invite/{code}", http -> answer(http, SignUpEndpoints::invitation));
 
     MissingFeatures.addTo(this::add);
     add("GET /api/v1/preferences", request -> done(preferences()));
@@ -127,6 +108,10 @@ public final class MastodonApi {
     add("POST /api/v1/accounts/{id}/mute", AccountEndpoints::mute);
     add("POST /api/v1/accounts/{id}/unmute", AccountEndpoints::unmute);
     add("GET /api/v1/mutes", AccountEndpoints::muted);
+    add("POST /api/v1/accounts/{id}/block", AccountEndpoints::block);
+    add("POST /api/v1/accounts/{id}/unblock", AccountEndpoints::unblock);
+    add("GET /api/v1/blocks", AccountEndpoints::blocked);
+    add("POST /api/v1/reports", ReportEndpoints::create);
 
     add("GET /api/v1/timelines/home", StatusEndpoints::home);
     add("GET /api/v1/timelines/public", StatusEndpoints::everybodys);
@@ -207,8 +192,8 @@ public final class MastodonApi {
   }
 
   /**
-   * Converts an error for apps. They show its text only with status 422, and offer to sign in only
-   * with 401.
+   * Converts an error for apps. They show its text with status 422 or 403, and offer to sign in
+   * only with 401.
    */
   private Response refusal(AppRequest request, Throwable why) {
     Status status = Status.fromThrowable(why);
@@ -219,6 +204,12 @@ public final class MastodonApi {
     if (status.getCode() == Status.Code.NOT_FOUND && request.isFromNobody(why)) {
       return Response.refusal(
           Status.UNAUTHENTICATED.withDescription(status.getDescription()).asRuntimeException());
+    }
+    if (NOT_LET_IN.contains(status.getCode())) {
+      return Response.refusal(
+          status
+              .withDescription(AppRequest.sentence(status.getDescription()))
+              .asRuntimeException());
     }
     Response refusal = Response.refusal(why);
     return refusal.status() == 429 ? limited(refusal) : refusal;
@@ -270,122 +261,6 @@ public final class MastodonApi {
               found.add("hashtags", hashtags);
               return Response.json(found);
             });
-  }
-
-  private CompletionStage<Response> instance(AppRequest request) {
-    return request
-        .call(ParleyGrpc.getGetClusterMethod(), GetClusterRequest.getDefaultInstance())
-        .thenApply(cluster -> Response.json(instance(request.http().origin(), cluster)));
-  }
-
-  private JsonObject instance(String origin, Cluster cluster) {
-    return object(
-        "uri",
-        domain(origin),
-        "title",
-        "Parley",
-        "short_description",
-        ABOUT,
-        "description",
-        ABOUT,
-        "email",
-        "",
-        "version",
-        VERSION,
-        "urls",
-        object("streaming_api", streaming(origin)),
-        "stats",
-        object(
-            "user_count",
-            cluster.getUsers(),
-            "status_count",
-            cluster.getPosts(),
-            "domain_count",
-            1),
-        "thumbnail",
-        null,
-        "languages",
-        List.of("en"),
-        "registrations",
-        false,
-        "approval_required",
-        false,
-        "invites_enabled",
-        false,
-        "configuration",
-        configuration(origin),
-        "contact_account",
-        null,
-        "rules",
-        List.of());
-  }
-
-  private CompletionStage<Response> instance2(AppRequest request) {
-    String origin = request.http().origin();
-    return done(
-        object(
-            "domain", domain(origin),
-            "title", "Parley",
-            "version", VERSION,
-            "source_url", "",
-            "description", ABOUT,
-            "usage", object("users", object("active_month", 0)),
-            "thumbnail", object("url", origin + "/avatar.png"),
-            "languages", List.of("en"),
-            "configuration", configuration(origin),
-            "registrations", object("enabled", false, "approval_required", false, "message", null),
-            "contact", object("email", "", "account", null),
-            "rules", List.of()));
-  }
-
-  private JsonObject configuration(String origin) {
-    return object(
-        "urls", object("streaming", streaming(origin)),
-        "accounts",
-            object("max_featured_tags", 0, "max_pinned_statuses", 0, "max_profile_fields", 0),
-        "statuses",
-            object(
-                "max_characters",
-                settings.textBytesMax() / CHARACTER_BYTES,
-                "max_media_attachments",
-                Picture.EACH_MAX,
-                "characters_reserved_per_url",
-                23),
-        "media_attachments",
-            object(
-                "supported_mime_types",
-                PICTURE_TYPES,
-                "description_limit",
-                Picture.ABOUT_CHARS_MAX,
-                "image_size_limit",
-                PictureFile.BYTES_MAX,
-                "image_matrix_limit",
-                PictureSize.SENT_MAX,
-                "video_size_limit",
-                0,
-                "video_frame_rate_limit",
-                0,
-                "video_matrix_limit",
-                0),
-        "polls",
-            object(
-                "max_options", 0,
-                "max_characters_per_option", 0,
-                "min_expiration", 0,
-                "max_expiration", 0),
-        "translation", object("enabled", false));
-  }
-
-  private static String domain(String origin) {
-    return origin.replaceFirst("^https?://", "");
-  }
-
-  /**
-   * Returns the origin with the scheme of web sockets, which all apps expect, even those that use
-   * none.
-   */
-  private static String streaming(String origin) {
-    return origin.replaceFirst("^http", "ws");
   }
 
   private static JsonObject preferences() {

@@ -18,7 +18,6 @@ final class MissingFeatures {
       List.of(
           "/api/v1/accounts/familiar_followers",
           "/api/v1/announcements",
-          "/api/v1/blocks",
           "/api/v1/conversations",
           "/api/v1/custom_emojis",
           "/api/v1/domain_blocks",
@@ -29,7 +28,6 @@ final class MissingFeatures {
           "/api/v1/follow_requests",
           "/api/v1/followed_tags",
           "/api/v1/instance/peers",
-          "/api/v1/instance/rules",
           "/api/v1/lists",
           "/api/v1/scheduled_statuses",
           "/api/v1/trends/links",
@@ -43,26 +41,21 @@ final class MissingFeatures {
 
   private static final Map<String, String> CHANGES =
       Map.ofEntries(
-          Map.entry(
-              "/api/v1/accounts",
-              "Apps can't create accounts here. Sign up on this server's page."),
-          Map.entry(
-              "/api/v1/accounts/{id}/block",
-              "Everyone can read everything here, so nobody can be blocked. You can mute people."),
           Map.entry("/api/v1/accounts/{id}/endorse", "Profiles can't feature other people here."),
           Map.entry("/api/v1/accounts/{id}/note", "Parley can't keep notes about people."),
           Map.entry("/api/v1/accounts/{id}/pin", "Profiles can't feature other people here."),
           Map.entry(
               "/api/v1/accounts/{id}/remove_from_followers",
-              "Everyone can read everything here, so followers can't be removed."),
+              "Followers can't be removed here. You can block people."),
           Map.entry("/api/v1/domain_blocks", "This server shows no posts of other servers."),
+          Map.entry(
+              "/api/v1/emails/confirmations",
+              "Parley sends no e-mail. An administrator will look at your request."),
           Map.entry("/api/v1/featured_tags", "Profiles can't feature hashtags here."),
           Map.entry("/api/v1/filters", "Posts can't be filtered here. You can mute people."),
           Map.entry("/api/v2/filters", "Posts can't be filtered here. You can mute people."),
           Map.entry("/api/v1/lists", "Parley has no lists of people."),
           Map.entry("/api/v1/push/subscription", "Parley can't send push notifications."),
-          Map.entry(
-              "/api/v1/reports", "Posts can't be reported here. Tell those who run this server."),
           Map.entry(
               "/api/v1/statuses/{id}/mute",
               "Conversations can't be muted here. You can mute people."),
@@ -73,7 +66,6 @@ final class MissingFeatures {
 
   private static final Map<String, Function<AppRequest, CompletionStage<Response>>> OPPOSITES =
       Map.of(
-          "/api/v1/accounts/{id}/unblock", AccountEndpoints::relationship,
           "/api/v1/accounts/{id}/unendorse", AccountEndpoints::relationship,
           "/api/v1/accounts/{id}/unpin", AccountEndpoints::relationship,
           "/api/v1/statuses/{id}/unmute", StatusEndpoints::one,

@@ -5,6 +5,7 @@ import static parley.frontend.mastodon.Json.object;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -16,7 +17,9 @@ import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.MarkReadRequest;
 import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
 import parley.proto.v1.Range;
+import parley.proto.v1.Report;
 
 /** Lists a user's notifications, and stores how far the user has read. */
 final class NotificationEndpoints {
@@ -25,13 +28,16 @@ final class NotificationEndpoints {
   /** The limit of {@code parley.v1}, which stands for this many or more. */
   private static final int UNREAD_MAX = 100;
 
+  /** MODERATED is missing, because Mastodon's notifications need an account that has acted. */
   private static final List<Notification.Kind> KINDS =
       List.of(
           Notification.Kind.REPLY,
           Notification.Kind.MENTION,
           Notification.Kind.LIKED,
           Notification.Kind.BOOSTED,
-          Notification.Kind.FOLLOWED);
+          Notification.Kind.FOLLOWED,
+          Notification.Kind.WAITS,
+          Notification.Kind.REPORTED);
 
   private static final String HOME = "home";
   private static final String NOTIFICATIONS = "notifications";
@@ -106,32 +112,36 @@ final class NotificationEndpoints {
                 .setUser(request.self())
                 .setPageSize(limit)
                 .setRange(range)
-                .addAllKinds(kinds.equals(KINDS) ? List.of() : kinds)
+                .addAllKinds(kinds)
                 .build());
   }
 
   /** Converts notifications for apps. */
   static CompletionStage<JsonArray> entities(AppRequest request, ListNotificationsResponse found) {
     List<Notification> all = found.getNotificationsList();
+    Stream<String> users =
+        all.stream()
+            .flatMap(each -> Stream.of(each.getUser(), each.getAbout()))
+            .filter(name -> !name.isEmpty());
+    List<Post> posts =
+        all.stream().filter(Notification::hasPost).map(Notification::getPost).toList();
+    CompletionStage<Map<Long, Report>> reports =
+        all.stream().anyMatch(each -> each.getKind() == Notification.Kind.REPORTED)
+            ? ReportEndpoints.newest(request, PAGE_MAX)
+            : CompletableFuture.completedStage(Map.of());
     return request
-        .naming(
-            Stream.concat(
-                all.stream().map(Notification::getUser),
-                Entities.names(
-                    all.stream()
-                        .filter(Notification::hasPost)
-                        .map(Notification::getPost)
-                        .toList())))
-        .thenApply(entities -> entities.notifications(all));
+        .naming(Stream.concat(users, Entities.names(posts)))
+        .thenCombine(reports, (entities, byIndex) -> entities.notifications(all, byIndex));
   }
 
+  /** Counts by reading, because the count of {@code parley.v1} includes kinds that apps lack. */
   static CompletionStage<Response> countUnread(AppRequest request) {
     List<Notification.Kind> kinds = kinds(request);
     return newest(request)
         .thenCompose(
             newest ->
-                kinds.equals(KINDS)
-                    ? CompletableFuture.completedStage(newest.getUnread())
+                newest.getUnread() == 0
+                    ? CompletableFuture.completedStage(0)
                     : read(
                             request,
                             Range.newBuilder().setAfter(newest.getReadIndex()).build(),

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,7 +72,7 @@ final class OAuth {
       <html lang="en">
       <head>
         <meta charset="utf-8">
-        <title>Sign in to Parley</title>
+        <title>Sign in to %s</title>
         <meta name="viewport" content="width=device-width, initial-scale=1">
         <meta name="color-scheme" content="light dark">
         <link rel="stylesheet" href="/style.css">
@@ -83,7 +83,7 @@ final class OAuth {
 
   private static final String FORM =
       """
-      <h1>Sign in to Parley</h1>
+      <h1>Sign in to <bdi translate="no">%s</bdi></h1>
       <p><b><bdi translate="no">%s</bdi></b> wants to access your account: it can read your timeline, post and follow people as you. %s</p>
       <form method="post" action="/oauth/authorize" class="narrow">
         %s
@@ -95,6 +95,9 @@ final class OAuth {
         <button class="primary">Sign in</button>
       </form>
       """;
+
+  private static final String PROBLEM =
+      "<h1>This app can’t sign in</h1><p class=\"problem\">%s</p>";
 
   private final LongSupplier clusterMs;
 
@@ -170,20 +173,25 @@ final class OAuth {
 
   /** Shows the page where users sign in. */
   CompletionStage<Response> ask(AppRequest request) {
-    return inPage(() -> done(form(request, app(request), "")));
+    return inPage(request, title -> done(form(request, title, app(request), "")));
   }
 
   /** Handles the filled-in page. */
   CompletionStage<Response> grant(AppRequest request) {
     return inPage(
-        () -> {
+        request,
+        title -> {
           App app = app(request);
           return signIn(request, app.name())
               .handle(
                   (token, why) ->
                       why == null
-                          ? handOver(request, app, token)
-                          : form(request, app, AppRequest.sentence(refusal(why).getDescription()))
+                          ? handOver(request, title, app, token)
+                          : form(
+                                  request,
+                                  title,
+                                  app,
+                                  AppRequest.sentence(refusal(why).getDescription()))
                               .withStatus(403));
         });
   }
@@ -211,7 +219,7 @@ final class OAuth {
     return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
   }
 
-  private Response handOver(AppRequest request, App app, String token) {
+  private Response handOver(AppRequest request, String title, App app, String token) {
     String code =
         app.seal(
             String.join(
@@ -224,6 +232,7 @@ final class OAuth {
     String redirect = request.value("redirect_uri");
     if (redirect.equals(App.BY_HAND)) {
       return page(
+          title,
           "<h1>Almost done</h1><p>Copy this code to %s:</p><p class=\"text\"><code translate=\"no\">%s</code></p>"
               .formatted(Html.escape(app.name()), code));
     }
@@ -238,19 +247,28 @@ final class OAuth {
                 : "&state=" + URLEncoder.encode(state, StandardCharsets.UTF_8)));
   }
 
-  /** Shows errors as a page, because people read them. */
-  private static CompletionStage<Response> inPage(Supplier<CompletionStage<Response>> answer) {
-    try {
-      return answer.get();
-    } catch (StatusRuntimeException e) {
-      String why = Html.escape(AppRequest.sentence(e.getStatus().getDescription()));
-      return done(
-          page("<h1>This app can’t sign in</h1><p class=\"problem\">%s</p>".formatted(why))
-              .withStatus(400));
-    }
+  /**
+   * Shows errors as a page, because people read them.
+   *
+   * @param answer takes the name of the community
+   */
+  private static CompletionStage<Response> inPage(
+      AppRequest request, Function<String, CompletionStage<Response>> answer) {
+    return request
+        .community()
+        .thenApply(InstanceEndpoints::title)
+        .thenCompose(
+            title -> {
+              try {
+                return answer.apply(title);
+              } catch (StatusRuntimeException e) {
+                String why = Html.escape(AppRequest.sentence(e.getStatus().getDescription()));
+                return done(page(title, PROBLEM.formatted(why)).withStatus(400));
+              }
+            });
   }
 
-  private static Response form(AppRequest request, App app, String problem) {
+  private static Response form(AppRequest request, String title, App app, String problem) {
     String hidden =
         HANDED_ON.stream()
             .map(
@@ -259,7 +277,9 @@ final class OAuth {
                         .formatted(name, Html.escape(request.value(name))))
             .collect(Collectors.joining());
     return page(
+        title,
         FORM.formatted(
+            Html.escape(title),
             Html.escape(app.name()),
             Html.escape(destination(request.value("redirect_uri"))),
             hidden,
@@ -276,9 +296,9 @@ final class OAuth {
         : "You will return to %s.".formatted(redirect.replaceFirst("(^[^:]+:(//[^/?]*)?).*", "$1"));
   }
 
-  private static Response page(String content) {
+  private static Response page(String title, String content) {
     // Do not limit form-action. Browsers would apply it to the redirect to the app, too.
-    return Response.html(PAGE.formatted(content))
+    return Response.html(PAGE.formatted(Html.escape(title), content))
         .with(
             "content-security-policy",
             "default-src 'none'; style-src 'self'; base-uri 'none'; frame-ancestors 'none'")
@@ -326,6 +346,14 @@ final class OAuth {
                   "unsupported_grant_type",
                   "there is authorization_code, password and client_credentials"));
     };
+  }
+
+  /**
+   * Gives a token for the name and the password with which a user has just signed up. The app named
+   * its scopes for its own token, which does not keep them. Libraries check for all four.
+   */
+  CompletionStage<Response> welcome(AppRequest request, App app) {
+    return signIn(request, app.name()).thenApply(token -> token(token, granted("push")));
   }
 
   private static String device(Client client) {
@@ -451,17 +479,29 @@ final class OAuth {
         .exceptionallyCompose(
             why ->
                 refusal(why).getCode() == Status.Code.UNAUTHENTICATED
-                    ? request
-                        .users(BatchGetUsersRequest.newBuilder().addNames(name))
+                    ? lacksPassword(request, name)
                         .thenApply(
-                            found -> {
-                              throw (found.stream().allMatch(User::getHasPassword)
-                                      ? refusal(why)
-                                      : Status.UNAUTHENTICATED.withDescription(
-                                          NO_PASSWORD.formatted(name, name)))
+                            lacks -> {
+                              throw (lacks
+                                      ? Status.UNAUTHENTICATED.withDescription(
+                                          NO_PASSWORD.formatted(name, name))
+                                      : refusal(why))
                                   .asRuntimeException();
                             })
                     : CompletableFuture.failedStage(why));
+  }
+
+  /** Returns whether a user has no password. Does not look where names are secret. */
+  private static CompletionStage<Boolean> lacksPassword(AppRequest request, String name) {
+    return request
+        .community()
+        .thenCompose(
+            community ->
+                AppRequest.isClosed(community)
+                    ? CompletableFuture.completedStage(false)
+                    : request
+                        .users(BatchGetUsersRequest.newBuilder().addNames(name))
+                        .thenApply(found -> !found.stream().allMatch(User::getHasPassword)));
   }
 
   private static Status refusal(Throwable why) {

@@ -9,8 +9,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.Cluster.Host;
-import parley.proto.v1.GetClusterRequest;
-import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.User;
 
@@ -71,7 +69,7 @@ record PageAddress(String host, String name, long index) {
     return isOn(request.http().origin())
         ? CompletableFuture.completedStage(true)
         : request
-            .call(ParleyGrpc.getGetClusterMethod(), GetClusterRequest.getDefaultInstance())
+            .cluster()
             .thenApply(
                 cluster ->
                     cluster.getHostsList().stream().map(Host::getWebAddress).anyMatch(this::isOn));

@@ -25,6 +25,7 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
 import parley.proto.v1.SearchPostsRequest;
+import parley.proto.v1.Standing;
 
 /** Reads, writes and deletes posts. */
 final class StatusEndpoints {
@@ -387,18 +388,30 @@ final class StatusEndpoints {
                       status ->
                           (isOwnBoost
                                   ? ReactionEndpoints.remove(request, Reaction.BOOST, post)
-                                  : delete(request))
+                                  : delete(request, post))
                               .thenApply(done -> status));
             });
   }
 
-  private static CompletionStage<?> delete(AppRequest request) {
-    return request.call(
-        ParleyGrpc.getDeletePostMethod(),
+  /**
+   * Deletes a post of the app's user, or any post for an administrator. Other users find no such
+   * post of their own. They must not name its author, who may have no password.
+   */
+  private static CompletionStage<?> delete(AppRequest request, Post post) {
+    DeletePostRequest own =
         DeletePostRequest.newBuilder()
             .setAuthor(request.self())
             .setIndex(request.id())
             .setKeepPictures(!request.flag("delete_media"))
-            .build());
+            .build();
+    if (post.getAuthor().equals(request.self())) {
+      return request.call(ParleyGrpc.getDeletePostMethod(), own);
+    }
+    DeletePostRequest moderated =
+        own.toBuilder().setAuthor(post.getAuthor()).setKeepPictures(false).build();
+    return request
+        .community()
+        .thenApply(community -> community.getStanding() == Standing.ADMINISTRATOR ? moderated : own)
+        .thenCompose(deletion -> request.call(ParleyGrpc.getDeletePostMethod(), deletion));
   }
 }

@@ -44,6 +44,10 @@ public final class Router {
    */
   private record Route(String method, String[] path, String streamed, Handler handler) {
 
+    String name() {
+      return method + " " + String.join("/", path);
+    }
+
     boolean fits(String[] asked) {
       boolean fits = asked.length == path.length;
       for (int i = 0; fits && i < path.length; i++) {
@@ -101,6 +105,25 @@ public final class Router {
   }
 
   /**
+   * Adds a second handler to a route of the page. It answers programs, which accept JSON and no
+   * HTML.
+   *
+   * @param route as it was added before
+   */
+  public Router addForJson(String route, Handler handler) {
+    Route page =
+        routes.stream().filter(each -> each.name().equals(route)).findFirst().orElseThrow();
+    Handler either =
+        request -> {
+          String accepted = request.header("accept").orElse("");
+          boolean isProgram = accepted.contains("json") && !accepted.contains("text/html");
+          return (isProgram ? handler : page.handler).answer(request);
+        };
+    routes.set(routes.indexOf(page), new Route(page.method, page.path, page.streamed, either));
+    return this;
+  }
+
+  /**
    * Adds a handler for all requests below a path that no route answers. There, a slash at the end
    * of a path means nothing.
    *
@@ -113,10 +136,7 @@ public final class Router {
 
   /** Returns all routes, each as it was added. */
   List<String> routes() {
-    return routes.stream()
-        .map(route -> route.method + " " + String.join("/", route.path))
-        .distinct()
-        .toList();
+    return routes.stream().map(Route::name).distinct().toList();
   }
 
   /** Returns whether the body of such a request is read while it arrives. */

@@ -22,7 +22,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -374,24 +373,6 @@ class MastodonApiTest extends MastodonTest {
     }
   }
 
-  private record Messages(BlockingQueue<String> whole, StringBuilder begun)
-      implements WebSocket.Listener {
-    Messages(BlockingQueue<String> whole) {
-      this(whole, new StringBuilder());
-    }
-
-    @Override
-    public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
-      begun.append(part);
-      if (last) {
-        whole.add(begun.toString());
-        begun.setLength(0);
-      }
-      from.request(1);
-      return null;
-    }
-  }
-
   /** Browsers and phones listen in this way. */
   @Test
   void aWebSocketTellsTheSame() throws Exception {
@@ -473,10 +454,6 @@ class MastodonApiTest extends MastodonTest {
     return fields(JsonParser.parseString(update.get("payload").getAsString()), "id");
   }
 
-  private static String next(BlockingQueue<String> messages) throws InterruptedException {
-    return Objects.requireNonNull(messages.poll(40, TimeUnit.SECONDS), "nothing has come");
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -500,7 +477,7 @@ class MastodonApiTest extends MastodonTest {
           POST /api/v1/statuses/1/cheer                        | 404 | Record not found
           POST /api/v1/tags/tea/follow                         | 422 | Hashtags can't be followed here, only people.
           POST /api/v1/lists?title=friends                     | 422 | Parley has no lists of people.
-          POST /api/v1/accounts/2/block                        | 422 | nobody can be blocked
+          POST /api/v1/accounts/1/block                        | 422 | This is your own account.
           POST /api/v1/accounts/2/mute?duration=soon           | 422 | Duration must be a number, not soon
           POST /api/v1/accounts/2/mute?notifications=false     | 422 | A muted person sends no
           PUT /api/v1/statuses/1?status=new                    | 422 | To change a post, delete it and write it anew.
@@ -521,7 +498,7 @@ class MastodonApiTest extends MastodonTest {
           GET /api/v1/accounts/lookup?acct=nobody              | 404 | nobody
           GET /api/v1/nothing                                  | 404 | Record not found
           DELETE /api/v1/lists                                 | 404 | Record not found
-          POST /api/v1/reports/                                | 422 | Posts can't be reported here.
+          POST /api/v1/reports/                                | 422 | Name the reported account in account_id.
           """)
   void whatCannotBeIsRefusedWithAReason(String what, int status, String reason) throws Exception {
     HttpResponse<String> answer = as(alice, what.replace("[", "%5B").replace("]", "%5D"));

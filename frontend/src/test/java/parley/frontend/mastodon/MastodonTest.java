@@ -11,9 +11,14 @@ import java.io.InputStreamReader;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
@@ -21,6 +26,8 @@ import org.junit.jupiter.api.AutoClose;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.log.Command;
+import parley.log.CommunitySettings;
+import parley.log.CommunitySettings.Joiners;
 
 /** Two users of apps made for Mastodon, and the requests that such apps send. */
 abstract class MastodonTest {
@@ -63,6 +70,27 @@ abstract class MastodonTest {
     return JsonParser.parseString(answer.body());
   }
 
+  /** Returns the status and the text of an error. */
+  static String refusal(HttpResponse<String> answer) {
+    assertThat(answer.body()).startsWith("{\"error\"");
+    return answer.statusCode() + " " + fields(answer, "error");
+  }
+
+  /** Gives the community a name, a contact and three rules, of which the second was given up. */
+  void setCommunity(boolean isClosed, Joiners joiners) {
+    List<String> rules = List.of("Be kind", "", "No insults");
+    cluster
+        .store()
+        .setCommunity(
+            new CommunitySettings(
+                isClosed,
+                joiners,
+                "Class <3b>",
+                "For us & our parents",
+                rules,
+                "Alice, alice@example.org"));
+  }
+
   String post(String token, String text) throws Exception {
     return fields(json(token, "POST /api/v1/statuses", "status", text), "id");
   }
@@ -101,6 +129,28 @@ abstract class MastodonTest {
     String data = events.readLine();
     assertThat(events.readLine()).isEmpty();
     return data.replaceFirst("^data: ", "");
+  }
+
+  /** Collects the messages of a web socket. */
+  record Messages(BlockingQueue<String> whole, StringBuilder begun) implements WebSocket.Listener {
+    Messages(BlockingQueue<String> whole) {
+      this(whole, new StringBuilder());
+    }
+
+    @Override
+    public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
+      begun.append(part);
+      if (last) {
+        whole.add(begun.toString());
+        begun.setLength(0);
+      }
+      from.request(1);
+      return null;
+    }
+  }
+
+  static String next(BlockingQueue<String> messages) throws InterruptedException {
+    return Objects.requireNonNull(messages.poll(40, TimeUnit.SECONDS), "nothing has come");
   }
 
   /** Opens a live stream as browsers do. They cannot send a header with it. */

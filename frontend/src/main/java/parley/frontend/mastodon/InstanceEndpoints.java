@@ -1,0 +1,239 @@
+package parley.frontend.mastodon;
+
+import static parley.frontend.mastodon.Json.object;
+
+import com.google.gson.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import parley.frontend.pictures.PictureFile;
+import parley.frontend.pictures.PictureSize;
+import parley.frontend.web.Response;
+import parley.log.Picture;
+import parley.proto.v1.Cluster;
+import parley.proto.v1.Community;
+
+/**
+ * Describes the community and its limits, which apps read before anybody signs in. In a closed
+ * community, {@code parley.v1} gives strangers no numbers and no administrators.
+ */
+final class InstanceEndpoints {
+  /**
+   * Apps read the version first, to learn which calls they may make. Mastodon.py reads only its
+   * numbers.
+   */
+  private static final String VERSION = "4.2.0 (compatible; Parley)";
+
+  private static final String ABOUT = "Follow people, and read what they write.";
+
+  /**
+   * The most bytes that a usual character takes. So a post that an app counts as short enough is
+   * accepted.
+   */
+  private static final int CHARACTER_BYTES = 4;
+
+  /**
+   * HEIC and WebP are missing on purpose. Apps then convert such pictures themselves, or say at
+   * once that they cannot. Parley reads some WebP, but apps cannot know which.
+   */
+  private static final List<String> PICTURE_TYPES = List.of("image/jpeg", "image/png", "image/gif");
+
+  private static final String LINK_NEEDED = "<p>You need a link from an administrator to join.</p>";
+
+  private static final Pattern E_MAIL = Pattern.compile("[\\w.+-]+@[\\w-]+(\\.[\\w-]+)+");
+
+  private InstanceEndpoints() {}
+
+  /** Answers in the form of Mastodon 3, which most programs still read. */
+  static CompletionStage<Response> first(AppRequest request) {
+    return request
+        .community()
+        .thenCompose(
+            community ->
+                request
+                    .cluster()
+                    .thenCombine(
+                        administrator(request, community),
+                        (numbers, contact) -> first(request, community, numbers, contact)))
+        .thenApply(Response::json);
+  }
+
+  private static JsonObject first(
+      AppRequest request, Community community, Cluster cluster, Optional<JsonObject> contact) {
+    JsonObject stats =
+        object(
+            "user_count",
+            cluster.getUsers(),
+            "status_count",
+            cluster.getPosts(),
+            "domain_count",
+            1);
+    return object(
+        "uri", domain(request),
+        "title", title(community),
+        "short_description", about(community),
+        "description", Html.escape(about(community)),
+        "email", eMail(community),
+        "version", VERSION,
+        "urls", object("streaming_api", streaming(request)),
+        "stats", stats,
+        "thumbnail", null,
+        "languages", List.of("en"),
+        "registrations", takesSignUps(community),
+        "approval_required", community.getJoiners() == Community.Who.APPROVED,
+        "invites_enabled", false,
+        "configuration", configuration(request, community),
+        "contact_account", contact.orElse(null),
+        "rules", rules(community));
+  }
+
+  /** Answers in the form of Mastodon 4. */
+  static CompletionStage<Response> second(AppRequest request) {
+    return request
+        .community()
+        .thenCompose(
+            community ->
+                administrator(request, community)
+                    .thenApply(contact -> Response.json(second(request, community, contact))));
+  }
+
+  private static JsonObject second(
+      AppRequest request, Community community, Optional<JsonObject> contact) {
+    JsonObject registrations =
+        object(
+            "enabled",
+            takesSignUps(community),
+            "approval_required",
+            community.getJoiners() == Community.Who.APPROVED,
+            "message",
+            takesSignUps(community) ? null : LINK_NEEDED);
+    return object(
+        "domain", domain(request),
+        "title", title(community),
+        "version", VERSION,
+        "source_url", "",
+        "description", about(community),
+        "usage", object("users", object("active_month", 0)),
+        "thumbnail", object("url", request.http().origin() + "/avatar.png"),
+        "languages", List.of("en"),
+        "configuration", configuration(request, community),
+        "registrations", registrations,
+        "contact", object("email", eMail(community), "account", contact.orElse(null)),
+        "rules", rules(community));
+  }
+
+  static CompletionStage<Response> rules(AppRequest request) {
+    return request.community().thenApply(community -> Response.json(Json.array(rules(community))));
+  }
+
+  private static List<JsonObject> rules(Community community) {
+    return rulesById(community).entrySet().stream()
+        .map(rule -> object("id", rule.getKey(), "text", rule.getValue(), "hint", ""))
+        .toList();
+  }
+
+  /** Returns the rules that were not given up, in order. The id of a rule is its number. */
+  static Map<String, String> rulesById(Community community) {
+    Map<String, String> rules = new LinkedHashMap<>();
+    for (int i = 0; i < community.getRulesCount(); i++) {
+      if (!community.getRules(i).isEmpty()) {
+        rules.put(Integer.toString(i + 1), community.getRules(i));
+      }
+    }
+    return rules;
+  }
+
+  static String title(Community community) {
+    return community.getName().isEmpty() ? "Parley" : community.getName();
+  }
+
+  private static String about(Community community) {
+    return community.getAbout().isEmpty() ? ABOUT : community.getAbout();
+  }
+
+  /** Returns whether people can sign up without a link. */
+  static boolean takesSignUps(Community community) {
+    return community.getJoiners() != Community.Who.INVITED;
+  }
+
+  /**
+   * Returns the address in the contact, because apps offer to write to it. Returns the whole
+   * contact if it has none, because apps have no other place to show it.
+   */
+  private static String eMail(Community community) {
+    Matcher address = E_MAIL.matcher(community.getContact());
+    return address.find() ? address.group() : community.getContact();
+  }
+
+  /** Reads the first administrator whom the caller may know. Apps have room for one. */
+  private static CompletionStage<Optional<JsonObject>> administrator(
+      AppRequest request, Community community) {
+    List<String> names = community.getAdministratorsList();
+    return request
+        .naming(names.stream())
+        .thenApply(
+            entities ->
+                names.stream()
+                    .filter(entities.users()::containsKey)
+                    .findFirst()
+                    .map(name -> entities.account(entities.users().get(name))));
+  }
+
+  private static JsonObject configuration(AppRequest request, Community community) {
+    return object(
+        "urls",
+        object("streaming", streaming(request)),
+        "accounts",
+        object("max_featured_tags", 0, "max_pinned_statuses", 0, "max_profile_fields", 0),
+        "statuses",
+        object(
+            "max_characters",
+            request.settings().textBytesMax() / CHARACTER_BYTES,
+            "max_media_attachments",
+            Picture.EACH_MAX,
+            "characters_reserved_per_url",
+            23),
+        "media_attachments",
+        object(
+            "supported_mime_types",
+            PICTURE_TYPES,
+            "description_limit",
+            Picture.ABOUT_CHARS_MAX,
+            "image_size_limit",
+            PictureFile.BYTES_MAX,
+            "image_matrix_limit",
+            PictureSize.SENT_MAX,
+            "video_size_limit",
+            0,
+            "video_frame_rate_limit",
+            0,
+            "video_matrix_limit",
+            0),
+        "polls",
+        object(
+            "max_options", 0,
+            "max_characters_per_option", 0,
+            "min_expiration", 0,
+            "max_expiration", 0),
+        "translation",
+        object("enabled", false),
+        "limited_federation",
+        AppRequest.isClosed(community));
+  }
+
+  private static String domain(AppRequest request) {
+    return request.http().origin().replaceFirst("^https?://", "");
+  }
+
+  /**
+   * Returns the origin with the scheme of web sockets, which all apps expect, even those that use
+   * none.
+   */
+  private static String streaming(AppRequest request) {
+    return request.http().origin().replaceFirst("^http", "ws");
+  }
+}

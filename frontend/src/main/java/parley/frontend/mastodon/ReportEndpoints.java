@@ -1,0 +1,95 @@
+package parley.frontend.mastodon;
+
+import com.google.common.collect.Maps;
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import parley.frontend.web.Response;
+import parley.log.Command;
+import parley.proto.v1.AddReportRequest;
+import parley.proto.v1.Community;
+import parley.proto.v1.ListReportsRequest;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Report;
+
+/**
+ * Tells administrators about a user. A report has only a text. So the category and the rules that
+ * an app sends become its first line, such as "Breaks rules 1, 3."
+ */
+final class ReportEndpoints {
+  private static final Map<String, String> CATEGORIES =
+      Map.of("spam", "Spam.", "legal", "Illegal content.", "violation", "Breaks the rules.");
+
+  private ReportEndpoints() {}
+
+  static CompletionStage<Response> create(AppRequest request) {
+    AddReportRequest.Builder report = AddReportRequest.newBuilder().setUser(request.self());
+    if (request.value("account_id").isEmpty()) {
+      throw AppRequest.impossible("name the reported account in account_id");
+    }
+    request.all("status_ids").stream().map(AppRequest::id).distinct().forEach(report::addPosts);
+    return request
+        .account(AppRequest.id(request.value("account_id")), "")
+        .thenCompose(
+            reported ->
+                request
+                    .community()
+                    .thenApply(community -> text(request, community))
+                    .thenApply(text -> report.setAbout(reported.getName()).setText(text).build())
+                    .thenCompose(whole -> request.call(ParleyGrpc.getAddReportMethod(), whole))
+                    .thenApply(
+                        added -> answer(request, request.entities().report(added, reported))));
+  }
+
+  /** Returns the numbers of the rules that the app names. */
+  private static List<String> rules(AppRequest request) {
+    return request.all("rule_ids").stream().distinct().toList();
+  }
+
+  /** Returns the category. As in Mastodon, rules make each report a violation. */
+  private static String category(AppRequest request) {
+    String category = rules(request).isEmpty() ? request.value("category") : "violation";
+    return CATEGORIES.containsKey(category) ? category : "other";
+  }
+
+  private static String text(AppRequest request, Community community) {
+    List<String> rules = rules(request);
+    for (String rule : rules) {
+      if (!InstanceEndpoints.rulesById(community).containsKey(rule)) {
+        throw AppRequest.impossible("there is no rule " + rule);
+      }
+    }
+    String reason =
+        rules.isEmpty()
+            ? CATEGORIES.getOrDefault(category(request), "")
+            : "Breaks %s %s."
+                .formatted(rules.size() == 1 ? "rule" : "rules", String.join(", ", rules));
+    String text = (reason + "\n" + request.value("comment")).strip();
+    int excess = text.length() - Command.Report.TEXT_CHARS_MAX;
+    if (excess > 0) {
+      throw AppRequest.impossible(
+          "the comment is too long: shorten it by %d characters".formatted(excess));
+    }
+    return text;
+  }
+
+  /** Answers with the report in the parts in which the app has sent it. */
+  private static Response answer(AppRequest request, JsonObject report) {
+    report.addProperty("category", category(request));
+    report.addProperty("comment", request.value("comment"));
+    if (!rules(request).isEmpty()) {
+      report.add("rule_ids", Json.array(rules(request)));
+    }
+    return Response.json(report);
+  }
+
+  /** Reads the newest open reports, by index. For administrators. */
+  static CompletionStage<Map<Long, Report>> newest(AppRequest request, int count) {
+    return request
+        .call(
+            ParleyGrpc.getListReportsMethod(),
+            ListReportsRequest.newBuilder().setPageSize(count).build())
+        .thenApply(found -> Maps.uniqueIndex(found.getReportsList(), Report::getIndex));
+  }
+}

@@ -1,0 +1,123 @@
+package parley.frontend.mastodon;
+
+import static parley.frontend.mastodon.Json.object;
+
+import com.google.rpc.BadRequest;
+import io.grpc.Status;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import parley.frontend.web.Response;
+import parley.proto.v1.CreateUserRequest;
+import parley.proto.v1.ParleyGrpc;
+
+/**
+ * Lets people sign up in apps, with a link or without one.
+ *
+ * <ol>
+ *   <li>Dora copies a link. Her app asks for the code in it.
+ *   <li>The app gets a token of its own, and sends it with Dora's name, her password and the code.
+ *   <li>The answer is Dora's token. If she waits, it works as soon as an administrator approves
+ *       her.
+ * </ol>
+ */
+final class SignUpEndpoints {
+  /** Mastodon's names for the fields of {@code CreateUser}. */
+  private static final Map<String, String> FIELDS =
+      Map.of("name", "username", "password", "password", "about", "reason");
+
+  private static final Status NO_APP =
+      Status.UNAUTHENTICATED.withDescription(
+          "an app needs its own token to sign somebody up: use the grant_type client_credentials");
+
+  private static final Status ENDED =
+      Status.UNAUTHENTICATED.withDescription(
+          "This link no longer works. Ask the person who sent it for a new one.");
+
+  private SignUpEndpoints() {}
+
+  /** Answers with the code of a link that lets new members in. */
+  static CompletionStage<Response> invitation(AppRequest request) {
+    String code = request.http().part("code");
+    return request
+        .community(code)
+        .thenApply(
+            community -> {
+              if (!community.hasInvitation()) {
+                throw ENDED.asRuntimeException();
+              }
+              if (!community.getInvitation().getForUser().isEmpty()) {
+                throw AppRequest.notFound("This link sets a new password. Open it in a browser.");
+              }
+              String instance = request.http().origin() + "/api/v2/instance";
+              return Response.json(object("invite_code", code, "instance_api_url", instance));
+            });
+  }
+
+  /** Creates a user, and answers with a token. Ignores the e-mail address. */
+  static CompletionStage<Response> create(AppRequest request, OAuth oauth) {
+    App app = request.app().orElseThrow(NO_APP::asRuntimeException);
+    if (!request.flag("agreement")) {
+      return CompletableFuture.completedStage(
+          refusal("agreement", "ERR_ACCEPTED", "Agree to the rules to sign up."));
+    }
+    // Without a password, parley.v1 would create a name that anybody can use.
+    if (request.value("password").isEmpty()) {
+      return CompletableFuture.completedStage(
+          refusal("password", "ERR_BLANK", "Choose a password."));
+    }
+    return request
+        .call(
+            ParleyGrpc.getCreateUserMethod(),
+            CreateUserRequest.newBuilder()
+                .setName(request.value("username").strip())
+                .setPassword(request.value("password"))
+                .setAbout(request.value("reason"))
+                .setInvitation(request.value("invite_code").strip())
+                .build())
+        .thenCompose(user -> oauth.welcome(request, app))
+        .exceptionallyCompose(
+            why ->
+                refusal(why)
+                    .map(CompletableFuture::completedStage)
+                    .orElseGet(() -> CompletableFuture.failedStage(why)));
+  }
+
+  /** Converts an error about a field of the app's form; empty for any other error. */
+  private static Optional<Response> refusal(Throwable why) {
+    Status status = Status.fromThrowable(why);
+    if (status.getCode() != Status.Code.INVALID_ARGUMENT
+        && status.getCode() != Status.Code.ALREADY_EXISTS) {
+      return Optional.empty();
+    }
+    return AppRequest.detail(why, BadRequest.class)
+        .map(wrong -> FIELDS.get(wrong.getFieldViolations(0).getField()))
+        .map(field -> refusal(field, kind(status), AppRequest.sentence(status.getDescription())));
+  }
+
+  /** Returns Mastodon's word for an error. Some apps show their own text for it. */
+  private static String kind(Status status) {
+    String text = status.getDescription();
+    if (status.getCode() == Status.Code.ALREADY_EXISTS) {
+      return "ERR_TAKEN";
+    } else if (text.contains(" is too short")) {
+      return "ERR_TOO_SHORT";
+    } else if (text.contains(" is too long")) {
+      return "ERR_TOO_LONG";
+    }
+    return text.endsWith(" is empty") ? "ERR_BLANK" : "ERR_INVALID";
+  }
+
+  /** Creates an error that apps show below a field of their form. */
+  private static Response refusal(String field, String kind, String text) {
+    return Response.json(
+            object(
+                "error",
+                text,
+                "details",
+                object(field, List.of(object("error", kind, "description", text)))))
+        .withStatus(422);
+  }
+}

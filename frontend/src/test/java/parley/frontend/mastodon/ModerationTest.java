@@ -1,0 +1,228 @@
+package parley.frontend.mastodon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Browser.fields;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import java.io.BufferedReader;
+import java.net.URI;
+import java.net.http.WebSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import parley.log.Command;
+import parley.log.CommunitySettings.Joiners;
+import parley.log.Standing;
+import parley.proto.v1.Notification;
+import parley.proto.v1.ParleyGrpc;
+
+/** Members block and report each other in apps, and the administrator Carol acts there. */
+class ModerationTest extends MastodonTest {
+  private static final String REPORT = "POST /api/v1/reports?account_id=2";
+  private static final String NOTIFICATIONS = "GET /api/v1/notifications";
+
+  private final String carol = newUser("carol");
+
+  @BeforeEach
+  void nameAdministrator() {
+    cluster.store().setTime(1_000);
+    cluster.store().setStanding("carol", Standing.ADMINISTRATOR);
+    setCommunity(false, Joiners.ANYBODY);
+  }
+
+  @Test
+  void aBlockHidesTwoUsersFromEachOther() throws Exception {
+    json(alice, "POST /api/v1/accounts/2/follow");
+    json(bob, "POST /api/v1/accounts/1/follow");
+    String hers = post(alice, "#tea");
+    String his = post(bob, "#tea");
+    assertThat(
+            fields(
+                json(alice, "POST /api/v1/accounts/2/block"),
+                "blocking",
+                "following",
+                "followed_by"))
+        .isEqualTo("true false false");
+    assertThat(
+            fieldsOfEach(json(alice, "GET /api/v1/accounts/relationships?id=2&id=3"), "blocking"))
+        .containsExactly("true", "false");
+    for (String list : List.of("public", "tag/tea", "home")) {
+      assertThat(ids(alice, "GET /api/v1/timelines/" + list)).as(list).containsExactly(hers);
+      assertThat(ids(bob, "GET /api/v1/timelines/" + list)).as(list).containsExactly(his);
+    }
+    for (String what :
+        List.of(
+            "GET /api/v1/accounts/1",
+            "GET /api/v1/accounts/lookup?acct=alice",
+            "GET /api/v1/statuses/" + hers,
+            "POST /api/v1/accounts/1/follow",
+            "POST /api/v1/statuses/%s/favourite".formatted(hers),
+            "POST /api/v1/statuses?status=x&in_reply_to_id=" + hers)) {
+      assertThat(as(bob, what).statusCode()).as(what).isEqualTo(404);
+    }
+    assertThat(ids(bob, "GET /api/v1/accounts/search?q=alice")).isEmpty();
+
+    assertThat(fields(json(alice, "POST /api/v1/accounts/2/unblock"), "blocking"))
+        .isEqualTo("false");
+    assertThat(ids(bob, "GET /api/v1/timelines/public")).containsExactly(his, hers);
+  }
+
+  @Test
+  void onlyTheUserListsWhomItBlocks() throws Exception {
+    json(alice, "POST /api/v1/accounts/2/block");
+    json(alice, "POST /api/v1/accounts/3/block");
+    assertThat(pages(alice, "GET /api/v1/blocks?limit=1")).containsExactly("2", "3");
+    assertThat(ids(bob, "GET /api/v1/blocks")).isEmpty();
+    assertThat(as("alice.x", "GET /api/v1/blocks").statusCode()).isEqualTo(401);
+    assertThat(fieldsOfEach(json("alice.x", "GET /api/v1/accounts/relationships?id=2"), "blocking"))
+        .containsExactly("false");
+  }
+
+  @Test
+  void anUnblockSucceedsThoughTheOtherUserIsHiddenThen() throws Exception {
+    json(alice, "POST /api/v1/accounts/2/block");
+    cluster.store().commit(new Command.Block("bob", "alice", false));
+    assertThat(fields(json(alice, "POST /api/v1/accounts/2/unblock"), "id", "blocking"))
+        .isEqualTo("2 false");
+    assertThat(as(alice, "GET /api/v1/accounts/2").statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void aBlockHoldsInStreamsThatAreOpenAlready() throws Exception {
+    json(bob, "POST /api/v1/accounts/1/follow");
+    BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+    String address = "ws://127.0.0.1:%d/api/v1/streaming?stream=user&access_token=%s";
+    WebSocket socket =
+        http.client()
+            .newWebSocketBuilder()
+            .buildAsync(URI.create(address.formatted(http.port(), bob)), new Messages(messages))
+            .join();
+    socket.sendText("{\"type\":\"subscribe\",\"stream\":\"public\"}", true).join();
+    // A public stream begins some time after the app has asked for it.
+    await()
+        .until(
+            () -> {
+              post(bob, "Is it on?");
+              return messages.stream()
+                  .anyMatch(message -> message.startsWith("{\"stream\":[\"public\"]"));
+            });
+    json(alice, "POST /api/v1/accounts/2/block");
+    post(alice, "not for him");
+    post(carol, "the last one");
+    for (String message = ""; !message.contains("the last one"); ) {
+      message = next(messages);
+      assertThat(message).doesNotContain("not for him");
+    }
+    socket.abort();
+  }
+
+  @Test
+  void administratorsGetAReportWithItsRules() throws Exception {
+    String post = post(bob, "an insult");
+    JsonElement report =
+        json(
+            alice,
+            REPORT,
+            "status_ids[]",
+            post,
+            "rule_ids[]",
+            "1",
+            "rule_ids[]",
+            "3",
+            "comment",
+            "Again");
+    assertThat(
+            fields(report, "category", "comment", "rule_ids", "status_ids", "target_account.acct"))
+        .isEqualTo("violation Again [\"1\",\"3\"] [\"%s\"] bob".formatted(post));
+    json(alice, REPORT, "category", "spam");
+    json(alice, REPORT, "category", "other", "comment", "Look at this");
+
+    JsonElement told = json(carol, NOTIFICATIONS);
+    assertThat(fieldsOfEach(told, "type", "account.acct", "report.target_account.acct"))
+        .hasSize(3)
+        .containsOnly("admin.report alice bob");
+    assertThat(fieldsOfEach(told, "report.comment"))
+        .containsExactly("Look at this", "Spam.", "Breaks rules 1, 3.\nAgain");
+    assertThat(fields(told.getAsJsonArray().get(2), "report.id", "report.status_ids"))
+        .isEqualTo(fields(report, "id", "status_ids"));
+    assertThat(ids(carol, NOTIFICATIONS + "?exclude_types=admin.report")).isEmpty();
+    assertThat(ids(bob, NOTIFICATIONS)).isEmpty();
+  }
+
+  @Test
+  void aReportArrivesWhileAnAdministratorLooks() throws Exception {
+    try (BufferedReader events = listen(carol, "user/notification")) {
+      json(alice, REPORT, "comment", "Now");
+      assertThat(
+              fields(
+                  JsonParser.parseString(next(events, "notification")), "type", "report.comment"))
+          .isEqualTo("admin.report Now");
+    }
+  }
+
+  @Test
+  void aWrongReportIsRefusedWithAReason() throws Exception {
+    assertThat(refusal(as(alice, REPORT, "rule_ids[]", "2"))).isEqualTo("422 There is no rule 2.");
+    assertThat(refusal(as(alice, REPORT, "category", "spam", "comment", "x".repeat(1_000))))
+        .isEqualTo("422 The comment is too long: shorten it by 6 characters.");
+    assertThat(as(alice, REPORT, "status_ids[]", post(carol, "not his")).statusCode())
+        .isEqualTo(404);
+    assertThat(as(alice, "POST /api/v1/reports?account_id=999").statusCode()).isEqualTo(404);
+    assertThat(as("alice.x", REPORT).statusCode()).isEqualTo(401);
+    assertThat(ids(carol, NOTIFICATIONS)).isEmpty();
+  }
+
+  @Test
+  void anAdministratorHasARole() throws Exception {
+    JsonElement self = json(carol, "GET /api/v1/accounts/verify_credentials");
+    assertThat(fields(self, "role.name", "role.permissions")).isEqualTo("Administrator 1040");
+    assertThat(
+            fieldsOfEach(
+                json(bob, "GET /api/v1/accounts/3").getAsJsonObject().get("roles"), "name"))
+        .containsExactly("Administrator");
+  }
+
+  @Test
+  void onlyAnAdministratorDeletesThePostsOfOthers() throws Exception {
+    cluster.store().createUsers("bot");
+    for (String post : List.of(post(bob, "an insult"), "" + cluster.store().post("bot", "spam"))) {
+      String path = "/api/v1/statuses/" + post;
+      assertThat(as(alice, "DELETE " + path).statusCode()).isEqualTo(404);
+      assertThat(as("carol.x", "DELETE " + path).statusCode()).isIn(401, 404);
+      assertThat(fields(json(carol, "DELETE " + path), "id")).isEqualTo(post);
+      assertThat(cluster.store().deed(cluster.store().index()).by()).isEqualTo("carol");
+      assertThat(as(alice, "GET " + path).statusCode()).isEqualTo(404);
+    }
+  }
+
+  @Test
+  void pagesAndCountsLeaveOutWhatOnlyThePageShows() throws Exception {
+    List<String> mentions = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      mentions.add(0, post(alice, "@bob " + i));
+      json(carol, "DELETE /api/v1/statuses/" + post(bob, "an insult"));
+    }
+    assertThat(
+            cluster
+                .operator(1)
+                .call(ParleyGrpc.getListNotificationsMethod(), "user: 'bob'")
+                .getNotificationsList())
+        .filteredOn(each -> each.getKind() == Notification.Kind.MODERATED)
+        .hasSize(3);
+    assertThat(pages(bob, NOTIFICATIONS + "?limit=1")).isEqualTo(mentions);
+    assertThat(fields(json(bob, NOTIFICATIONS + "/unread_count"), "count")).isEqualTo("3");
+    json(bob, "POST /api/v1/markers", "notifications[last_read_id]", mentions.get(0));
+    assertThat(fields(json(bob, NOTIFICATIONS + "/unread_count"), "count")).isEqualTo("0");
+    try (BufferedReader events = listen(bob, "user/notification")) {
+      json(carol, "DELETE /api/v1/statuses/" + post(bob, "another one"));
+      String live = post(alice, "@bob live");
+      assertThat(fields(JsonParser.parseString(next(events, "notification")), "id"))
+          .isEqualTo(live);
+    }
+  }
+}
