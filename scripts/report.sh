@@ -78,8 +78,8 @@ done
   free -m || true
   df -h "$data" || true
 } >"$report/machine.txt" 2>&1
-"$home/scripts/parley" status --conf "$conf" >"$report/status.txt" 2>&1 || true
-"$home/scripts/parley" status --conf "$conf" --json >"$report/status.json" 2>&1 || true
+"$home/scripts/parley" status --conf "$conf" --data "$data" >"$report/status.txt" 2>&1 || true
+"$home/scripts/parley" status --conf "$conf" --data "$data" --json >"$report/status.json" 2>&1 || true
 
 (umask 077 && tar -czf "$to" -C "$work" parley-report)
 echo "$to"

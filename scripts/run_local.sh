@@ -80,7 +80,7 @@ wait_until_serving
 # The cluster also works without the users of the demo.
 sign_in=$([[ -z $demo ]] || "$home/scripts/parley" demo --server "$servers") || true
 echo
-"$home/scripts/parley" status --conf "$conf" || echo "(no primary serves yet)"
+"$home/scripts/parley" status --conf "$conf" --data "$data" || echo "(no primary serves yet)"
 cat <<END
 
 Parley runs${page:+: $page}${sign_in:+

@@ -1,12 +1,16 @@
 package parley.client;
 
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.stub.MetadataUtils;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +24,9 @@ public final class Channels {
   // gRPC raises any shorter time to 10 s.
   private static final long KEEP_ALIVE_S = 10;
   private static final long KEEP_ALIVE_TIMEOUT_S = 5;
+
+  private static final Metadata.Key<String> AUTHORIZATION =
+      Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
   /** The network threads of all channels; null before the first channel. */
   private static EventLoopGroup network;
@@ -55,6 +62,17 @@ public final class Channels {
    */
   public static ManagedChannel open(ServerAddress address, Trust trust, Executor executor) {
     return builder(address, trust).executor(executor).build();
+  }
+
+  /** Returns a channel that sends an authorization with each call, unless it is empty. */
+  public static Channel authorized(Channel channel, String authorization) {
+    if (authorization.isEmpty()) {
+      return channel;
+    }
+    Metadata headers = new Metadata();
+    headers.put(AUTHORIZATION, authorization);
+    return ClientInterceptors.intercept(
+        channel, MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
   private static NettyChannelBuilder builder(ServerAddress address, Trust trust) {

@@ -8,6 +8,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,16 +64,31 @@ public final class ClusterProbe implements AutoCloseable {
    * about the others. So the others answer for a host that is silent {@code within} this time.
    */
   public ClusterStatus status(Duration within) {
+    return status(within, frontend -> "");
+  }
+
+  /**
+   * Does the same as a member or an operator. A closed community tells strangers only which hosts
+   * serve. If one frontend tells more, it answers for the other hosts.
+   *
+   * @param authorization returns the header of this name for a frontend; empty for none
+   */
+  public ClusterStatus status(Duration within, Function<ServerAddress, String> authorization) {
     Map<ServerAddress, Answer<Cluster>> answers =
-        askAll(within, stub -> stub.getCluster(GetClusterRequest.getDefaultInstance()));
+        askAll(
+            within, authorization, stub -> stub.getCluster(GetClusterRequest.getDefaultInstance()));
     List<Cluster> views =
-        answers.values().stream().filter(a -> a.status().isOk()).map(Answer::message).toList();
+        answers.values().stream()
+            .filter(a -> a.status().isOk())
+            .map(Answer::message)
+            .sorted(Comparator.comparing(view -> !hasDetails(view)))
+            .toList();
     List<ClusterStatus.Host> hosts = new ArrayList<>();
     answers.forEach(
         (frontend, answer) ->
             hosts.add(
                 answer.status().isOk()
-                    ? ofItself(frontend, answer.message())
+                    ? ofItself(frontend, answer.message(), views.get(0))
                     : ofOthers(frontend, words(frontend, answer.status(), within), views)));
     return new ClusterStatus(
         hosts,
@@ -90,7 +106,7 @@ public final class ClusterProbe implements AutoCloseable {
     UpdateUserRequest nothing =
         UpdateUserRequest.newBuilder().setName(NOBODY).setPicture(0).build();
     List<Write> writes = new ArrayList<>();
-    askAll(within, stub -> stub.updateUser(nothing))
+    askAll(within, frontend -> "", stub -> stub.updateUser(nothing))
         .forEach(
             (frontend, answer) -> {
               boolean committed = answer.status().getCode() == Status.Code.NOT_FOUND;
@@ -101,7 +117,9 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   private <T> Map<ServerAddress, Answer<T>> askAll(
-      Duration within, Function<ParleyFutureStub, ListenableFuture<T>> question) {
+      Duration within,
+      Function<ServerAddress, String> authorization,
+      Function<ParleyFutureStub, ListenableFuture<T>> question) {
     Map<ServerAddress, CompletableFuture<Answer<T>>> calls = new LinkedHashMap<>();
     frontends.forEach(
         (address, channel) -> {
@@ -111,7 +129,8 @@ public final class ClusterProbe implements AutoCloseable {
           long begun = System.nanoTime();
           ListenableFuture<T> call =
               question.apply(
-                  ParleyGrpc.newFutureStub(channel)
+                  ParleyGrpc.newFutureStub(
+                          Channels.authorized(channel, authorization.apply(address)))
                       .withDeadlineAfter(within.toNanos(), TimeUnit.NANOSECONDS));
           call.addListener(
               () -> answer.complete(answer(call, System.nanoTime() - begun)), Runnable::run);
@@ -143,12 +162,30 @@ public final class ClusterProbe implements AutoCloseable {
     };
   }
 
-  private static ClusterStatus.Host ofItself(ServerAddress frontend, Cluster view) {
-    return view.getHostsList().stream()
-        .filter(host -> host.getId() == view.getAnsweringHost())
-        .findFirst()
-        .map(host -> host(frontend, host, host.getProblem()))
-        .orElseThrow(() -> new IllegalStateException(frontend + " does not know its own host"));
+  /**
+   * @param best another view, which may have the details that this one keeps from strangers
+   */
+  private static ClusterStatus.Host ofItself(ServerAddress frontend, Cluster view, Cluster best) {
+    Cluster.Host own =
+        find(view, view.getAnsweringHost())
+            .orElseThrow(() -> new IllegalStateException(frontend + " does not know its own host"));
+    Cluster.Host shown =
+        hasDetails(view) || own.getRole().isEmpty()
+            ? own
+            : find(best, own.getId()).filter(ClusterProbe::hasDetails).orElse(own);
+    return host(frontend, shown, own.getProblem());
+  }
+
+  private static Optional<Cluster.Host> find(Cluster view, int id) {
+    return view.getHostsList().stream().filter(host -> host.getId() == id).findFirst();
+  }
+
+  private static boolean hasDetails(Cluster view) {
+    return view.getHostsList().stream().anyMatch(ClusterProbe::hasDetails);
+  }
+
+  private static boolean hasDetails(Cluster.Host host) {
+    return replica(host).hasDetails();
   }
 
   /** Asks other hosts about a silent host. They know it by the address in {@code zoo.cfg}. */

@@ -85,6 +85,11 @@ public record ClusterStatus(List<Host> hosts, long users, long posts, Optional<C
           version,
           0);
     }
+
+    /** Returns false if only the role is known. A closed community tells strangers no more. */
+    public boolean hasDetails() {
+      return !version.isEmpty() || epoch > 0;
+    }
   }
 
   public ClusterStatus {
@@ -101,11 +106,19 @@ public record ClusterStatus(List<Host> hosts, long users, long posts, Optional<C
         .max(Comparator.comparingLong(host -> host.replica().orElseThrow().epoch()));
   }
 
+  /** Tells whether a closed community has kept all numbers to itself. They are 0 then. */
+  public boolean isForStrangers() {
+    List<Replica> replicas = hosts.stream().flatMap(host -> host.replica().stream()).toList();
+    return !replicas.isEmpty() && replicas.stream().noneMatch(Replica::hasDetails);
+  }
+
   /** Returns how many commands a host still has to apply. Empty if this is unknown. */
   public Optional<Long> lag(Host host) {
-    Optional<Long> applied = primary().flatMap(Host::replica).map(Replica::appliedIndex);
+    Optional<Long> applied =
+        primary().flatMap(Host::replica).filter(Replica::hasDetails).map(Replica::appliedIndex);
     // At least 0, because the hosts have not answered at the same moment.
     return host.replica()
+        .filter(Replica::hasDetails)
         .flatMap(replica -> applied.map(index -> Math.max(0, index - replica.appliedIndex())));
   }
 }

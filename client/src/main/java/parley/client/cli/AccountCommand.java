@@ -1,26 +1,24 @@
 package parley.client.cli;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
-import parley.client.cli.shared.OperatorOption;
 import parley.client.cli.shared.Progress;
 import parley.client.cli.shared.TokenFile;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.Accounts;
 import parley.client.v1.Accounts.Account;
 import parley.client.v1.Accounts.SignIn;
+import parley.client.v1.Community.Applicant;
+import parley.client.v1.Community.Standing;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Picture;
-import parley.common.config.OperatorKey;
 import parley.common.terminal.Printable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
@@ -39,13 +37,16 @@ import picocli.CommandLine.Parameters;
       "Asks for the password, or reads it from the first line of standard input. Keeps you signed"
           + " in on this machine for 90 days, with a token in ~/.config/parley/tokens.",
       "Anyone can post as a user who has no password, such as those that 'parley shell' creates."
-          + " Only an operator can set one for them, with this command on a host."
+          + " Only an operator can set one for them, with this command on a host.",
+      "If administrators approve new members, they read --about. On a host, an operator creates"
+          + " accounts without a link or an approval."
     },
     footer = {
       "",
       "Examples:",
       "  parley account alice --display-name 'Alice Liddell' --picture alice.jpg",
       "  parley account bot < password.txt",
+      "  parley account dora --invitation https://talk.example.org/invite/CODE",
       "  parley account alice --list-tokens"
     },
     mixinStandardHelpOptions = true)
@@ -53,10 +54,11 @@ final class AccountCommand implements Callable<Integer> {
 
   private static final String HERE = "here";
   private static final String EVERYWHERE = "everywhere";
+  private static final String WAITING =
+      "An administrator will look at your request. You can read and post after that.";
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
-  @Mixin private ClusterOption cluster;
-  @Mixin private OperatorOption operator;
+  @Mixin private Callers callers;
 
   @Parameters(paramLabel = "NAME", description = "Letters from a to z, digits, '_', '-' and '.'.")
   private String name;
@@ -76,8 +78,6 @@ final class AccountCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print an object, or one for each token.")
   private boolean json;
 
-  private final PasswordInput passwords = new PasswordInput();
-
   private static final class ShownPicture {
     @Option(
         names = "--picture",
@@ -90,6 +90,19 @@ final class AccountCommand implements Callable<Integer> {
   }
 
   private static final class Deed {
+    @Option(
+        names = "--invitation",
+        paramLabel = "LINK",
+        description = "Create the account with a link, or choose a new password with one.")
+    private String link;
+
+    @Option(
+        names = "--sign-up",
+        description =
+            "Create the account without a link. A closed community needs this option, because it"
+                + " doesn't tell which names exist.")
+    private boolean signUp;
+
     @Option(
         names = "--new-password",
         description =
@@ -114,7 +127,7 @@ final class AccountCommand implements Callable<Integer> {
         names = "--remove",
         description =
             "Delete the account with all posts. This can't be undone, and the name can't be used"
-                + " again.")
+                + " again. Operators and administrators can delete any account.")
     private boolean remove;
   }
 
@@ -124,6 +137,8 @@ final class AccountCommand implements Callable<Integer> {
       String about,
       boolean hasPassword,
       Optional<Picture> picture) {}
+
+  private record WaitingFields(String name, Standing standing) {}
 
   private record TokenFields(
       String id, String device, String created, String expires, boolean current) {}
@@ -141,8 +156,29 @@ final class AccountCommand implements Callable<Integer> {
     } else if (deed.remove) {
       remove();
     } else {
-      String done = signIn();
-      Account account = describe();
+      signIn();
+    }
+    return ExitCode.OK;
+  }
+
+  private void signIn() throws IOException, InterruptedException, ParleyException, UserError {
+    SignInSteps steps =
+        new SignInSteps(
+            callers,
+            new Applicant(
+                name, displayName == null ? "" : displayName, about == null ? "" : about));
+    String done =
+        deed.link == null
+            ? steps.withoutLink(deed.signUp, deed.newPassword, hasProfile())
+            : steps.withLink(deed.link);
+    try (ParleyClient client = callers.cluster().connectAs(name)) {
+      // A user who waits can't change the profile. A new account has its texts already.
+      boolean changes = hasPicture() || hasProfile() && !steps.hasCreated();
+      if (!changes && SignInSteps.isWaiting(client)) {
+        print(done + ". " + WAITING, new WaitingFields(name, Standing.WAITING));
+        return;
+      }
+      Account account = describe(client);
       print(
           done,
           new AccountFields(
@@ -152,123 +188,35 @@ final class AccountCommand implements Callable<Integer> {
               account.hasPassword(),
               account.picture()));
     }
-    return ExitCode.OK;
-  }
-
-  /**
-   * Signs in, and creates the account or its password before if one is missing. Returns what was
-   * done.
-   */
-  private String signIn() throws IOException, InterruptedException, ParleyException, UserError {
-    try (ParleyClient client = cluster.connectAs(name)) {
-      Accounts accounts = client.accounts();
-      Optional<Account> account = ParleyClient.await(accounts.find(name));
-      if (account.isEmpty()) {
-        String password = passwords.askNew("New password of " + name);
-        ParleyClient.await(accounts.create(name, password));
-        signIn(accounts, password);
-        return "created the account " + name + ", and signed in";
-      }
-      if (deed.newPassword || !account.get().hasPassword() && !hasProfile()) {
-        signIn(accounts, changePassword(accounts, account.get()));
-        return name + " has a new password, and is signed in here";
-      }
-      if (!account.get().hasPassword() || isSignedIn(accounts)) {
-        return hasProfile() ? "changed the profile of " + name : "signed in as " + name;
-      }
-      signIn(accounts, passwords.ask("Password of " + name));
-      return "signed in as " + name;
-    }
   }
 
   private boolean hasProfile() {
-    return displayName != null || about != null || picture.file != null || picture.none;
+    return displayName != null || about != null || hasPicture();
   }
 
-  private boolean isSignedIn(Accounts accounts) throws InterruptedException, ParleyException {
-    try {
-      ParleyClient.await(accounts.signIns(name));
-      return true;
-    } catch (ParleyException e) {
-      if (e.kind() == ParleyException.Kind.NOT_SIGNED_IN) {
-        return false;
-      }
-      throw e;
-    }
-  }
-
-  private String changePassword(Accounts accounts, Account account)
-      throws IOException, InterruptedException, ParleyException, UserError {
-    Optional<OperatorKey> key = operator.key(cluster.frontends());
-    if (key.isPresent()) {
-      String password = passwords.askNew("New password of " + name);
-      try (ParleyClient host = cluster.connectWith(key.get())) {
-        ParleyClient.await(host.accounts().setPassword(name, "", password));
-      }
-      return password;
-    }
-    if (!account.hasPassword()) {
-      throw new UserError(
-          ("%1$s has no password, so anyone can use the name. Only an operator can set one: on a"
-                  + " host, as the user who runs Parley there, type parley account %1$s --server"
-                  + " ADDRESS-OF-THE-HOST")
-              .formatted(name));
-    }
-    String old = passwords.ask("Current password of " + name);
-    String password = passwords.askNew("New password");
-    requireRight(accounts.setPassword(name, old, password));
-    return password;
-  }
-
-  private void signIn(Accounts accounts, String password)
-      throws IOException, InterruptedException, ParleyException, UserError {
-    TokenFile tokens = TokenFile.ofThisUser();
-    tokens.prepare();
-    String token = requireRight(accounts.signIn(name, password, device()));
-    tokens.keep(name, cluster.frontends(), token);
-  }
-
-  private <T> T requireRight(CompletableFuture<T> call)
-      throws InterruptedException, ParleyException, UserError {
-    try {
-      return ParleyClient.await(call);
-    } catch (ParleyException e) {
-      if (e.kind() == ParleyException.Kind.NOT_SIGNED_IN) {
-        throw new UserError("wrong password for " + name, e);
-      }
-      throw e;
-    }
-  }
-
-  private static String device() {
-    String user = System.getProperty("user.name");
-    try {
-      return user + "@" + Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-    } catch (IOException nameless) {
-      return user;
-    }
+  private boolean hasPicture() {
+    return picture.file != null || picture.none;
   }
 
   /** Changes the profile as the options say, and returns it. */
-  private Account describe() throws IOException, InterruptedException, ParleyException, UserError {
-    try (ParleyClient client = cluster.connectAs(name)) {
-      Accounts accounts = client.accounts();
-      Account present =
-          ParleyClient.await(accounts.find(name))
-              .orElseThrow(() -> new UserError(name + " has just been deleted"));
-      if (displayName != null || about != null) {
-        present =
-            ParleyClient.await(
-                accounts.describe(
-                    name,
-                    displayName == null ? present.displayName() : displayName,
-                    about == null ? present.about() : about));
-      }
-      if (picture.none) {
-        return ParleyClient.await(accounts.showPicture(name, Optional.empty()));
-      }
-      return picture.file == null ? present : showPicture(client);
+  private Account describe(ParleyClient client)
+      throws InterruptedException, ParleyException, UserError {
+    Accounts accounts = client.accounts();
+    Account present =
+        ParleyClient.await(accounts.find(name))
+            .orElseThrow(() -> new UserError(name + " has just been deleted"));
+    if (displayName != null || about != null) {
+      present =
+          ParleyClient.await(
+              accounts.describe(
+                  name,
+                  displayName == null ? present.displayName() : displayName,
+                  about == null ? present.about() : about));
     }
+    if (picture.none) {
+      return ParleyClient.await(accounts.showPicture(name, Optional.empty()));
+    }
+    return picture.file == null ? present : showPicture(client);
   }
 
   private Account showPicture(ParleyClient client) throws InterruptedException, ParleyException {
@@ -280,7 +228,7 @@ final class AccountCommand implements Callable<Integer> {
   }
 
   private void listTokens() throws IOException, InterruptedException, ParleyException {
-    try (ParleyClient client = cluster.connectAs(name, operator)) {
+    try (ParleyClient client = callers.userOrOperator(name)) {
       List<SignIn> signIns = ParleyClient.await(client.accounts().signIns(name));
       if (signIns.isEmpty()) {
         spec.commandLine().getErr().println("parley: " + name + " is not signed in anywhere");
@@ -306,18 +254,20 @@ final class AccountCommand implements Callable<Integer> {
   private void signOut() throws IOException, InterruptedException, ParleyException {
     boolean one = !List.of(HERE, EVERYWHERE).contains(deed.signOut);
     try (ParleyClient client =
-        deed.signOut.equals(HERE) ? cluster.connectAs(name) : cluster.connectAs(name, operator)) {
+        deed.signOut.equals(HERE)
+            ? callers.cluster().connectAs(name)
+            : callers.userOrOperator(name)) {
       Accounts accounts = client.accounts();
       if (one) {
         ParleyClient.await(accounts.signOut(name, deed.signOut));
       } else if (deed.signOut.equals(EVERYWHERE)) {
         ParleyClient.await(accounts.signOutEverywhere(name));
-      } else if (isSignedIn(accounts)) {
+      } else if (SignInSteps.isSignedIn(client, name)) {
         ParleyClient.await(accounts.signOut(name, ""));
       }
     }
     if (!one) {
-      TokenFile.ofThisUser().forget(name, cluster.frontends());
+      TokenFile.ofThisUser().forget(name, callers.cluster().frontends());
     }
     print(
         one ? "ended the token " + deed.signOut : name + " is signed out " + deed.signOut,
@@ -325,12 +275,12 @@ final class AccountCommand implements Callable<Integer> {
   }
 
   private void remove() throws IOException, InterruptedException, ParleyException, UserError {
-    try (ParleyClient client = cluster.connectAs(name, operator)) {
+    try (ParleyClient client = callers.userOrAdministrator(name)) {
       if (!ParleyClient.await(client.deleteUser(name))) {
         throw new UserError("there is no user named '" + Printable.of(name) + "'");
       }
     }
-    TokenFile.ofThisUser().forget(name, cluster.frontends());
+    TokenFile.ofThisUser().forget(name, callers.cluster().frontends());
     print("deleted the account " + name, new RemovedFields(name, true));
   }
 

@@ -4,12 +4,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ClusterOption;
 import parley.client.cli.shared.ExitCode;
 import parley.client.v1.Accounts.Account;
+import parley.client.v1.Community.Joiners;
+import parley.client.v1.Community.Overview;
+import parley.client.v1.Community.Settings;
 import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;
 import parley.client.v1.PageRequest;
@@ -27,6 +32,7 @@ import picocli.CommandLine.Mixin;
     name = "demo",
     description = {
       "Creates three users who follow each other and talk, if the cluster has no users yet.",
+      "Creates none unless everybody may read and join.",
       "Then tells you how to sign in as one of them."
     },
     footer = {"", "Example: parley demo --server 127.0.0.1"},
@@ -71,7 +77,15 @@ final class DemoCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException, ParleyException {
     try (ParleyClient client = cluster.connect()) {
-      if (ParleyClient.await(client.users(PageRequest.first(1))).items().isEmpty()) {
+      Optional<Settings> settings = Callers.overview(client).map(Overview::settings);
+      if (settings.filter(Settings::isClosed).isPresent()) {
+        spec.commandLine()
+            .getOut()
+            .println("Only members can read there. To let somebody in: parley invite");
+        return ExitCode.OK;
+      }
+      if (settings.filter(its -> its.joiners() != Joiners.EVERYBODY).isEmpty()
+          && ParleyClient.await(client.users(PageRequest.first(1))).items().isEmpty()) {
         talk(client);
       }
       List<String> anybodys = new ArrayList<>();

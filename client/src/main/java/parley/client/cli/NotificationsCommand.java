@@ -7,14 +7,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
-import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.IndexOption;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.NotificationPrinter;
 import parley.client.cli.shared.Pages;
 import parley.client.v1.Conversations;
-import parley.client.v1.Conversations.Notification;
+import parley.client.v1.NotificationDetails;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Subscription;
@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
     name = "notifications",
     description = {
       "Shows who replies to, mentions or follows a user, and who likes or boosts the user's posts.",
+      "Also shows posts that administrators have deleted. Administrators see sign-ups and reports.",
       "The newest one is last. Ctrl-C ends --live, with exit status 0."
     },
     footer = {"", "Example: parley notifications bob --live"},
@@ -38,7 +39,7 @@ import picocli.CommandLine.Parameters;
 final class NotificationsCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
-  @Mixin private ClusterOption cluster;
+  @Mixin private Callers callers;
 
   @Parameters(paramLabel = "USER", description = "The user whose notifications to show.")
   private String user;
@@ -69,16 +70,17 @@ final class NotificationsCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "-n must be 0 or more, not " + newest);
     }
     printer = new NotificationPrinter(indexes.printer());
-    try (ParleyClient client = cluster.connectAs(user)) {
+    try (ParleyClient client = callers.readerAs(user)) {
       Conversations conversations = client.conversations(user);
       // At least one, also if none is to be shown: later ones are new.
-      List<Notification> all = Pages.first(Math.max(1, newest), conversations::notifications);
+      List<NotificationDetails> all =
+          Pages.first(Math.max(1, newest), conversations::notificationDetails);
       if (all.isEmpty()) {
         spec.commandLine()
             .getErr()
             .println("parley: " + Printable.of(user) + " has no notifications yet");
       } else {
-        shown = all.get(0).index();
+        shown = all.get(0).notification().index();
       }
       print(all.subList(0, Math.min(newest, all.size())));
       return live ? follow(conversations) : ExitCode.OK;
@@ -109,11 +111,12 @@ final class NotificationsCommand implements Callable<Integer> {
   private boolean maybePrintNew(Conversations conversations)
       throws InterruptedException, ParleyException {
     try {
-      List<Notification> page = ParleyClient.await(conversations.notificationsAfter(shown));
+      List<NotificationDetails> page =
+          ParleyClient.await(conversations.notificationDetailsAfter(shown));
       while (!page.isEmpty()) {
         print(page);
-        shown = page.get(0).index();
-        page = ParleyClient.await(conversations.notificationsAfter(shown));
+        shown = page.get(0).notification().index();
+        page = ParleyClient.await(conversations.notificationDetailsAfter(shown));
       }
       return true;
     } catch (ParleyException e) {
@@ -124,10 +127,10 @@ final class NotificationsCommand implements Callable<Integer> {
     }
   }
 
-  private void print(List<Notification> newestFirst) {
+  private void print(List<NotificationDetails> newestFirst) {
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
-      List<Notification> oldestFirst = new ArrayList<>(newestFirst);
+      List<NotificationDetails> oldestFirst = new ArrayList<>(newestFirst);
       Collections.reverse(oldestFirst);
       oldestFirst.forEach(each -> out.println(Json.of(each)));
     } else {

@@ -16,6 +16,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jline.utils.Signals;
 import parley.client.Channels;
+import parley.client.cli.community.CommunityCommand;
+import parley.client.cli.community.InviteCommand;
+import parley.client.cli.community.MemberCommand;
 import parley.client.cli.load.LoadCommand;
 import parley.client.cli.load.ReplayCommand;
 import parley.client.cli.shared.ExitCode;
@@ -69,6 +72,7 @@ final class Parley implements Runnable {
     COMMANDS.put("boost", ReactionCommand.Boost.class);
     COMMANDS.put("bookmark", ReactionCommand.Bookmark.class);
     COMMANDS.put("mute", MuteCommand.class);
+    COMMANDS.put("block", BlockCommand.class);
     COMMANDS.put("remove", RemoveCommand.class);
     COMMANDS.put("account", AccountCommand.class);
     COMMANDS.put("timeline", TimelineCommand.class);
@@ -76,6 +80,9 @@ final class Parley implements Runnable {
     COMMANDS.put("notifications", NotificationsCommand.class);
     COMMANDS.put("search", SearchCommand.class);
     COMMANDS.put("users", UsersCommand.class);
+    COMMANDS.put("community", CommunityCommand.class);
+    COMMANDS.put("member", MemberCommand.class);
+    COMMANDS.put("invite", InviteCommand.class);
     COMMANDS.put("status", StatusCommand.class);
     COMMANDS.put("check", CheckCommand.class);
     COMMANDS.put("wait", WaitCommand.class);
@@ -240,15 +247,22 @@ final class Parley implements Runnable {
     if (e instanceof ParleyException refused
         && refused.kind() == ParleyException.Kind.NOT_SIGNED_IN) {
       CommandLine.ParseResult typed = command.getParseResult();
-      // In all commands, the first name is the acting user.
-      String name = typed.matchedPositionalValue(0, "NAME");
       String server =
           typed.hasMatchedOption("--server")
               ? " --server " + typed.matchedOptionValue("--server", "")
               : "";
-      return "%s; to sign in: parley account %s%s".formatted(e.getMessage(), name, server);
+      String how = e.getMessage().endsWith(": sign in") ? " with" : "; to sign in:";
+      return "%s%s parley account %s%s".formatted(e.getMessage(), how, actingUser(typed), server);
     }
     return e instanceof ParleyException || e instanceof UserError ? e.getMessage() : e.toString();
+  }
+
+  /** Returns the first argument if it names the user who acts, and else a placeholder. */
+  private static String actingUser(CommandLine.ParseResult typed) {
+    boolean namesOther =
+        typed.commandSpec().name().equals("member") || typed.hasMatchedOption("--posts");
+    Object first = typed.matchedPositionalValue(0, null);
+    return first instanceof String name && !namesOther ? name : "NAME";
   }
 
   private static int exitCode(Exception e) {

@@ -8,14 +8,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
-import parley.client.cli.shared.OperatorOption;
 import parley.client.cli.shared.PostIndex;
+import parley.client.cli.shared.RuleNumber;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
-import parley.common.config.OperatorKey;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -28,8 +27,8 @@ import picocli.CommandLine.Parameters;
     name = "remove",
     description = {
       "Deletes posts for everyone. This can't be undone.",
-      "On a host, an operator can delete posts by any user, and pictures with all posts that show"
-          + " them.",
+      "An operator on a host, or an administrator who is signed in, can delete posts by any user,"
+          + " and pictures with all posts that show them.",
       "To delete a whole account: parley account NAME --remove"
     },
     footer = {
@@ -37,6 +36,7 @@ import picocli.CommandLine.Parameters;
       "'parley post' prints the index of each post, and 'parley timeline --json' shows it.",
       "Examples:",
       "  parley remove alice 17",
+      "  parley remove carol 18 --rule 2",
       "  parley remove --picture https://talk.example.org/media/NAME"
     },
     mixinStandardHelpOptions = true)
@@ -46,11 +46,17 @@ final class RemoveCommand implements Callable<Integer> {
   private static final Pattern PICTURE_NAME = Pattern.compile("[0-9a-f]{64}");
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
-  @Mixin private ClusterOption cluster;
-  @Mixin private OperatorOption operator;
+  @Mixin private Callers callers;
 
   @ArgGroup(multiplicity = "1")
   private Removed removed;
+
+  @Option(
+      names = "--rule",
+      paramLabel = "N",
+      converter = RuleNumber.class,
+      description = "As an administrator: the number of the rule that the author is told.")
+  private int rule;
 
   private static final class Removed {
     @ArgGroup(exclusive = false)
@@ -61,7 +67,7 @@ final class RemoveCommand implements Callable<Integer> {
         paramLabel = "NAME",
         description =
             "Instead of posts: a picture, by its name or address, with all posts that show it."
-                + " Only an operator can do that.")
+                + " Only an operator or an administrator can do that.")
     private String picture;
   }
 
@@ -83,10 +89,13 @@ final class RemoveCommand implements Callable<Integer> {
     return removed.posts == null ? removePicture() : removePosts(removed.posts);
   }
 
-  private int removePosts(Posts posts) throws IOException, InterruptedException, ParleyException {
-    try (ParleyClient client = cluster.connectAs(posts.user, operator)) {
+  private int removePosts(Posts posts)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    try (ParleyClient client =
+        rule == 0 ? callers.userOrAdministrator(posts.user) : callers.administrator()) {
       List<CompletableFuture<Boolean>> removals = new ArrayList<>();
-      posts.indexes.forEach(index -> removals.add(client.deletePost(posts.user, index)));
+      posts.indexes.forEach(
+          index -> removals.add(client.community().deletePost(posts.user, index, rule)));
       int exitCode = ExitCode.OK;
       for (int i = 0; i < removals.size(); i++) {
         String post = "post %d by %s".formatted(posts.indexes.get(i), posts.user);
@@ -102,18 +111,11 @@ final class RemoveCommand implements Callable<Integer> {
   }
 
   private int removePicture() throws IOException, InterruptedException, ParleyException, UserError {
-    OperatorKey key =
-        operator
-            .key(cluster.frontends())
-            .orElseThrow(
-                () ->
-                    new UserError(
-                        "only an operator can delete a picture: type this on a host, as the user"
-                            + " who runs Parley there"));
     Matcher name = PICTURE_NAME.matcher(removed.picture);
-    try (ParleyClient client = cluster.connectWith(key)) {
+    try (ParleyClient client = callers.administrator()) {
       OptionalInt posts =
-          ParleyClient.await(client.deletePicture(name.find() ? name.group() : removed.picture));
+          ParleyClient.await(
+              client.community().deletePicture(name.find() ? name.group() : removed.picture, rule));
       if (posts.isEmpty()) {
         throw new UserError("there is no picture " + removed.picture);
       }

@@ -1,11 +1,12 @@
 package parley.client.cli;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.IndexOption;
 import parley.client.cli.shared.Json;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Parameters;
 final class SearchCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
-  @Mixin private ClusterOption cluster;
+  @Mixin private Callers callers;
 
   @Parameters(arity = "1..*", paramLabel = "WORD", description = "A word, or a part of one.")
   private List<String> words;
@@ -62,12 +63,12 @@ final class SearchCommand implements Callable<Integer> {
   private boolean json;
 
   @Override
-  public Integer call() throws InterruptedException, ParleyException {
+  public Integer call() throws IOException, InterruptedException, ParleyException {
     ConversationListener printer =
         json
             ? Json.writingTo(spec.commandLine().getOut()::println)
             : indexes.printer().writingTo(spec.commandLine().getOut()::println);
-    try (ParleyClient client = cluster.connect()) {
+    try (ParleyClient client = callers.reader()) {
       List<PostDetails> found = find(client.conversations(""));
       if (found.isEmpty()) {
         spec.commandLine().getErr().println("parley: no posts found");

@@ -1,8 +1,9 @@
 package parley.client.cli;
 
+import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
 final class ThreadCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
-  @Mixin private ClusterOption cluster;
+  @Mixin private Callers callers;
 
   @Parameters(
       paramLabel = "INDEX",
@@ -42,9 +43,9 @@ final class ThreadCommand implements Callable<Integer> {
   private boolean json;
 
   @Override
-  public Integer call() throws InterruptedException, ParleyException {
+  public Integer call() throws IOException, InterruptedException, ParleyException {
     Consumer<String> lines = spec.commandLine().getOut()::println;
-    try (ParleyClient client = cluster.connect()) {
+    try (ParleyClient client = callers.reader()) {
       Conversations conversations = client.conversations("");
       if (json) {
         ConversationListener printer = Json.writingTo(lines);

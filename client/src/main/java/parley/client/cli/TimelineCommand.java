@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.IndexOption;
 import parley.client.cli.shared.Json;
@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
 final class TimelineCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
-  @Mixin private ClusterOption cluster;
+  @Mixin private Callers callers;
 
   @Parameters(
       arity = "0..1",
@@ -110,7 +110,8 @@ final class TimelineCommand implements Callable<Integer> {
     }
     printer = json ? Json.writingTo(this::print) : indexes.printer().writingTo(this::print);
     Set<Filter> filters = boosts ? Set.of(Filter.WITH_BOOSTS) : Set.of();
-    try (ParleyClient client = kind.everybodys ? cluster.connect() : cluster.connectAs(user)) {
+    try (ParleyClient client =
+        kind.everybodys || kind.posts ? callers.reader() : callers.readerAs(user)) {
       Conversations anybody = client.conversations("");
       if (kind.everybodys) {
         show(client, Pages.first(newest, anybody::publicTimeline));

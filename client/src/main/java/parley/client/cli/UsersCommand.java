@@ -1,9 +1,10 @@
 package parley.client.cli;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import parley.client.cli.shared.ClusterOption;
+import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
 final class UsersCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
-  @Mixin private ClusterOption cluster;
+  @Mixin private Callers callers;
   @ArgGroup private Some some;
 
   @Option(names = "--json", description = "Print one JSON object per line.")
@@ -51,9 +52,9 @@ final class UsersCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InterruptedException, ParleyException {
+  public Integer call() throws IOException, InterruptedException, ParleyException {
     PrintWriter out = spec.commandLine().getOut();
-    try (ParleyClient client = cluster.connect()) {
+    try (ParleyClient client = callers.reader()) {
       Pages.forEach(
           page -> list(client, page),
           name -> {

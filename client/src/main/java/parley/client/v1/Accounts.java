@@ -49,7 +49,7 @@ public interface Accounts {
   /**
    * Creates a user with a password. Returns false if the name is taken, in whatever case, perhaps
    * by an earlier attempt of this call; then {@link #signIn} tells whether it is this user's.
-   * Refused if a deleted user had the name.
+   * Refused if a deleted user had the name. For a link, see {@link Community#signUp}.
    */
   CompletableFuture<Boolean> create(String name, String password);
 

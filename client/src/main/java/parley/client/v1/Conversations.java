@@ -71,7 +71,7 @@ public interface Conversations {
   record Notification(
       long index, Kind kind, String user, Optional<PostDetails> post, Optional<Instant> time) {
 
-    /** The kind of the action. */
+    /** The kind of the action. It gets no further values, because programs switch over them. */
     public enum Kind {
       REPLY,
       MENTION,
@@ -79,7 +79,7 @@ public interface Conversations {
       BOOSTED,
       FOLLOWED,
 
-      /** A kind that this release of the library does not know. */
+      /** Any other kind. {@link NotificationDetails#matter} may know it. The user may be empty. */
       OTHER
     }
   }
@@ -146,6 +146,16 @@ public interface Conversations {
    * nothing new.
    */
   CompletableFuture<List<Notification>> notificationsAfter(long index);
+
+  /** Does the same as {@link #notifications}, with the details of each notification. */
+  default CompletableFuture<Page<NotificationDetails>> notificationDetails(PageRequest page) {
+    throw new UnsupportedOperationException("notifications have no details here");
+  }
+
+  /** Does the same as {@link #notificationsAfter}, with the details of each notification. */
+  default CompletableFuture<List<NotificationDetails>> notificationDetailsAfter(long index) {
+    throw new UnsupportedOperationException("notifications have no details here");
+  }
 
   /** Remembers, for all devices, that the user has seen the notifications up to an index. */
   CompletableFuture<Void> markNotificationsRead(long index);

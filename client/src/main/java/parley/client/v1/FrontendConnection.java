@@ -1,7 +1,6 @@
 package parley.client.v1;
 
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -40,9 +39,6 @@ final class FrontendConnection {
 
   private static final Metadata.Key<String> HOST =
       Metadata.Key.of("parley-host", Metadata.ASCII_STRING_MARSHALLER);
-
-  private static final Metadata.Key<String> AUTHORIZATION =
-      Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
   // People see the name, so it must be harmless.
   private static final Pattern HOST_NAME = Pattern.compile("[\\w.-]{1,64}");
@@ -90,12 +86,7 @@ final class FrontendConnection {
 
   /** Adds an authorization to all later calls, unless it is empty. */
   void authorize(String authorization) {
-    if (!authorization.isEmpty()) {
-      Metadata headers = new Metadata();
-      headers.put(AUTHORIZATION, authorization);
-      calls =
-          ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
-    }
+    calls = Channels.authorized(channel, authorization);
   }
 
   /**

@@ -1,8 +1,6 @@
 package parley.client.v1;
 
-import com.google.protobuf.Timestamp;
 import io.grpc.Status;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +14,6 @@ import parley.proto.v1.SignInRequest;
 import parley.proto.v1.SignInResponse;
 import parley.proto.v1.SignOutRequest;
 import parley.proto.v1.UpdateUserRequest;
-import parley.proto.v1.User;
 
 /** Makes the calls about accounts. */
 record GrpcAccounts(GrpcParleyClient client) implements Accounts {
@@ -29,7 +26,7 @@ record GrpcAccounts(GrpcParleyClient client) implements Accounts {
     return client.call(
         ParleyGrpc.getGetUserMethod(),
         GetUserRequest.newBuilder().setName(name).build(),
-        user -> Optional.of(account(user)),
+        user -> Optional.of(Messages.account(user)),
         GrpcParleyClient.instead(Status.Code.NOT_FOUND, Optional.empty()));
   }
 
@@ -42,9 +39,41 @@ record GrpcAccounts(GrpcParleyClient client) implements Accounts {
             user -> true);
     return made.exceptionallyCompose(
         refusal ->
-            Status.fromThrowable(refusal).getCode() == Status.Code.ALREADY_EXISTS
-                ? find(name).thenCompose(user -> user.isPresent() ? NOT_MADE : made)
-                : made);
+            switch (Status.fromThrowable(refusal).getCode()) {
+              // A stranger to a closed community can't ask whether the user was deleted.
+              case ALREADY_EXISTS ->
+                  unlessFound(name, made, ParleyException.Kind.NOT_SIGNED_IN, NOT_MADE);
+              // A closed community asks for a password before it looks at the name. Programs that
+              // create their user at each start must go on working.
+              case INVALID_ARGUMENT ->
+                  password.isEmpty()
+                      ? unlessFound(name, made, ParleyException.Kind.INVALID, made)
+                      : made;
+              default -> made;
+            });
+  }
+
+  /**
+   * Returns false if a user exists, and else the refusal.
+   *
+   * @param instead the result if the question for the user fails with the {@code expected} kind
+   */
+  private CompletableFuture<Boolean> unlessFound(
+      String name,
+      CompletableFuture<Boolean> refused,
+      ParleyException.Kind expected,
+      CompletableFuture<Boolean> instead) {
+    return find(name)
+        .handle(
+            (user, failure) -> {
+              if (failure == null) {
+                return user.isPresent() ? NOT_MADE : refused;
+              }
+              return expected.isOf(failure)
+                  ? instead
+                  : CompletableFuture.<Boolean>failedFuture(failure);
+            })
+        .thenCompose(result -> result);
   }
 
   @Override
@@ -56,7 +85,7 @@ record GrpcAccounts(GrpcParleyClient client) implements Accounts {
             .setDisplayName(displayName)
             .setAbout(about)
             .build(),
-        GrpcAccounts::account);
+        Messages::account);
   }
 
   @Override
@@ -76,7 +105,7 @@ record GrpcAccounts(GrpcParleyClient client) implements Accounts {
                         .setAbout(user.getAbout())
                         .setPicture(picture.map(Picture::id).orElse(0L))
                         .build(),
-                    GrpcAccounts::account));
+                    Messages::account));
   }
 
   @Override
@@ -121,25 +150,12 @@ record GrpcAccounts(GrpcParleyClient client) implements Accounts {
     return client.call(ParleyGrpc.getSignOutMethod(), request, done -> null);
   }
 
-  private static Account account(User user) {
-    return new Account(
-        user.getName(),
-        user.getDisplayName(),
-        user.getAbout(),
-        user.getHasPassword(),
-        user.hasPicture() ? Optional.of(Messages.picture(user.getPicture())) : Optional.empty());
-  }
-
   private static SignIn signIn(ListTokensResponse.Token token) {
     return new SignIn(
         token.getId(),
         token.getDevice(),
-        instant(token.getCreateTime()),
-        instant(token.getExpireTime()),
+        Messages.clusterTime(token.getCreateTime()),
+        Messages.clusterTime(token.getExpireTime()),
         token.getCurrent());
-  }
-
-  private static Instant instant(Timestamp time) {
-    return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
   }
 }

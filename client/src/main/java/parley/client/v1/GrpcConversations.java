@@ -192,27 +192,43 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
 
   @Override
   public CompletableFuture<Page<Notification>> notifications(PageRequest page) {
-    return notifications(
-        ListNotificationsRequest.newBuilder().setPageSize(page.size()).setPageToken(page.token()));
+    return notificationDetails(page)
+        .thenApply(found -> new Page<>(plain(found.items()), found.next()));
   }
 
   @Override
   public CompletableFuture<List<Notification>> notificationsAfter(long index) {
-    return notifications(
+    return notificationDetailsAfter(index).thenApply(GrpcConversations::plain);
+  }
+
+  private static List<Notification> plain(List<NotificationDetails> details) {
+    return details.stream().map(NotificationDetails::notification).toList();
+  }
+
+  @Override
+  public CompletableFuture<Page<NotificationDetails>> notificationDetails(PageRequest page) {
+    return listNotifications(
+        ListNotificationsRequest.newBuilder().setPageSize(page.size()).setPageToken(page.token()));
+  }
+
+  @Override
+  public CompletableFuture<List<NotificationDetails>> notificationDetailsAfter(long index) {
+    return listNotifications(
             ListNotificationsRequest.newBuilder()
                 .setRange(Range.newBuilder().setAfter(index).setOldest(true)))
         .thenApply(Page::items);
   }
 
-  private CompletableFuture<Page<Notification>> notifications(
+  private CompletableFuture<Page<NotificationDetails>> listNotifications(
       ListNotificationsRequest.Builder request) {
     return client.call(
         ParleyGrpc.getListNotificationsMethod(),
         request.setUser(user).build(),
         response ->
-            new Page<>(
-                response.getNotificationsList().stream().map(Messages::notification).toList(),
-                Messages.token(response.getNextPageToken())));
+            Messages.page(
+                response.getNotificationsList(),
+                Messages.Notified::new,
+                response.getNextPageToken()));
   }
 
   @Override

@@ -26,10 +26,8 @@ import org.slf4j.LoggerFactory;
 import parley.client.ServerAddress;
 import parley.client.base.DaemonThreads;
 import parley.client.v1.ParleyException.Kind;
+import parley.client.v1.RetryRules.Repeat;
 import parley.proto.v1.AddPictureRequest;
-import parley.proto.v1.DeletePictureRequest;
-import parley.proto.v1.DeletePostRequest;
-import parley.proto.v1.DeleteUserRequest;
 import parley.proto.v1.FollowUserRequest;
 import parley.proto.v1.FollowUserResponse;
 import parley.proto.v1.ListFolloweesRequest;
@@ -122,11 +120,7 @@ final class GrpcParleyClient implements ParleyClient {
 
   @Override
   public CompletableFuture<Boolean> deleteUser(String name) {
-    return call(
-        ParleyGrpc.getDeleteUserMethod(),
-        DeleteUserRequest.newBuilder().setName(name).build(),
-        done -> true,
-        instead(Status.Code.NOT_FOUND, false));
+    return community().deleteUser(name, 0);
   }
 
   @Override
@@ -220,11 +214,7 @@ final class GrpcParleyClient implements ParleyClient {
 
   @Override
   public CompletableFuture<Boolean> deletePost(String author, long index) {
-    return call(
-        ParleyGrpc.getDeletePostMethod(),
-        DeletePostRequest.newBuilder().setAuthor(author).setIndex(index).build(),
-        done -> true,
-        instead(Status.Code.NOT_FOUND, false));
+    return community().deletePost(author, index, 0);
   }
 
   @Override
@@ -250,12 +240,13 @@ final class GrpcParleyClient implements ParleyClient {
   }
 
   @Override
+  public Community community() {
+    return new GrpcCommunity(this);
+  }
+
+  @Override
   public CompletableFuture<OptionalInt> deletePicture(String name) {
-    return call(
-        ParleyGrpc.getDeletePictureMethod(),
-        DeletePictureRequest.newBuilder().setName(name).build(),
-        response -> OptionalInt.of(response.getPosts()),
-        instead(Status.Code.NOT_FOUND, OptionalInt.empty()));
+    return community().deletePicture(name, 0);
   }
 
   /** Uploads a picture. {@code sent} may block. */
@@ -370,7 +361,12 @@ final class GrpcParleyClient implements ParleyClient {
 
   <Q extends MessageLite, R, T> CompletableFuture<T> call(
       MethodDescriptor<Q, R> method, Q request, Function<R, T> result) {
-    return call(method, request, result, status -> Optional.empty());
+    return call(method, request, Repeat.ALWAYS, result);
+  }
+
+  <Q extends MessageLite, R, T> CompletableFuture<T> call(
+      MethodDescriptor<Q, R> method, Q request, Repeat repeat, Function<R, T> result) {
+    return call(method, request, repeat, result, status -> Optional.empty());
   }
 
   /**
@@ -381,6 +377,15 @@ final class GrpcParleyClient implements ParleyClient {
   <Q extends MessageLite, R, T> CompletableFuture<T> call(
       MethodDescriptor<Q, R> method,
       Q request,
+      Function<R, T> result,
+      Function<Status, Optional<T>> instead) {
+    return call(method, request, Repeat.ALWAYS, result, instead);
+  }
+
+  private <Q extends MessageLite, R, T> CompletableFuture<T> call(
+      MethodDescriptor<Q, R> method,
+      Q request,
+      Repeat repeat,
       Function<R, T> result,
       Function<Status, Optional<T>> instead) {
     CompletableFuture<T> future = new CompletableFuture<>();
@@ -407,6 +412,7 @@ final class GrpcParleyClient implements ParleyClient {
                         connector,
                         method,
                         request,
+                        repeat,
                         options.callTimeout(),
                         listener,
                         ongoing::remove)));
@@ -414,6 +420,12 @@ final class GrpcParleyClient implements ParleyClient {
       future.completeExceptionally(ended.orElseThrow());
     }
     return future;
+  }
+
+  /** Makes a call that removes something. The result is false if there is no such thing. */
+  <Q extends MessageLite, R> CompletableFuture<Boolean> remove(
+      MethodDescriptor<Q, R> method, Q request) {
+    return call(method, request, done -> true, instead(Status.Code.NOT_FOUND, false));
   }
 
   /** Returns a rule for {@link #call}: this status is a result, and no failure. */

@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import parley.client.v1.Conversations.Notification;
 import parley.proto.v1.ListHomeTimelineResponse;
@@ -111,6 +112,15 @@ final class Messages {
     }
   }
 
+  static Accounts.Account account(User user) {
+    return new Accounts.Account(
+        user.getName(),
+        user.getDisplayName(),
+        user.getAbout(),
+        user.getHasPassword(),
+        user.hasPicture() ? Optional.of(picture(user.getPicture())) : Optional.empty());
+  }
+
   static Picture picture(parley.proto.v1.Picture picture) {
     return new Picture(
         picture.getId(),
@@ -125,17 +135,36 @@ final class Messages {
   }
 
   /** Finds the value of the same name. Empty if only later releases know it. */
-  private static <E extends Enum<E>> Optional<E> known(E[] values, Enum<?> received) {
+  static <E extends Enum<E>> Optional<E> known(E[] values, Enum<?> received) {
     return Arrays.stream(values).filter(each -> each.name().equals(received.name())).findFirst();
   }
 
-  static Notification notification(parley.proto.v1.Notification message) {
-    return new Notification(
-        message.getIndex(),
-        known(Notification.Kind.values(), message.getKind()).orElse(Notification.Kind.OTHER),
-        message.getUser(),
-        message.hasPost() ? Optional.of(new Received(message.getPost())) : Optional.empty(),
-        instant(message.getTime()));
+  /** A notification that reads its details from the received message when they are needed. */
+  record Notified(parley.proto.v1.Notification message) implements NotificationDetails {
+    @Override
+    public Notification notification() {
+      return new Notification(
+          message.getIndex(),
+          known(Notification.Kind.values(), message.getKind()).orElse(Notification.Kind.OTHER),
+          message.getUser(),
+          message.hasPost() ? Optional.of(new Received(message.getPost())) : Optional.empty(),
+          instant(message.getTime()));
+    }
+
+    @Override
+    public Optional<Matter> matter() {
+      return known(Matter.values(), message.getKind());
+    }
+
+    @Override
+    public int rule() {
+      return message.getRule();
+    }
+
+    @Override
+    public String about() {
+      return message.getAbout();
+    }
   }
 
   static Timestamp timestamp(Instant time) {
@@ -145,12 +174,16 @@ final class Messages {
         .build();
   }
 
+  static <M, T> Page<T> page(List<M> messages, Function<M, T> item, String next) {
+    return new Page<>(messages.stream().map(item).toList(), token(next));
+  }
+
   static Page<String> users(List<User> users, String next) {
-    return new Page<>(users.stream().map(User::getName).toList(), token(next));
+    return page(users, User::getName, next);
   }
 
   static Page<Post> posts(List<parley.proto.v1.Post> posts, String next) {
-    return new Page<>(posts.stream().map(Messages::post).toList(), token(next));
+    return page(posts, Messages::post, next);
   }
 
   static List<PostDetails> details(List<parley.proto.v1.Post> posts) {
@@ -170,6 +203,11 @@ final class Messages {
 
   static Optional<String> token(String token) {
     return token.isEmpty() ? Optional.empty() : Optional.of(token);
+  }
+
+  /** Converts a time that the cluster has set, and that is therefore valid. */
+  static Instant clusterTime(Timestamp time) {
+    return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
   }
 
   // Clients may send any number as a time.

@@ -44,7 +44,8 @@ public interface ParleyClient extends AutoCloseable {
 
   /**
    * Creates a user without a password. Returns false if the user already exists, perhaps from an
-   * earlier attempt of this call. Refused if a deleted user had this name.
+   * earlier attempt of this call. Refused if a deleted user had this name. Unless the community is
+   * open and everybody may join, new users need {@link Community#signUp}.
    */
   CompletableFuture<Boolean> createUser(String name);
 
@@ -115,9 +116,14 @@ public interface ParleyClient extends AutoCloseable {
     throw new UnsupportedOperationException("this client has no pictures");
   }
 
+  /** Returns the part of this client that is about members, links, blocks and reports. */
+  default Community community() {
+    throw new UnsupportedOperationException("this client has no community");
+  }
+
   /**
    * Deletes a picture at once, with all posts that show it, and removes it from profiles. Only an
-   * operator may do that, see {@link ClientOptions#withOperatorKey}.
+   * administrator or an operator may do that, see {@link ClientOptions#withOperatorKey}.
    *
    * @param name as in {@link Picture#name}
    * @return how many posts were deleted; empty if there is no such picture, perhaps after an

@@ -10,10 +10,14 @@ public final class ParleyException extends Exception {
     /** There is no such user or post; nothing happened. */
     NOT_FOUND,
     /**
-     * The caller is not signed in as the user who acts, or the password is wrong; nothing happened.
+     * The caller is not signed in as the user who acts, or as a member of a closed community. Or
+     * the password is wrong. Nothing happened.
      */
     NOT_SIGNED_IN,
-    /** No frontend answered in time. The call may have had an effect. It is safe to call again. */
+    /**
+     * No frontend answered in time. The call may have had an effect. It is safe to call again,
+     * except for {@link Community#invite} and {@link Community#report}.
+     */
     UNREACHABLE,
     /**
      * The cluster refused the call, or does not know it. Or none of the addresses belongs to a
@@ -21,7 +25,12 @@ public final class ParleyException extends Exception {
      */
     REFUSED,
     /** The client was closed, or has failed; the message says why. */
-    CLOSED
+    CLOSED;
+
+    /** Tells whether a future has failed with this kind. */
+    boolean isOf(Throwable failure) {
+      return failure instanceof ParleyException why && why.kind() == this;
+    }
   }
 
   private final Kind kind;

@@ -13,10 +13,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import parley.client.v1.ParleyException.Kind;
+import parley.client.v1.RetryRules.Repeat;
 
 /**
  * Repeats one call until it is answered, is refused or times out. It never cancels an attempt. An
- * attempt ends with its connection or at its own deadline. Owned by the loop.
+ * attempt ends with its connection or at its own deadline. {@link Repeat} makes exceptions for a
+ * few calls. Owned by the loop.
  */
 final class RetriedCall<Q extends MessageLite, R> extends ResumableCall {
 
@@ -32,6 +34,7 @@ final class RetriedCall<Q extends MessageLite, R> extends ResumableCall {
 
   private final MethodDescriptor<Q, R> method;
   private final Q request;
+  private final Repeat repeat;
   private final Listener<R> listener;
   private final Consumer<RetriedCall<Q, R>> onOver;
   private final long deadline;
@@ -45,12 +48,14 @@ final class RetriedCall<Q extends MessageLite, R> extends ResumableCall {
       Connector connector,
       MethodDescriptor<Q, R> method,
       Q request,
+      Repeat repeat,
       Duration within,
       Listener<R> listener,
       Consumer<RetriedCall<Q, R>> onOver) {
     super(loop, connector);
     this.method = method;
     this.request = request;
+    this.repeat = repeat;
     this.listener = listener;
     this.onOver = onOver;
     this.deadline = System.nanoTime() + within.toNanos();
@@ -64,7 +69,13 @@ final class RetriedCall<Q extends MessageLite, R> extends ResumableCall {
 
   @Override
   void open(FrontendConnection frontendConnection) {
-    long left = Math.min(deadline - System.nanoTime(), ATTEMPT.toNanos());
+    long left = deadline - System.nanoTime();
+    if (repeat != Repeat.NEVER) {
+      left = Math.min(left, ATTEMPT.toNanos());
+    } else if (attempt.isPresent()) {
+      fail(RetryRules.unclear("the connection was lost"));
+      return;
+    }
     ClientCall<Q, R> call =
         frontendConnection
             .channel()
@@ -87,8 +98,7 @@ final class RetriedCall<Q extends MessageLite, R> extends ResumableCall {
           @Override
           public void onError(Throwable e) {
             if (isCurrent(call)) {
-              RetriedCall.this.onError(
-                  frontendConnection.frontend() + ": ", Status.fromThrowable(e));
+              RetriedCall.this.onError(frontendConnection.frontend() + ": ", e);
             }
           }
 
@@ -108,9 +118,10 @@ final class RetriedCall<Q extends MessageLite, R> extends ResumableCall {
     return !over && attempt.equals(Optional.of(call));
   }
 
-  private void onError(String where, Status status) {
+  private void onError(String where, Throwable failure) {
+    Status status = Status.fromThrowable(failure);
     attempt = Optional.empty();
-    Optional<ParleyException> permanent = RetryRules.permanent(status);
+    Optional<ParleyException> permanent = RetryRules.permanent(repeat, failure);
     if (permanent.isPresent()) {
       end(() -> listener.onFailure(status, permanent.get()));
     } else {

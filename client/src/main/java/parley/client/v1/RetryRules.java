@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.rpc.BadRequest;
 import com.google.rpc.PreconditionFailure;
+import com.google.rpc.RetryInfo;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
 import java.util.List;
@@ -22,7 +23,44 @@ final class RetryRules {
   /** The default limit of gRPC servers. */
   private static final int MESSAGE_BYTES_MAX = 4 << 20;
 
+  /** Says when a call is sent again. Every call is sent again if a busy frontend names a pause. */
+  enum Repeat {
+    /** A second call has no further effect. */
+    ALWAYS,
+
+    /** The same, but the call may meet a limit that only people can clear: 1,000 users wait. */
+    UNLESS_FULL,
+
+    /** Each call has an effect of its own. It may meet such a limit, too. */
+    NEVER
+  }
+
   private RetryRules() {}
+
+  /** Returns the failure to report for a single call. Empty if it should be repeated. */
+  static Optional<ParleyException> permanent(Repeat repeat, Throwable failure) {
+    Status status = Status.fromThrowable(failure);
+    if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+      // The call had no effect.
+      return repeat == Repeat.ALWAYS || namesPause(failure)
+          ? Optional.empty()
+          : Optional.of(failure(Kind.REFUSED, status));
+    }
+    return permanent(status)
+        .or(() -> repeat == Repeat.NEVER ? Optional.of(unclear(words(status))) : Optional.empty());
+  }
+
+  /** Returns the failure of a call that was sent, is not answered, and must not be repeated. */
+  static ParleyException unclear(String why) {
+    return new ParleyException(
+        Kind.UNREACHABLE, "no answer, but the call may have had an effect: " + why, null);
+  }
+
+  private static boolean namesPause(Throwable failure) {
+    com.google.rpc.Status status = StatusProto.fromThrowable(failure);
+    return status != null
+        && status.getDetailsList().stream().anyMatch(detail -> detail.is(RetryInfo.class));
+  }
 
   /** Returns the failure to report. Empty if the call should be repeated. */
   static Optional<ParleyException> permanent(Status status) {
@@ -89,7 +127,7 @@ final class RetryRules {
   static String words(Status status) {
     return switch (status.getCode()) {
       case DEADLINE_EXCEEDED -> "it did not answer in time";
-      case UNIMPLEMENTED -> WrongPort.UNKNOWN_CALL;
+      case UNIMPLEMENTED -> WrongPort.UNKNOWN_CALL + ". Or not all hosts run this release yet";
       default -> StatusWords.of(status);
     };
   }

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import parley.client.cli.shared.Seconds;
+import parley.client.cli.shared.UserError;
 import parley.client.traffic.TrafficPlan;
 import parley.client.v1.ParleyException;
 import picocli.CommandLine;
@@ -86,7 +87,7 @@ public final class LoadCommand implements Callable<Integer> {
   private Long posts;
 
   @Override
-  public Integer call() throws InterruptedException, ParleyException {
+  public Integer call() throws InterruptedException, ParleyException, UserError {
     if (writers < 1
         || followers < 0
         || !(rate > 0)

@@ -2,9 +2,11 @@ package parley.client.cli.load;
 
 import java.io.PrintWriter;
 import java.util.concurrent.ThreadLocalRandom;
+import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ClusterOption;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Progress;
+import parley.client.cli.shared.UserError;
 import parley.client.traffic.Traffic;
 import parley.client.traffic.TrafficPlan;
 import parley.client.traffic.TrafficReport;
@@ -32,7 +34,8 @@ final class TrafficRun {
   private boolean json;
 
   /** Returns the exit status: success if each post was delivered exactly once and in order. */
-  int carryOut(String task, TrafficPlan plan) throws InterruptedException, ParleyException {
+  int carryOut(String task, TrafficPlan plan)
+      throws InterruptedException, ParleyException, UserError {
     PrintWriter err = spec.commandLine().getErr();
     String run = task + "-" + Integer.toHexString(ThreadLocalRandom.current().nextInt());
     TrafficReport report;
@@ -42,6 +45,11 @@ final class TrafficRun {
         ParleyClient client =
             cluster.connect(notice -> err.println(progress.above("parley: " + notice)));
         Traffic traffic = new Traffic(client, plan, run, cluster.timeout(), progress::stepTo)) {
+      if (Callers.overview(client).filter(seen -> seen.settings().isClosed()).isPresent()) {
+        throw new UserError(
+            "the community is closed, and %s needs users without a password: use another cluster"
+                .formatted(task));
+      }
       try {
         traffic.prepare();
         err.println(progress.above(announcement(plan)));

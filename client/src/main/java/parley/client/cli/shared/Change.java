@@ -2,6 +2,7 @@ package parley.client.cli.shared;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import parley.client.v1.Community;
 import parley.client.v1.Conversations;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
@@ -39,6 +40,15 @@ public record Change(String user, String verb, String object, boolean ends, bool
       throws InterruptedException, ParleyException {
     CompletableFuture<Boolean> changed = client.conversations(user).mute(muted, time);
     return new Change(user, "mute", muted, false, ParleyClient.await(changed));
+  }
+
+  /** Blocks another user, or ends the block. */
+  public static Change block(ParleyClient client, String user, String blocked, boolean ends)
+      throws InterruptedException, ParleyException {
+    Community community = client.community();
+    CompletableFuture<Boolean> changed =
+        ends ? community.unblock(user, blocked) : community.block(user, blocked);
+    return new Change(user, "block", blocked, ends, ParleyClient.await(changed));
   }
 
   /** Adds or removes a reaction to a post. */

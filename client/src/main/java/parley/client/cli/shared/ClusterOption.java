@@ -3,6 +3,7 @@ package parley.client.cli.shared;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -61,18 +62,18 @@ public final class ClusterOption {
     return telling(connectSilentlyAs(user));
   }
 
-  /**
-   * Connects for a user. Without a token it connects as an operator, if this process may read the
-   * key of a host.
-   */
-  public ParleyClient connectAs(String user, OperatorOption operator) throws IOException {
-    Optional<OperatorKey> key =
-        token(user).isPresent() ? Optional.empty() : operator.key(frontends());
-    return key.isPresent() ? connectWith(key.get()) : connectAs(user);
+  /** Connects with a saved token. */
+  ParleyClient connectWith(String token) {
+    return telling(connect(target(), options().withToken(token)));
+  }
+
+  /** Connects without a user to one of some frontends. */
+  ParleyClient connectTo(List<String> frontends) {
+    return telling(connect(String.join(",", frontends), options()));
   }
 
   /** Connects as an operator to the one frontend that knows the key. */
-  public ParleyClient connectWith(OperatorKey key) {
+  ParleyClient connectWith(OperatorKey key) {
     return telling(connect(key.frontend(), options().withOperatorKey(key.key())));
   }
 
@@ -91,7 +92,16 @@ public final class ClusterOption {
             .collect(Collectors.toSet());
   }
 
-  private Optional<String> token(String user) throws IOException {
+  /** Returns the options that make another command talk to the same cluster, after a space. */
+  public String typedServer() {
+    return server == null || isDefault ? "" : " --server " + server;
+  }
+
+  List<String> tokens() throws IOException {
+    return TokenFile.ofThisUser().findAll(frontends());
+  }
+
+  Optional<String> token(String user) throws IOException {
     return TokenFile.ofThisUser().find(user, frontends());
   }
 

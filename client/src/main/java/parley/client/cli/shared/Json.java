@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import parley.client.v1.ConversationListener;
 import parley.client.v1.Conversations.Notification;
+import parley.client.v1.NotificationDetails;
 import parley.client.v1.Picture;
 import parley.client.v1.PostDetails;
 import parley.common.terminal.Printable;
@@ -58,10 +59,12 @@ public final class Json {
 
   private record NotificationFields(
       long index,
-      Notification.Kind kind,
+      Enum<?> kind,
       String user,
       Optional<Instant> time,
-      Optional<Map<String, Object>> post) {}
+      Optional<Map<String, Object>> post,
+      Integer rule,
+      String about) {}
 
   /**
    * A deleted post.
@@ -90,14 +93,17 @@ public final class Json {
     };
   }
 
-  public static String of(Notification notification) {
+  public static String of(NotificationDetails details) {
+    Notification notification = details.notification();
     return of(
         new NotificationFields(
             notification.index(),
-            notification.kind(),
-            notification.user(),
+            details.matter().isPresent() ? details.matter().get() : notification.kind(),
+            notification.user().isEmpty() ? null : notification.user(),
             notification.time(),
-            notification.post().map(PostFields::of)));
+            notification.post().map(PostFields::of),
+            details.rule() == 0 ? null : details.rule(),
+            details.about().isEmpty() ? null : details.about()));
   }
 
   /** Writes a record as an object. Its components become fields. */

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import parley.client.v1.Conversations.Notification;
+import parley.client.v1.NotificationDetails;
+import parley.client.v1.NotificationDetails.Matter;
 import parley.common.terminal.Printable;
 
 /** Writes notifications for people. All likes of one post share a line. */
@@ -16,16 +18,21 @@ public record NotificationPrinter(PostPrinter posts) {
 
   private static final int NAMES_MAX = 3;
 
-  private record Topic(Notification.Kind kind, long post) {
-    static Topic of(Notification notification) {
+  /**
+   * @param index that of the post. A notification about the community has a line of its own
+   */
+  private record Topic(Notification.Kind kind, long index) {
+    static Topic of(NotificationDetails details) {
+      Notification notification = details.notification();
+      long post = notification.post().map(about -> about.post().index()).orElse(0L);
       return new Topic(
-          notification.kind(), notification.post().map(post -> post.post().index()).orElse(0L));
+          notification.kind(), details.matter().isPresent() ? notification.index() : post);
     }
   }
 
   /** Returns the lines, the newest last. */
-  public List<String> format(List<Notification> newestFirst) {
-    Map<Topic, List<Notification>> byTopic = new LinkedHashMap<>();
+  public List<String> format(List<NotificationDetails> newestFirst) {
+    Map<Topic, List<NotificationDetails>> byTopic = new LinkedHashMap<>();
     newestFirst.forEach(
         each -> byTopic.computeIfAbsent(Topic.of(each), none -> new ArrayList<>()).add(each));
     List<String> lines = new ArrayList<>();
@@ -34,13 +41,30 @@ public record NotificationPrinter(PostPrinter posts) {
     return lines;
   }
 
-  private String line(List<Notification> same) {
-    Notification newest = same.get(0);
+  private String line(List<NotificationDetails> same) {
+    NotificationDetails newest = same.get(0);
+    String what = newest.matter().map(matter -> words(matter, newest)).orElseGet(() -> words(same));
+    return posts.format(newest.notification().time(), what, newest.notification().post());
+  }
+
+  private static String words(Matter matter, NotificationDetails details) {
+    String user = details.notification().user();
+    return Printable.of(
+        switch (matter) {
+          case WAITS -> user + " has signed up, and waits for approval";
+          case REPORTED -> user + " has reported " + details.about();
+          case MODERATED ->
+              "an administrator has deleted one of your posts"
+                  + (details.rule() == 0 ? "" : " because of rule " + details.rule());
+        });
+  }
+
+  private static String words(List<NotificationDetails> same) {
     Set<String> users = new LinkedHashSet<>();
-    same.forEach(each -> users.add(Printable.of(each.user())));
+    same.forEach(each -> users.add(Printable.of(each.notification().user())));
     String s = users.size() == 1 ? "s" : "";
     String what =
-        switch (newest.kind()) {
+        switch (same.get(0).notification().kind()) {
           case REPLY -> "replies to you";
           case MENTION -> "mentions you";
           case LIKED -> "like%s your post".formatted(s);
@@ -48,7 +72,7 @@ public record NotificationPrinter(PostPrinter posts) {
           case FOLLOWED -> "follow%s you".formatted(s);
           case OTHER -> "did something that this version of parley does not know";
         };
-    return posts.format(newest.time(), names(users) + " " + what, newest.post());
+    return names(users) + " " + what;
   }
 
   /** Joins names, such as "bob, carol and 98 others". */

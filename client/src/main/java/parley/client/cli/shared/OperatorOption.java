@@ -2,8 +2,9 @@ package parley.client.cli.shared;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import parley.common.config.OperatorKey;
 import picocli.CommandLine.Option;
@@ -22,16 +23,13 @@ public final class OperatorOption {
               + " an operator act for any user.")
   private Path data;
 
-  /** Finds the key of one of these frontends, if this process may read it. */
-  public Optional<OperatorKey> key(Set<String> frontends) throws IOException {
+  /** Finds the keys of these frontends, as far as this process may read them. */
+  public List<OperatorKey> keys(Set<String> frontends) throws IOException {
+    Map<String, OperatorKey> keys = new LinkedHashMap<>();
     for (Path folder : folders()) {
-      for (OperatorKey key : OperatorKey.readable(folder)) {
-        if (frontends.contains(key.frontend())) {
-          return Optional.of(key);
-        }
-      }
+      OperatorKey.readable(folder).forEach(key -> keys.putIfAbsent(key.frontend(), key));
     }
-    return Optional.empty();
+    return keys.values().stream().filter(key -> frontends.contains(key.frontend())).toList();
   }
 
   private List<Path> folders() {

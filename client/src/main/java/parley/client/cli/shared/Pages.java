@@ -37,6 +37,12 @@ public final class Pages {
     return items;
   }
 
+  /** Returns all items of a list that is known to be short. */
+  public static <T> List<T> all(Function<PageRequest, CompletableFuture<Page<T>>> list)
+      throws InterruptedException, ParleyException {
+    return first(Integer.MAX_VALUE, list);
+  }
+
   /**
    * Reads a whole thread.
    *

@@ -1,5 +1,6 @@
 package parley.client.cli.shared;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -40,8 +41,11 @@ public final class TokenFile {
     }
 
     boolean isOf(String user, Set<String> cluster) {
-      return token.substring(0, token.lastIndexOf('.')).equalsIgnoreCase(user)
-          && !Collections.disjoint(frontends, cluster);
+      return token.substring(0, token.lastIndexOf('.')).equalsIgnoreCase(user) && isOf(cluster);
+    }
+
+    boolean isOf(Set<String> cluster) {
+      return !Collections.disjoint(frontends, cluster);
     }
 
     @Override
@@ -69,6 +73,14 @@ public final class TokenFile {
   /** Finds the token of a user in the cluster with these frontends. */
   public Optional<String> find(String user, Set<String> cluster) throws IOException {
     return lines().stream().filter(line -> line.isOf(user, cluster)).map(Line::token).findFirst();
+  }
+
+  /** Finds the tokens of all users in the cluster with these frontends, the newest first. */
+  public List<String> findAll(Set<String> cluster) throws IOException {
+    return Lists.reverse(lines()).stream()
+        .filter(line -> line.isOf(cluster))
+        .map(Line::token)
+        .toList();
   }
 
   /** Stores a token, and removes the user's last one. */

@@ -148,7 +148,8 @@ final class Shell {
     List<String> lines =
         new NotificationPrinter(postPrinter)
             .format(
-                ParleyClient.await(conversations.notifications(PageRequest.first(POSTS_AT_FIRST)))
+                ParleyClient.await(
+                        conversations.notificationDetails(PageRequest.first(POSTS_AT_FIRST)))
                     .items());
     lines.forEach(lineSource::show);
     if (lines.isEmpty()) {

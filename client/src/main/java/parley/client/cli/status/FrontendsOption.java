@@ -2,6 +2,8 @@ package parley.client.cli.status;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import parley.client.ClusterProbe;
 import parley.client.ServerAddress;
 import parley.client.cli.shared.DefaultCluster;
@@ -37,6 +39,11 @@ final class FrontendsOption {
   /** Creates a probe for these frontends. */
   ClusterProbe probe() throws UserError {
     return new ClusterProbe(addresses(), tls.trust());
+  }
+
+  /** Returns the addresses of these frontends, as keys and saved tokens name them. */
+  Set<String> names() throws UserError {
+    return addresses().stream().map(ServerAddress::toString).collect(Collectors.toSet());
   }
 
   private List<ServerAddress> addresses() throws UserError {

@@ -1,13 +1,21 @@
 package parley.client.cli.status;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import parley.client.ClusterProbe;
 import parley.client.ClusterStatus;
 import parley.client.cli.shared.ExitCode;
+import parley.client.cli.shared.OperatorOption;
 import parley.client.cli.shared.Seconds;
 import parley.client.cli.shared.Style;
+import parley.client.cli.shared.TokenFile;
 import parley.client.cli.shared.UserError;
+import parley.client.v1.ClientOptions;
+import parley.common.config.OperatorKey;
 import parley.common.terminal.Terminals;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -22,6 +30,8 @@ import picocli.CommandLine.Option;
       "Columns: role; lag: commands behind the primary; memory: used for users and follows; data:"
           + " size on disk; disk free; sync: time of a write to the log; ZooKeeper's role; and"
           + " version. Below: why the primary changed last, and any problems.",
+      "A closed community shows strangers only which hosts serve. It shows everything on a host,"
+          + " and to members who are signed in.",
       "Exit status 0: a primary serves; 1: none does. Ctrl-C ends --watch, with exit status 0."
     },
     footer = {
@@ -37,6 +47,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
   @Mixin private FrontendsOption frontends;
+  @Mixin private OperatorOption operator;
 
   @Option(
       names = "--watch",
@@ -58,14 +69,17 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print an object instead of the table.")
   private boolean json;
 
+  private Set<String> names;
+
   @Override
-  public Integer call() throws UserError {
+  public Integer call() throws IOException, UserError {
+    names = frontends.names();
     try (ClusterProbe probe = frontends.probe()) {
       return pause == null ? show(probe, "") : watch(probe);
     }
   }
 
-  private int watch(ClusterProbe probe) {
+  private int watch(ClusterProbe probe) throws IOException {
     // On a terminal, each table replaces the last one.
     String before = Terminals.isOut() && !json ? CLEAR_SCREEN : "";
     try {
@@ -81,10 +95,31 @@ public final class StatusCommand implements Callable<Integer> {
     }
   }
 
-  private int show(ClusterProbe probe, String before) {
-    ClusterStatus status = probe.status(timeout);
+  private int show(ClusterProbe probe, String before) throws IOException {
+    ClusterStatus status = ask(probe);
     String shown = json ? StatusJson.of(status) : new StatusTable(Style.ofOut()).of(status);
     spec.commandLine().getOut().println(before + shown);
     return status.primary().isPresent() ? ExitCode.OK : ExitCode.FAILURE;
+  }
+
+  private ClusterStatus ask(ClusterProbe probe) throws IOException {
+    // Reads the keys each time, because a frontend draws a new one when it starts.
+    Map<String, String> keys = new HashMap<>();
+    for (OperatorKey key : operator.keys(names)) {
+      keys.put(key.frontend(), ClientOptions.DEFAULT.withOperatorKey(key.key()).authorization());
+    }
+    ClusterStatus status =
+        probe.status(timeout, frontend -> keys.getOrDefault(frontend.toString(), ""));
+    // A frontend needs a primary to check a token, and people ask most when there is none.
+    if (status.isForStrangers() && status.primary().isPresent()) {
+      for (String token : TokenFile.ofThisUser().findAll(names)) {
+        String authorization = ClientOptions.DEFAULT.withToken(token).authorization();
+        ClusterStatus whole = probe.status(timeout, frontend -> authorization);
+        if (!whole.isForStrangers() && whole.primary().isPresent()) {
+          return whole;
+        }
+      }
+    }
+    return status;
   }
 }

@@ -12,7 +12,7 @@ import parley.client.cli.shared.Json;
 final class StatusJson {
 
   private record ClusterFields(
-      Integer primary, long users, long posts, ChangeFields lastChange, List<HostFields> hosts) {}
+      Integer primary, Long users, Long posts, ChangeFields lastChange, List<HostFields> hosts) {}
 
   private record ChangeFields(String time, String text) {}
 
@@ -41,8 +41,8 @@ final class StatusJson {
     return Json.of(
         new ClusterFields(
             cluster.primary().map(Host::id).orElse(null),
-            cluster.users(),
-            cluster.posts(),
+            cluster.isForStrangers() ? null : cluster.users(),
+            cluster.isForStrangers() ? null : cluster.posts(),
             cluster
                 .lastChange()
                 .map(change -> new ChangeFields(change.time().toString(), change.text()))
@@ -51,13 +51,13 @@ final class StatusJson {
   }
 
   private static HostFields fields(ClusterStatus cluster, Host host) {
-    Optional<Replica> replica = host.replica();
+    Optional<Replica> replica = host.replica().filter(Replica::hasDetails);
     return new HostFields(
         host.frontend().toString(),
-        replica.isPresent(),
+        host.replica().isPresent(),
         host.problem().isEmpty() ? null : host.problem(),
         host.id() == 0 ? null : host.id(),
-        orNull(replica, Replica::role),
+        orNull(host.replica(), Replica::role),
         orNull(replica, Replica::epoch),
         orNull(replica, Replica::appliedIndex),
         cluster.lag(host).orElse(null),

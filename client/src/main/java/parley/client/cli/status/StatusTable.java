@@ -56,6 +56,7 @@ final class StatusTable {
     cluster
         .primary()
         .flatMap(Host::replica)
+        .filter(Replica::hasDetails)
         .ifPresent(
             primary ->
                 lines.add(
@@ -65,6 +66,9 @@ final class StatusTable {
                             count(cluster.posts(), "post"),
                             primary.sessions(),
                             primary.epoch())));
+    if (cluster.isForStrangers()) {
+      lines.add("Only members see more: type this on a host, or sign in with parley account NAME");
+    }
     cluster.lastChange().ifPresent(change -> lines.add(told(change)));
     for (Host host : cluster.hosts()) {
       host.replica()
@@ -95,11 +99,11 @@ final class StatusTable {
   }
 
   private static List<String> row(ClusterStatus cluster, Host host) {
-    Optional<Replica> replica = host.replica();
+    Optional<Replica> replica = host.replica().filter(Replica::hasDetails);
     return List.of(
         host.id() == 0 ? NOTHING : Integer.toString(host.id()),
         host.frontend().host(),
-        replica.map(Replica::role).orElse(NO_ANSWER),
+        host.replica().map(Replica::role).orElse(NO_ANSWER),
         cluster.lag(host).map(lag -> Long.toString(lag)).orElse(NOTHING),
         cell(replica, its -> its.memoryPercent() + "%"),
         cell(replica, its -> size(its.dataBytes())),

@@ -1,0 +1,243 @@
+package parley.client.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.TokenFile;
+import parley.client.cli.shared.UserError;
+import parley.client.v1.Accounts;
+import parley.client.v1.Accounts.Account;
+import parley.client.v1.Community.Applicant;
+import parley.client.v1.Community.Joiners;
+import parley.client.v1.Community.Offer;
+import parley.client.v1.Community.Overview;
+import parley.client.v1.Community.Standing;
+import parley.client.v1.ParleyClient;
+import parley.client.v1.ParleyException;
+
+/**
+ * Signs a user in on this machine. It creates the account or its password before, if one is
+ * missing. Each way returns what was done, in words for people.
+ */
+final class SignInSteps {
+
+  private final Callers callers;
+  private final Applicant applicant;
+  private final String name;
+  private final PasswordInput passwords = new PasswordInput();
+  private boolean hasCreated;
+
+  /**
+   * @param applicant the user, with the profile of a new account
+   */
+  SignInSteps(Callers callers, Applicant applicant) {
+    this.callers = callers;
+    this.applicant = applicant;
+    this.name = applicant.name();
+  }
+
+  /** Tells whether a client may act as a user. */
+  static boolean isSignedIn(ParleyClient client, String name)
+      throws InterruptedException, ParleyException {
+    try {
+      ParleyClient.await(client.accounts().signIns(name));
+      return true;
+    } catch (ParleyException e) {
+      if (e.kind() == ParleyException.Kind.NOT_SIGNED_IN) {
+        return false;
+      }
+      if (e.kind() == ParleyException.Kind.REFUSED && isWaiting(client)) {
+        return true;
+      }
+      throw e;
+    }
+  }
+
+  /** Tells whether a client has the token of a user who waits for approval. */
+  static boolean isWaiting(ParleyClient client) throws InterruptedException, ParleyException {
+    return Callers.overview(client).filter(seen -> seen.callerIs(Standing.WAITING)).isPresent();
+  }
+
+  /** Tells whether these steps have created the account, with the applicant's profile. */
+  boolean hasCreated() {
+    return hasCreated;
+  }
+
+  /** Uses a link: for a new account, or for a new password. */
+  String withLink(String link)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    try (ParleyClient client = callers.cluster().connect()) {
+      Offer offer =
+          ParleyClient.await(client.community().offer(link))
+              .orElseThrow(
+                  () ->
+                      new UserError(
+                          "This link no longer works. Ask the person who sent it for a new one."));
+      if (offer.forUser().isEmpty()) {
+        return signUp(client, link);
+      }
+      if (!offer.forUser().equalsIgnoreCase(name)) {
+        throw new UserError(
+            "this link sets the password of %s, not of %s".formatted(offer.forUser(), name));
+      }
+      String password = askNew();
+      keep(() -> client.community().setPassword(name, password, link, device()));
+      return hasNewPassword();
+    }
+  }
+
+  /**
+   * Goes on without a link.
+   *
+   * @param isNew whether the caller says that there is no such account yet
+   * @param hasProfile whether the caller wants to change the profile. That needs no password for a
+   *     name that anyone can use
+   */
+  String withoutLink(boolean isNew, boolean newPassword, boolean hasProfile)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    String signedIn = hasProfile ? "changed the profile of " + name : "signed in as " + name;
+    try (ParleyClient client = callers.cluster().connectAs(name)) {
+      Optional<Overview> overview = Callers.overview(client);
+      Joiners joiners = overview.map(seen -> seen.settings().joiners()).orElse(Joiners.EVERYBODY);
+      if (isNew) {
+        return create(client, joiners);
+      }
+      if (overview.flatMap(Overview::standing).isPresent()) {
+        return newPassword ? changePassword(client, true) : signedIn;
+      }
+      boolean isClosed = overview.filter(seen -> seen.settings().isClosed()).isPresent();
+      if (isClosed && !callers.isOperator()) {
+        // Strangers don't learn whether a name exists.
+        return newPassword ? changePassword(client, true) : signIn(client, howToJoin(joiners));
+      }
+      Optional<Account> account = find(client, isClosed || joiners != Joiners.EVERYBODY);
+      if (account.isEmpty()) {
+        return create(client, joiners);
+      }
+      boolean hasPassword = account.get().hasPassword();
+      if (newPassword || !hasPassword && (isClosed || !hasProfile)) {
+        return changePassword(client, hasPassword);
+      }
+      // A host of an earlier release tells no standing.
+      boolean isIn = !hasPassword || overview.isEmpty() && isSignedIn(client, name);
+      return isIn ? signedIn : signIn(client, "wrong password for " + name);
+    }
+  }
+
+  private Optional<Account> find(ParleyClient client, boolean mayBeHidden)
+      throws IOException, InterruptedException, ParleyException {
+    try (ParleyClient host = mayBeHidden ? callers.operator().orElse(null) : null) {
+      return ParleyClient.await((host == null ? client : host).accounts().find(name));
+    }
+  }
+
+  private String create(ParleyClient client, Joiners joiners)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    // An operator needs neither a link nor an approval.
+    try (ParleyClient host =
+        joiners == Joiners.EVERYBODY ? null : callers.operator().orElse(null)) {
+      if (host == null && joiners == Joiners.INVITED) {
+        throw new UserError("new members need a link: " + withInvitation());
+      }
+      return signUp(host == null ? client : host, "");
+    }
+  }
+
+  private String signUp(ParleyClient client, String link)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    String password = askNew();
+    keep(() -> client.community().signUp(applicant, password, link, device()));
+    hasCreated = true;
+    return "created the account " + name + ", and signed in";
+  }
+
+  private String howToJoin(Joiners joiners) {
+    return "wrong name or password; to join: "
+        + (joiners == Joiners.INVITED ? withInvitation() : typed("--sign-up"));
+  }
+
+  private String withInvitation() {
+    return typed("--invitation LINK");
+  }
+
+  private String typed(String option) {
+    return "parley account %s %s%s".formatted(name, option, callers.cluster().typedServer());
+  }
+
+  private String changePassword(ParleyClient client, boolean hasPassword)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    Accounts accounts = client.accounts();
+    String password;
+    try (ParleyClient host = callers.operator().orElse(null)) {
+      if (host != null) {
+        password = askNew();
+        ParleyClient.await(host.accounts().setPassword(name, "", password));
+      } else if (hasPassword) {
+        String old = passwords.ask("Current password of " + name);
+        password = passwords.askNew("New password");
+        requireRight(accounts.setPassword(name, old, password), "wrong password for " + name);
+      } else {
+        throw new UserError(
+            ("%1$s has no password, so anyone can use the name. Only an operator can set one: on a"
+                    + " host, as the user who runs Parley there, type parley account %1$s --server"
+                    + " ADDRESS-OF-THE-HOST")
+                .formatted(name));
+      }
+    }
+    keep(() -> accounts.signIn(name, password, device()));
+    return hasNewPassword();
+  }
+
+  private String hasNewPassword() {
+    return name + " has a new password, and is signed in here";
+  }
+
+  private String askNew() throws IOException, InterruptedException, UserError {
+    return passwords.askNew("New password of " + name);
+  }
+
+  private String signIn(ParleyClient client, String ifWrong)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    String password = passwords.ask("Password of " + name);
+    keep(() -> client.accounts().signIn(name, password, device()), ifWrong);
+    return "signed in as " + name;
+  }
+
+  private void keep(Supplier<CompletableFuture<String>> signIn)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    keep(signIn, "wrong password for " + name);
+  }
+
+  /** Signs in, but only if the token can be stored. */
+  private void keep(Supplier<CompletableFuture<String>> signIn, String ifWrong)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    TokenFile tokens = TokenFile.ofThisUser();
+    tokens.prepare();
+    tokens.keep(name, callers.cluster().frontends(), requireRight(signIn.get(), ifWrong));
+  }
+
+  private static <T> T requireRight(CompletableFuture<T> call, String ifWrong)
+      throws InterruptedException, ParleyException, UserError {
+    try {
+      return ParleyClient.await(call);
+    } catch (ParleyException e) {
+      if (e.kind() == ParleyException.Kind.NOT_SIGNED_IN) {
+        throw new UserError(ifWrong, e);
+      }
+      throw e;
+    }
+  }
+
+  private static String device() {
+    String user = System.getProperty("user.name");
+    try {
+      return user + "@" + Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+    } catch (IOException nameless) {
+      return user;
+    }
+  }
+}

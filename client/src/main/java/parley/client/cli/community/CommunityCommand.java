@@ -1,0 +1,212 @@
+package parley.client.cli.community;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import parley.client.cli.shared.Callers;
+import parley.client.cli.shared.ExitCode;
+import parley.client.cli.shared.Json;
+import parley.client.cli.shared.Pages;
+import parley.client.cli.shared.UserError;
+import parley.client.v1.Community;
+import parley.client.v1.Community.Deed;
+import parley.client.v1.Community.Joiners;
+import parley.client.v1.Community.Overview;
+import parley.client.v1.Community.Readers;
+import parley.client.v1.Community.Settings;
+import parley.client.v1.ParleyClient;
+import parley.client.v1.ParleyException;
+import parley.client.v1.SettingsChange;
+import parley.common.terminal.Printable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Shows and changes the settings of the community, and shows what administrators did. */
+@Command(
+    name = "community",
+    description = {
+      "Shows or changes who reads and who joins, and the name and the rules.",
+      "Changes need an operator on a host, or an administrator who is signed in. They also see what"
+          + " the host lacks to keep a closed community secret.",
+      "Asks before it closes the community, or lets everybody join a closed one. Only an operator"
+          + " can open it again, and must type the number of posts."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  parley community --name 'Class 3b' --rules rules.txt --contact 'Alice, 555 0100'",
+      "  parley community --readers members --joiners invited",
+      "  parley community --log"
+    },
+    mixinStandardHelpOptions = true)
+public final class CommunityCommand implements Callable<Integer> {
+
+  private static final int DEEDS = 100;
+
+  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+  @Mixin private Callers callers;
+
+  @Option(names = "--name", paramLabel = "TEXT", description = "The name of the community.")
+  private String name;
+
+  @Option(names = "--about", paramLabel = "TEXT", description = "A text that strangers see, too.")
+  private String about;
+
+  @Option(
+      names = "--rules",
+      paramLabel = "FILE",
+      description =
+          "Replace all rules: one a line, with or without numbers. To give up a rule, number the"
+              + " lines and leave out its number.")
+  private Path rules;
+
+  @Option(
+      names = "--contact",
+      paramLabel = "TEXT",
+      description = "How people reach the administrators.")
+  private String contact;
+
+  @Option(
+      names = "--readers",
+      paramLabel = "WHO",
+      description = "Who may read: everybody, or members, which closes the community.")
+  private Readers readers;
+
+  @Option(
+      names = "--joiners",
+      paramLabel = "WHO",
+      description =
+          "Who may join: everybody, approved (by an administrator), or invited (with a link).")
+  private Joiners joiners;
+
+  @Option(names = "--yes", description = "Answer yes to all questions, except that for opening.")
+  private boolean yes;
+
+  @Option(
+      names = "--log",
+      description = "Show what administrators and hosts did. The newest line is last.")
+  private boolean log;
+
+  @Option(
+      names = {"-n", "--newest"},
+      paramLabel = "N",
+      description = "With --log: show at most this many lines (" + DEEDS + ").")
+  private Integer newest;
+
+  @Option(names = "--json", description = "Print an object, or one for each line of the log.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
+    boolean changes =
+        Stream.of(name, about, rules, contact, readers, joiners).anyMatch(Objects::nonNull);
+    if (log && changes) {
+      throw new ParameterException(spec.commandLine(), "--log can't be used with a change");
+    }
+    if (newest != null && (!log || newest < 0)) {
+      throw new ParameterException(spec.commandLine(), "-n needs --log, and must be 0 or more");
+    }
+    if (log) {
+      showLog();
+    } else {
+      print(changes ? update() : read());
+    }
+    return ExitCode.OK;
+  }
+
+  private SettingsChange texts() {
+    SettingsChange change = SettingsChange.NONE;
+    change = name == null ? change : change.withName(name);
+    change = about == null ? change : change.withAbout(about);
+    return contact == null ? change : change.withContact(contact);
+  }
+
+  private Overview read() throws IOException, InterruptedException, ParleyException {
+    Optional<ParleyClient> administrator = callers.findAdministrator();
+    try (ParleyClient client = administrator.isPresent() ? administrator.get() : callers.reader()) {
+      return ParleyClient.await(client.community().overview());
+    }
+  }
+
+  private Overview update() throws IOException, InterruptedException, ParleyException, UserError {
+    List<String> wanted = new ArrayList<>(rules == null ? List.of() : RulesFile.read(rules));
+    Questions questions = new Questions(spec.commandLine().getErr(), yes);
+    try (ParleyClient client = callers.administrator()) {
+      Community community = client.community();
+      Overview present = ParleyClient.await(community.overview());
+      Settings settings = present.settings();
+      SettingsChange change = texts();
+      if (rules != null) {
+        // Rules at the end keep their numbers, too, when they are given up.
+        int givenUp = Math.max(0, settings.rules().size() - wanted.size());
+        wanted.addAll(Collections.nCopies(givenUp, ""));
+        questions.beforeNewRules(settings.rules(), wanted);
+        change = change.withRules(wanted);
+      }
+      askAboutSwitches(questions, community, present);
+      // A switch that looked right must not undo, without a question, what somebody did meanwhile.
+      if (readers != null && readers != settings.readers()) {
+        change = change.withReaders(readers);
+      }
+      if (joiners != null && joiners != settings.joiners()) {
+        change = change.withJoiners(joiners);
+      }
+      return ParleyClient.await(community.update(change));
+    }
+  }
+
+  private void askAboutSwitches(Questions questions, Community community, Overview present)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    Settings settings = present.settings();
+    boolean everybodyJoins = (joiners == null ? settings.joiners() : joiners) == Joiners.EVERYBODY;
+    if (!settings.isClosed()) {
+      if (readers == Readers.MEMBERS) {
+        questions.beforeClosing(community, present.warnings(), everybodyJoins);
+      }
+    } else if (readers == Readers.EVERYBODY) {
+      if (!callers.isOperator()) {
+        throw new UserError(
+            "only an operator can open the community, because that publishes what was written for"
+                + " members: type this on a host, as the user who runs Parley there");
+      }
+      questions.beforeOpening(ParleyClient.await(community.postCount()));
+    } else if (everybodyJoins && settings.joiners() != Joiners.EVERYBODY) {
+      questions.beforeEverybodyJoins();
+    }
+  }
+
+  private void print(Overview overview) {
+    PrintWriter out = spec.commandLine().getOut();
+    (json ? List.of(OverviewPrinter.json(overview)) : OverviewPrinter.lines(overview))
+        .forEach(out::println);
+  }
+
+  private void showLog() throws IOException, InterruptedException, ParleyException, UserError {
+    try (ParleyClient client = callers.administrator()) {
+      int count = newest == null ? DEEDS : newest;
+      List<Deed> deeds = Pages.first(count, client.community()::deeds);
+      if (deeds.isEmpty() && count > 0) {
+        spec.commandLine().getErr().println("parley: administrators have done nothing yet");
+      }
+      Collections.reverse(deeds);
+      deeds.forEach(deed -> spec.commandLine().getOut().println(json ? Json.of(deed) : line(deed)));
+    }
+  }
+
+  private static String line(Deed deed) {
+    return Printable.of(
+        "[%s] %s %s%s"
+            .formatted(
+                Words.of(deed.time()), deed.by(), deed.text(), Words.becauseOf(deed.rule())));
+  }
+}

@@ -1,0 +1,37 @@
+package parley.client.cli.community;
+
+import java.util.ArrayList;
+import java.util.List;
+import parley.client.cli.shared.Pages;
+import parley.client.cli.shared.UserError;
+import parley.client.v1.Community;
+import parley.client.v1.Community.Member;
+import parley.client.v1.ParleyClient;
+import parley.client.v1.ParleyException;
+
+/** Finds the users that the commands of this package are about. */
+final class Members {
+
+  private Members() {}
+
+  static Member named(Community community, String name)
+      throws InterruptedException, ParleyException, UserError {
+    return ParleyClient.await(community.member(name))
+        .orElseThrow(() -> new UserError("there is no user named '" + name + "'"));
+  }
+
+  /** Returns the names that nobody can use in a closed community, oldest first. */
+  static List<String> withoutPassword(Community community)
+      throws InterruptedException, ParleyException {
+    List<String> names = new ArrayList<>();
+    Pages.<Member>forEach(
+        community::members,
+        member -> {
+          if (!member.account().hasPassword()) {
+            names.add(member.account().name());
+          }
+          return true;
+        });
+    return names;
+  }
+}

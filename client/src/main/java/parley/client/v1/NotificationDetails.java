@@ -1,0 +1,41 @@
+package parley.client.v1;
+
+import java.util.Optional;
+import parley.client.v1.Conversations.Notification;
+
+/**
+ * A notification with what it tells about the {@link Community}. Only {@link #notification} is
+ * abstract, also in later releases.
+ */
+@FunctionalInterface
+public interface NotificationDetails {
+
+  /** What has happened in the community. Later releases may add values. */
+  enum Matter {
+    /** For administrators: the user has signed up, and waits for approval. */
+    WAITS,
+
+    /** For administrators: the user has made a report. It has the notification's index. */
+    REPORTED,
+
+    /** An administrator has deleted a post of the notified user. The acting user is empty. */
+    MODERATED
+  }
+
+  Notification notification();
+
+  /** Returns what has happened, if this release knows more than {@link Notification.Kind#OTHER}. */
+  default Optional<Matter> matter() {
+    return Optional.empty();
+  }
+
+  /** Returns the number of the rule that an administrator has named; 0 for none. */
+  default int rule() {
+    return 0;
+  }
+
+  /** Returns the reported user; empty unless the matter is a report. */
+  default String about() {
+    return "";
+  }
+}
