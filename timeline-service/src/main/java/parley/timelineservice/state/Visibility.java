@@ -144,7 +144,7 @@ public final class Visibility {
     if (isForAdministrators(entry)) {
       return administers()
           || command instanceof Command.RemovePost remove
-              && (isOwn(remove.author()) || viewer.equals(remove.author()));
+              && (isOwn(remove.author()) || isViewerOwn && viewer.equals(remove.author()));
     }
     boolean isAboutHidden =
         command instanceof Command.React react && !mayRead(react.author()) && !isOwn(react.name());

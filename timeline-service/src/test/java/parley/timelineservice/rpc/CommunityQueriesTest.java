@@ -283,7 +283,7 @@ class CommunityQueriesTest {
   void authorHearsOfARemovedPostAndDeedsOutlastTheirUsers() {
     long removal = commit(ANN, new Command.RemovePost("bob", POST_OF_BOB));
     assertThat(notices("bob")).containsExactly(removal);
-    assertThat(found(lookup("dan").addIndexes(removal))).isEmpty();
+    assertThat(found(lookup("dan").setViewer("bob").addIndexes(removal))).isEmpty();
     commit(ANN, post("ann", "announcement"));
     commit(new Command.RemoveUser("bob"));
     commit(new Command.RemoveUser("ann"));
