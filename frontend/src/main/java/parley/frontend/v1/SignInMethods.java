@@ -230,6 +230,7 @@ final class SignInMethods {
     String name = request.getName();
     services.rules().checkAsked("name", name);
     String code = request.getInvitation();
+    CommunityReader.checkCode(code);
     Passwords.check(
         "new_password",
         request.getNewPassword(),

@@ -52,6 +52,7 @@ final class SignUpMethod {
   void create(UnaryCall<?, User> call, CreateUserRequest request) throws InvalidInput {
     services.rules().checkName("name", request.getName());
     services.rules().checkProfile(request.getDisplayName(), request.getAbout());
+    CommunityReader.checkCode(request.getInvitation());
     Passwords.check("password", request.getPassword(), services.access().ownNamesOnly());
     // Each host must let in a person whom a link or a switch has admitted a moment ago.
     int format = request.getInvitation().isEmpty() ? 0 : EntryCodec.COMMUNITY_FORMAT;

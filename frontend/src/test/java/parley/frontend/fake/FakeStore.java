@@ -118,6 +118,8 @@ public final class FakeStore implements AutoCloseable {
   private int candidate;
   private boolean candidateRefuses;
   private boolean holding;
+  private boolean holdingCommits;
+  private long identity;
   private int repliesToLose;
   private int submitsToVoid;
   private int refusing;
@@ -194,9 +196,15 @@ public final class FakeStore implements AutoCloseable {
     holding = true;
   }
 
+  /** Lets only commits wait from now on. */
+  public synchronized void holdCommits() {
+    holdingCommits = true;
+  }
+
   /** Handles all waiting messages now, and new ones at once. */
   public synchronized void release() {
     holding = false;
+    holdingCommits = false;
     while (!held.isEmpty()) {
       held.poll().run();
     }
@@ -365,6 +373,13 @@ public final class FakeStore implements AutoCloseable {
   public synchronized void setTime(long ms) {
     timeMs = ms;
     pump();
+  }
+
+  /**
+   * Frontends that start from now on find the same log with another identity, as after a restore.
+   */
+  public synchronized void restore() {
+    identity++;
   }
 
   /** Not all hosts know more than this format of the log; until this is called they know all. */
@@ -613,6 +628,7 @@ public final class FakeStore implements AutoCloseable {
           .setFull(full)
           .setTimeMs(timeMs)
           .setFormat(format)
+          .setCluster(identity)
           .build();
     }
 
@@ -857,7 +873,7 @@ public final class FakeStore implements AutoCloseable {
           throw new AssertionError("before the Hello: " + message);
         } else if (message.hasHeld()) {
           onHeld(message.getHeld().getId(), message.getHeld().getHeld());
-        } else if (holding) {
+        } else if (holding || holdingCommits && message.hasSubmit()) {
           held.add(() -> onMessage(message));
         } else {
           onMessage(message);

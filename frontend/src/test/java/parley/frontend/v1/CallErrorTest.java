@@ -212,6 +212,50 @@ class CallErrorTest {
       ListNotifications  | range.before         | user: 'ann' range { before: -1 }
       ListNotifications  | range.after          | user: 'ann' range { after: -1 }
       ListNotifications  | kinds                | user: 'ann' kinds: KIND_UNSPECIFIED
+      CreateUser         | invitation           | name: 'c' invitation: 'x{201}'        | the invitation is too long: send only the part of the link behind /invite/
+      SetPassword        | invitation           | name: 'ann' invitation: 'x{201}'
+      UpdateUser         | rule                 | name: 'ann' rule: 1                   | the community has no rule 1; use 0 to name none
+      DeleteUser         | rule                 | name: 'ann' rule: -1
+      DeletePost         | rule                 | author: 'ann' index: 1 rule: 1
+      DeletePicture      | rule                 | name: 'a{64}' rule: 1
+      ListUsers          | standing             | standing: 9
+      GetCommunity       | invitation           | invitation: 'x{201}'
+      UpdateCommunity    | readers              | readers: INVITED                      | the readers can be EVERYBODY or MEMBERS
+      UpdateCommunity    | joiners              | joiners: MEMBERS                      | the joiners can be EVERYBODY, APPROVED or INVITED
+      UpdateCommunity    | name                 | name: 'x{201}'                        | the name 'x{40}…' is too long: it has 201 characters, and the limit is 200
+      UpdateCommunity    | name                 | name: 'a\\nb'
+      UpdateCommunity    | about                | about: 'x{2001}'
+      UpdateCommunity    | contact              | contact: 'x{501}'
+      UpdateCommunity    | rules                | rules { (texts: 'x' ){31} }           | 31 rules are too many: the limit is 30
+      UpdateCommunity    | rules.texts          | rules { texts: 'x{501}' }
+      SetStanding        | name                 | standing: MEMBER
+      SetStanding        | standing             | name: 'eve'
+      SetStanding        | standing             | name: 'eve' standing: WAITING         | the standing must be MEMBER, SUSPENDED or ADMINISTRATOR
+      SetStanding        | rule                 | name: 'eve' standing: SUSPENDED rule: 1
+      AddInvitations     | links                | links: 1001                           | the links are 1001; use 0 to 1000
+      AddInvitations     | people               | people: -1
+      AddInvitations     | days                 | days: 36501
+      AddInvitations     | for_user             | for_user: 'eve' links: 2
+      ListInvitations    | page_size            | page_size: -1
+      ListInvitations    | page_token           | page_token: 'x'
+      RemoveInvitation   | index                | index: 0
+      BlockUser          | user                 | blocked: 'ann'
+      BlockUser          | blocked              | user: 'ann' blocked: 'ann'            | user and blocked are both 'ann'; users can't block themselves
+      UnblockUser        | user                 | blocked: 'ann'
+      UnblockUser        | blocked              | user: 'ann'
+      ListBlocked        | user                 | page_size: 1
+      ListBlocked        | page_size            | user: 'ann' page_size: -1
+      ListBlocked        | page_token           | user: 'ann' page_token: 'm1.0.0.1'
+      AddReport          | user                 | about: 'ann'
+      AddReport          | about                | user: 'ann' about: 'ann'
+      AddReport          | text                 | user: 'ann' about: 'bob' text: 'x{1001}'
+      AddReport          | posts                | user: 'ann' about: 'bob' posts: 0
+      AddReport          | posts                | user: 'ann' about: 'bob' posts: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11] | 11 posts are too many: the limit is 10 for a report
+      ListReports        | page_size            | page_size: -1
+      ListReports        | page_token           | page_token: 'x'
+      CloseReport        | index                | index: 0
+      ListDeeds          | page_size            | page_size: -1
+      ListDeeds          | page_token           | page_token: 'x'
       NOT_FOUND
       GetUser            | name                 | name: 'é'                             | there is no user named 'é'
       UpdateUser         | name                 | name: 'none'                          | there is no user named 'none'
@@ -254,11 +298,25 @@ class CallErrorTest {
       GetThread          | index                | index: 99                             | there is no post at index 99
       ListReactedPosts   | user                 | user: 'none' reaction: LIKE           | there is no user named 'none'
       ListNotifications  | user                 | user: 'none'                          | there is no user named 'none'
+      SetStanding        | name                 | name: 'none' standing: SUSPENDED      | there is no user named 'none'
+      AddInvitations     | for_user             | for_user: 'none'                      | there is no user named 'none'
+      RemoveInvitation   | index                | index: 1                              | there is no invitation at index 1
+      BlockUser          | user                 | user: 'none' blocked: 'ann'           | there is no user named 'none'
+      BlockUser          | blocked              | user: 'ann' blocked: 'none'           | there is no user named 'none'
+      ListBlocked        | user                 | user: 'none'                          | there is no user named 'none'
+      AddReport          | user                 | user: 'none' about: 'ann'             | there is no user named 'none'
+      AddReport          | about                | user: 'ann' about: 'none'             | there is no user named 'none'
+      AddReport          | posts                | user: 'ann' about: 'bob' posts: 99    | there is no post by 'bob' at index 99
+      CloseReport        | index                | index: 1                              | there is no open report at index 1
       ALREADY_EXISTS
       CreateUser         | name                 | name: 'ann'                           | the name 'ann' is already taken
       FAILED_PRECONDITION
       StreamPosts        | post.sequence        | opening { author: 'ann' writer: 7 } & post { sequence: 2 } | post 2 is out of order: an earlier post of this writer is missing, or the writer is unknown
       """;
+
+  /** The methods that would refuse a stranger before they look at the request. */
+  private static final String BY_OPERATOR =
+      "(Add|Delete)Picture|UpdateCommunity|SetStanding|.*Invitations?|ListReports|CloseReport|ListDeeds";
 
   /** Repeats a character, as in {@code x{65}}, or a part in round brackets. */
   private static final Pattern REPEATED = Pattern.compile("(?:\\((.*?)\\)|(.))\\{(\\d+)}");
@@ -421,7 +479,7 @@ class CallErrorTest {
 
   /** The end of a call with any messages, and any number of them: stubs would not send them. */
   private static Status end(MethodDescriptor<?, ?> method, List<byte[]> messages) {
-    ParleyClient caller = method == ParleyGrpc.getAddPictureMethod() ? OPERATOR : CLIENT;
+    ParleyClient caller = method.getBareMethodName().matches(BY_OPERATOR) ? OPERATOR : CLIENT;
     EncodedMarshaller bytes = new EncodedMarshaller();
     ClientStream<byte[], byte[]> stream = new ClientStream<>(Integer.MAX_VALUE);
     ClientCalls.asyncBidiStreamingCall(

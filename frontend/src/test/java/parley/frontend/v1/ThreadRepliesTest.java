@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import parley.frontend.replicas.Lookup;
 import parley.log.Command;
@@ -54,6 +55,18 @@ class ThreadRepliesTest {
     ThreadReplies page = page(List.of(2L, 3L, 4L, 5L), 0);
     assertThat(indexes(page)).containsExactly(2L, 3L, 4L);
     assertThat(page.next()).as("behind the first reply").isEqualTo(2);
+  }
+
+  @Test
+  void aPageGoesOnBehindHiddenReplies() {
+    List<Long> hidden = LongStream.range(2, 2 + ThreadReplies.LOOKED_UP).boxed().toList();
+    Lookup.Found found = new Lookup.Found(List.of(hidden), Map.of(), commands, Map.of(), 0);
+    assertThat(ThreadReplies.of(1, found, Set.copyOf(hidden)))
+        .as("all are direct")
+        .isEqualTo(new ThreadReplies(List.of(), hidden.get(hidden.size() - 1) - 1));
+    assertThat(ThreadReplies.of(1, found, Set.of(2L)))
+        .as("all are below the first")
+        .isEqualTo(new ThreadReplies(List.of(), 2));
   }
 
   /** Missing commands are those of muted users, unless the answer says that it was cut. */

@@ -5,6 +5,7 @@ import static parley.frontend.fake.ParleyClient.assertRefused;
 
 import io.grpc.Status.Code;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
@@ -12,7 +13,9 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.proto.v1.Community;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
@@ -74,6 +77,45 @@ class UpgradeTest {
     String removal = "author: 'ann' index: %d keep_pictures: true".formatted(post);
     ann.call(ParleyGrpc.getDeletePostMethod(), removal);
     assertThat(store.command(store.index())).isEqualTo(new Command.RemovePost("ann", post));
+  }
+
+  @Test
+  void operatorsStillDeleteBeforeThereIsACommunity() {
+    store.setFormat(EntryCodec.COMMUNITY_FORMAT - 1);
+    store.createUsers("ann", "bob");
+    long post = store.post("ann", "Hi");
+    long picture = store.addPicture("ann", "a cat");
+    ParleyClient operator = cluster.operator(1);
+    assertTooEarly(() -> operator.call(ParleyGrpc.getUpdateCommunityMethod(), "name: 'Ours'"));
+    assertTooEarly(
+        () -> operator.call(ParleyGrpc.getSetStandingMethod(), "name: 'ann' standing: MEMBER"));
+    assertTooEarly(() -> operator.call(ParleyGrpc.getAddInvitationsMethod(), ""));
+    assertTooEarly(() -> operator.call(ParleyGrpc.getListDeedsMethod(), ""));
+    assertTooEarly(
+        () -> operator.call(ParleyGrpc.getBlockUserMethod(), "user: 'ann' blocked: 'bob'"));
+    assertTooEarly(
+        () -> operator.call(ParleyGrpc.getAddReportMethod(), "user: 'ann' about: 'bob'"));
+    assertTooEarly(
+        () -> operator.call(ParleyGrpc.getCreateUserMethod(), "name: 'cy' invitation: 'a'"));
+    assertTooEarly(
+        () ->
+            operator.call(
+                ParleyGrpc.getSetPasswordMethod(),
+                "name: 'ann' new_password: '12345678' invitation: 'a'"));
+    assertTooEarly(() -> operator.call(ParleyGrpc.getDeleteUserMethod(), "name: 'ann' rule: 1"));
+    assertThat(operator.call(ParleyGrpc.getGetCommunityMethod(), "").getReaders())
+        .isEqualTo(Community.Who.EVERYBODY);
+    assertThat(operator.call(ParleyGrpc.getListBlockedMethod(), "user: 'ann'").getUsersList())
+        .isEmpty();
+
+    String name = ((Command.AddPicture) store.command(picture)).picture().name();
+    long before = store.index();
+    operator.deletePost("ann", post);
+    operator.call(ParleyGrpc.getDeletePictureMethod(), "name: '%s'".formatted(name));
+    operator.call(ParleyGrpc.getDeleteUserMethod(), "name: 'ann'");
+    assertThat(LongStream.rangeClosed(before + 1, store.index()).mapToObj(store::deed))
+        .containsExactly(Deed.NONE, Deed.NONE, Deed.NONE);
+    assertThat(store.calls("Community")).as("a question that some replicas do not know").isZero();
   }
 
   /** Hosts of the release before would show too much. They only ignore the language. */

@@ -51,8 +51,13 @@ public final class CommunityMethods {
   }
 
   /** Answers GetCommunity. Until all hosts know communities, it shows an open one. */
-  public void get(UnaryCall<?, Community> call, GetCommunityRequest request) {
-    read(call, request.getInvitation(), view -> call.reply(encode(view, call.caller())));
+  public void get(UnaryCall<?, Community> call, GetCommunityRequest request) throws InvalidInput {
+    CommunityReader.checkCode(request.getInvitation());
+    reply(call, request.getInvitation());
+  }
+
+  private void reply(UnaryCall<?, Community> call, String code) {
+    read(call, code, view -> call.reply(encode(view, call.caller())));
   }
 
   private void read(PendingCall call, String code, Consumer<CommunityView> then) {
@@ -131,7 +136,7 @@ public final class CommunityMethods {
         command,
         (done, outcome, index) -> {
           switch (outcome) {
-            case DONE -> get(call, GetCommunityRequest.getDefaultInstance());
+            case DONE -> reply(call, "");
             case OUT_OF_SEQUENCE -> update(call, change);
             case NOT_PROVEN -> CallError.notAdministrator(call.caller()).end(call);
             default -> CallError.unexpected(outcome).end(call);

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.Reader;
@@ -16,10 +17,24 @@ import parley.log.Command;
  * newest index that this frontend has applied. Owned by the loop.
  */
 public final class CommunityReader {
+  /** Far above any code. A link that was copied badly is refused as one that does not work. */
+  private static final int CODE_CHARS_MAX = 200;
+
   private final FrontendServices services;
 
   public CommunityReader(FrontendServices services) {
     this.services = services;
+  }
+
+  /**
+   * Refuses a request's field {@code invitation} that is too long. The error does not repeat it.
+   */
+  public static void checkCode(String code) throws InvalidInput {
+    if (code.length() > CODE_CHARS_MAX) {
+      throw new InvalidInput(
+          "invitation",
+          "the invitation is too long: send only the part of the link behind /invite/");
+    }
   }
 
   /**

@@ -35,7 +35,7 @@ final class SettingsChange {
               .formatted(rules.size(), CommunitySettings.RULES_MAX));
     }
     for (String rule : rules) {
-      checkLine("rules", rule, CommunitySettings.LINE_CHARS_MAX);
+      checkLine("rules.texts", rule, CommunitySettings.LINE_CHARS_MAX);
     }
   }
 
