@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.ServiceProcess;
+import parley.client.ReplicaStatus;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 
@@ -34,7 +35,7 @@ interface Apps extends Scenario {
   /** Ends what a program prints once it hears of all that happens. */
   String LISTENING = "listening\n";
 
-  /** The beginning of both programs in Python. */
+  /** The beginning of all programs in Python. */
   String SIGN_IN =
       """
       import queue, sys
@@ -160,8 +161,8 @@ interface Apps extends Scenario {
       print(posts[-1][1], end='')
       """;
 
-  /** The same in JavaScript. */
-  String MASTO =
+  /** The beginning of all programs in JavaScript. */
+  String MASTO_SIGN_IN =
       """
       import assert from 'node:assert/strict';
       import { setTimeout as pause } from 'node:timers/promises';
@@ -180,6 +181,11 @@ interface Apps extends Scenario {
         return { accessToken, v1, v2 };
       }
 
+      """;
+
+  /** The {@link #CONVERSATION} in JavaScript. */
+  String MASTO =
+      """
       const asker = await signIn('js-asker', here);
       const answerer = await signIn('js-answerer', elsewhere);
       const question = await asker.v1.statuses.create({ status: 'Who has #coffee?' });
@@ -210,7 +216,8 @@ interface Apps extends Scenario {
       });
       const events = streaming.user.subscribe().values();
       const first = events.next();
-      while (!(await Promise.race([first, pause(500)]))) {
+      for (let tries = 0; !(await Promise.race([first, pause(500)])); tries++) {
+        assert.ok(tries < 200, 'the stream stays silent');
         await asker.v1.statuses.create({ status: 'Does this come back to me?' });
       }
       console.log('listening');
@@ -256,10 +263,14 @@ interface Apps extends Scenario {
     assertThat(run(answerer + "timeline --once", folder)).doesNotContain("cocoa");
   }
 
-  /** Signs somebody in, and returns how commands of this user begin. */
   private String toot(String name, int host, Path folder) throws Exception {
-    assumeInstalled("toot", "command -v toot", folder);
     newUser(name);
+    return signInToot(name, host, folder);
+  }
+
+  /** Signs somebody in, and returns how commands of this user begin. */
+  default String signInToot(String name, int host, Path folder) throws Exception {
+    assumeInstalled("toot", "command -v toot", folder);
     String toot = "XDG_CONFIG_HOME=%s/%s toot ".formatted(folder, name);
     String signIn = "echo '%s' | %s login_cli --disable-https -i %s -e %s";
     run(signIn.formatted(PASSWORD, toot, hosts().web(host), name), folder);
@@ -291,7 +302,12 @@ interface Apps extends Scenario {
   @Test
   default void aWebAppHearsOfAMentionWhileThePrimaryIsKilled(@TempDir Path folder)
       throws Exception {
-    Path program = Files.writeString(folder.resolve("conversation.mjs"), MASTO);
+    mentionWhileThePrimaryIsKilled("js", masto(MASTO, folder), folder);
+  }
+
+  /** Installs the library, and returns the command that runs a program with it. */
+  static List<String> masto(String program, Path folder) throws Exception {
+    Path file = Files.writeString(folder.resolve("program.mjs"), MASTO_SIGN_IN + program);
     String install = "npm install --prefer-offline --fetch-retries=0 --prefix %s masto@7.12.0";
     assumeThat(
             CommandRun.start(List.of("sh", "-c", install.formatted(folder)), folder)
@@ -299,7 +315,7 @@ interface Apps extends Scenario {
                 .status())
         .as("whether npm installs masto")
         .isZero();
-    mentionWhileThePrimaryIsKilled("js", List.of("node", program.toString()), folder);
+    return List.of("node", file.toString());
   }
 
   @Test
@@ -360,20 +376,22 @@ interface Apps extends Scenario {
     PATIENCE.await("all hosts serve", hosts()::serving);
   }
 
-  private static void awaitListening(CommandRun app) {
+  /** Waits as long as the app writes. Its 300 posts take minutes on a busy machine. */
+  private void awaitListening(CommandRun app) {
     PATIENCE.await(
         "the app listens",
-        () -> !app.isRunning() || Files.readString(app.outputFile()).endsWith(LISTENING));
+        () -> !app.isRunning() || Files.readString(app.outputFile()).endsWith(LISTENING),
+        () -> hosts().replicas().stream().mapToLong(ReplicaStatus::appliedIndex).max().orElse(0));
   }
 
   /** Starts a program with the addresses of two hosts and the password of all users. */
-  private CommandRun start(List<String> program, Path folder) throws Exception {
+  default CommandRun start(List<String> program, Path folder) throws Exception {
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("http://" + hosts().web(1), "http://" + hosts().web(3), PASSWORD));
     return CommandRun.start(command, folder);
   }
 
-  private static void assumeMastodonPy(Path folder) throws Exception {
+  static void assumeMastodonPy(Path folder) throws Exception {
     assumeInstalled("python3-mastodon", PYTHON + " -c 'import mastodon'", folder);
   }
 
@@ -384,14 +402,14 @@ interface Apps extends Scenario {
         .isZero();
   }
 
-  private static String run(String command, Path folder) throws Exception {
+  static String run(String command, Path folder) throws Exception {
     return CommandRun.start(List.of("bash", "-o", "pipefail", "-c", command), folder)
         .await(APP_TIMEOUT)
         .orThrow()
         .output();
   }
 
-  private void newUser(String name) throws Exception {
+  default void newUser(String name) throws Exception {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://%s/v1/users".formatted(hosts().web(1))))
             .POST(

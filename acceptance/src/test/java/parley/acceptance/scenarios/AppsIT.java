@@ -1,4 +1,4 @@
 package parley.acceptance.scenarios;
 
 /** People use Parley through programs that others made. */
-class AppsIT extends SharedHosts implements Apps {}
+class AppsIT extends SharedHosts implements Apps, AppsOfMembers {}
