@@ -422,6 +422,7 @@
             <excludes>
               <exclude>**/AppsIT.java</exclude>
               <exclude>**/CertificatesIT.java</exclude>
+              <exclude>**/CommunityIT.java</exclude>
               <exclude>**/OperationsIT.java</exclude>
               <exclude>**/ObserverIT.java</exclude>
               <exclude>**/UpgradeIT.java</exclude>

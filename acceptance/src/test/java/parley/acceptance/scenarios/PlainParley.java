@@ -1,5 +1,7 @@
 package parley.acceptance.scenarios;
 
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,13 @@ final class PlainParley implements AutoCloseable {
     return ParleyGrpc.newBlockingStub(channel)
         .withWaitForReady()
         .withDeadlineAfter(CALL_S, TimeUnit.SECONDS);
+  }
+
+  /** Does the same for a user who is signed in. */
+  ParleyBlockingStub call(String token) {
+    Metadata headers = new Metadata();
+    headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
+    return call().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
   @Override

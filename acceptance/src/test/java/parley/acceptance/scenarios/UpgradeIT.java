@@ -88,7 +88,7 @@ class UpgradeIT {
   }
 
   @Test
-  void unlistedPostsAreTakenAsSoonAsAllHostsKnowThemWhileUsersPost() throws Exception {
+  void unlistedPostsAndACommunityComeAsSoonAsAllHostsKnowThemWhileUsersPost() throws Exception {
     try (EarlierRelease before = EarlierRelease.build(WITHOUT_UNLISTED_POSTS);
         LocalCluster cluster = LocalCluster.create(before.home())) {
       hosts = cluster;
@@ -107,6 +107,8 @@ class UpgradeIT {
         upgrade(1);
         for (int host = 2; host <= LocalCluster.COUNT; host++) {
           assertThat(postUnlisted(painter, picture)).isFalse();
+          assertThat(closeTheCommunity().errors()).contains("not all hosts run this release yet");
+          assertThat(command("users")).as("everybody reads").contains("painter");
           NewPost listed = NewPost.of("listed, with a picture");
           ParleyClient.await(painter.pictures("painter").post(listed, List.of(picture)));
           upgrade(host);
@@ -123,8 +125,17 @@ class UpgradeIT {
           assertThat(HttpClient.newHttpClient().send(file, BodyHandlers.ofByteArray()).statusCode())
               .isEqualTo(200);
         }
+        closeTheCommunity().orThrow();
+        assertThat(postUnlisted(painter, picture)).as("a token of the old release").isTrue();
+        assertThat(command("check")).as("by the old command").contains("3 of 3 hosts accept posts");
+        assertThat(hosts.script("parley", "status", "--server", hosts.frontends()).await(COMMAND_TIMEOUT).output()).contains("primary");
+        assertThat(hosts.script("parley", "users", "--server", hosts.frontends()).await(COMMAND_TIMEOUT).errors()).contains("only members can read here");
       }
     }
+  }
+
+  private CommandRun.Result closeTheCommunity() throws Exception {
+    return hosts.scriptOn(1, "parley", "community", "--readers", "members", "--yes", "--server", hosts.frontend(1).toString(), "--data", hosts.data(1).toString()).await(COMMAND_TIMEOUT);
   }
 
   private static byte[] square() throws IOException {
