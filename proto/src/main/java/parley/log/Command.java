@@ -665,8 +665,9 @@ public sealed interface Command {
    * @param forUser the user who gets a new password by the only link; empty for new members
    * @param people how many people each link lets in; 0 for any number
    * @param untilMs when the links end, by the cluster's clock since 1970; 0 for never
+   * @param cluster the identity of the cluster, which is part of each digest
    */
-  record AddLinks(List<ByteString> digests, String forUser, int people, long untilMs)
+  record AddLinks(List<ByteString> digests, String forUser, int people, long untilMs, long cluster)
       implements Command {
     /** The most links of one command. */
     public static final int LINKS_MAX = 1_000;

@@ -291,7 +291,8 @@ public final class EntryCodec {
               message.getAddLinks().getDigestsList(),
               message.getAddLinks().getFor(),
               message.getAddLinks().getPeople(),
-              message.getAddLinks().getUntilMs());
+              message.getAddLinks().getUntilMs(),
+              message.getAddLinks().getCluster());
       case REMOVE_LINKS -> new Command.RemoveLinks(message.getRemoveLinks().getIndex());
       case REPORT -> report(message.getReport());
       case CLOSE_REPORT -> new Command.CloseReport(message.getCloseReport().getIndex());

@@ -223,7 +223,8 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
             .addAllDigests(add.digests())
             .setFor(add.forUser())
             .setPeople(add.people())
-            .setUntilMs(add.untilMs()));
+            .setUntilMs(add.untilMs())
+            .setCluster(add.cluster()));
   }
 
   @Override

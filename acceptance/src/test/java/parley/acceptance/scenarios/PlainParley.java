@@ -1,9 +1,9 @@
 package parley.acceptance.scenarios;
 
-import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import java.util.concurrent.TimeUnit;
 import parley.client.ServerAddress;
 import parley.proto.v1.ParleyGrpc;
@@ -34,7 +34,8 @@ final class PlainParley implements AutoCloseable {
   /** Does the same for a user who is signed in. */
   ParleyBlockingStub call(String token) {
     Metadata headers = new Metadata();
-    headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
+    headers.put(
+        Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
     return call().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 

@@ -128,14 +128,36 @@ class UpgradeIT {
         closeTheCommunity().orThrow();
         assertThat(postUnlisted(painter, picture)).as("a token of the old release").isTrue();
         assertThat(command("check")).as("by the old command").contains("3 of 3 hosts accept posts");
-        assertThat(hosts.script("parley", "status", "--server", hosts.frontends()).await(COMMAND_TIMEOUT).output()).contains("primary");
-        assertThat(hosts.script("parley", "users", "--server", hosts.frontends()).await(COMMAND_TIMEOUT).errors()).contains("only members can read here");
+        assertThat(
+                hosts
+                    .script("parley", "status", "--server", hosts.frontends())
+                    .await(COMMAND_TIMEOUT)
+                    .output())
+            .contains("primary");
+        assertThat(
+                hosts
+                    .script("parley", "users", "--server", hosts.frontends())
+                    .await(COMMAND_TIMEOUT)
+                    .errors())
+            .contains("only members can read here");
       }
     }
   }
 
   private CommandRun.Result closeTheCommunity() throws Exception {
-    return hosts.scriptOn(1, "parley", "community", "--readers", "members", "--yes", "--server", hosts.frontend(1).toString(), "--data", hosts.data(1).toString()).await(COMMAND_TIMEOUT);
+    return hosts
+        .scriptOn(
+            1,
+            "parley",
+            "community",
+            "--readers",
+            "members",
+            "--yes",
+            "--server",
+            hosts.frontend(1).toString(),
+            "--data",
+            hosts.data(1).toString())
+        .await(COMMAND_TIMEOUT);
   }
 
   private static byte[] square() throws IOException {

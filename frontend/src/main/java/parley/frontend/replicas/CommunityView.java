@@ -37,6 +37,7 @@ public record CommunityView(
    * @param by see {@link parley.log.Deed}
    * @param timeMs when they were made, in cluster time
    * @param used how many people have come in
+   * @param cluster the identity of the cluster that made them. After a restore, they no longer work
    */
   public record Invitation(
       long index,
@@ -46,7 +47,8 @@ public record CommunityView(
       int links,
       int people,
       long untilMs,
-      int used) {}
+      int used,
+      long cluster) {}
 
   static CommunityView of(CommunityReply reply) {
     return new CommunityView(
@@ -69,6 +71,7 @@ public record CommunityView(
         told.getLinks(),
         told.getPeople(),
         told.getUntilMs(),
-        told.getUsed());
+        told.getUsed(),
+        told.getCluster());
   }
 }

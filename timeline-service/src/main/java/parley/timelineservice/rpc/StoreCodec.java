@@ -222,6 +222,7 @@ final class StoreCodec {
         .setPeople(invitation.command().people())
         .setUntilMs(invitation.command().untilMs())
         .setUsed(invitation.used())
+        .setCluster(invitation.command().cluster())
         .build();
   }
 

@@ -207,9 +207,13 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     return changes;
   }
 
+  /** Also drops the invitations that have ended, by their time or by a restore. */
   @Override
   public List<Change> of(Command.AddLinks add) {
-    return join(withoutInvitations(one -> one.hasEnded(entry.deed().timeMs())), List.of(inForce()));
+    return join(
+        withoutInvitations(
+            one -> one.hasEnded(entry.deed().timeMs()) || one.command().cluster() != add.cluster()),
+        List.of(inForce()));
   }
 
   @Override

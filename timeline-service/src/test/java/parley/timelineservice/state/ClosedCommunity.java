@@ -40,7 +40,7 @@ public final class ClosedCommunity {
         .create("old")
         .add(HOST, new Command.SetStanding("ann", Standing.ADMINISTRATOR))
         .add(ANN, new Command.SetCommunity(SETTINGS, 0))
-        .add(ANN, new Command.AddLinks(links(1, 2), "", 1, LINKS_END_MS))
+        .add(ANN, new Command.AddLinks(links(1, 2), "", 1, LINKS_END_MS, 7))
         .add(signUp("dan", 1))
         .add(
             new Command.CreateUser(

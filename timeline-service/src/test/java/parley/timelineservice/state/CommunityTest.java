@@ -67,7 +67,7 @@ class CommunityTest extends TimelineTest {
   }
 
   private static Command linkFor(String user, int link) {
-    return new AddLinks(List.of(link(link)), user, 1, LINKS_END_MS);
+    return new AddLinks(List.of(link(link)), user, 1, LINKS_END_MS, 7);
   }
 
   private static Command newPassword(String user, int link) {
@@ -218,7 +218,7 @@ class CommunityTest extends TimelineTest {
     expect(DONE, signUp("eve", 2));
 
     expectOf(
-        ANN, DONE, many(10, i -> new AddLinks(links(i * 1000 + 1, i * 1000 + 1000), "", 1, 9)));
+        ANN, DONE, many(10, i -> new AddLinks(links(i * 1000 + 1, i * 1000 + 1000), "", 1, 9, 7)));
     expectOf(ANN, TOO_MANY, linkFor("", 10_001));
     expectOf(new Deed("ann", 0, 9), DONE, linkFor("", 10_001));
 
@@ -231,9 +231,18 @@ class CommunityTest extends TimelineTest {
   // ---------------------------------------------------------------- links
 
   @Test
+  void theFirstInvitationAfterARestoreDropsAllOlderOnes() {
+    expectOf(ANN, DONE, new AddLinks(links(4, 5), "", 1, 0, 7));
+    long restored = expectOf(ANN, DONE, new AddLinks(links(6, 7), "", 1, 0, 8)).firstIndex();
+    assertThat(community.invitations().working(0))
+        .extracting(Invitations.Invitation::index)
+        .containsExactly(restored);
+  }
+
+  @Test
   void linkLetsInSoManyPeopleUntilItEndsOrIsWithdrawn() {
-    expectOf(ANN, DONE, switches(true, Joiners.INVITED), new AddLinks(links(3, 3), "", 2, 0));
-    long forAnyNumber = expectOf(ANN, DONE, new AddLinks(links(4, 5), "", 0, 0)).lastIndex();
+    expectOf(ANN, DONE, switches(true, Joiners.INVITED), new AddLinks(links(3, 3), "", 2, 0, 7));
+    long forAnyNumber = expectOf(ANN, DONE, new AddLinks(links(4, 5), "", 0, 0, 7)).lastIndex();
     expect(DONE, signUp("a", 3), signUp("b", 3), signUp("c", 4), signUp("d", 4), signUp("e", 4));
     expectOf(ANN, DONE, new Command.RemoveLinks(forAnyNumber));
     expectOf(ANN, NO_SUCH_POST, new Command.RemoveLinks(forAnyNumber));

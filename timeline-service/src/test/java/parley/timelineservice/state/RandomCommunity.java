@@ -89,10 +89,10 @@ final class RandomCommunity {
   private Command invitation() {
     long untilMs = coin() ? 0 : now() + random.nextInt(30);
     if (random.nextInt(3) == 0) {
-      return new Command.AddLinks(List.of(link()), guest(), 1, untilMs);
+      return new Command.AddLinks(List.of(link()), guest(), 1, untilMs, 7);
     }
     List<ByteString> links = Stream.generate(this::link).limit(2).distinct().toList();
-    return new Command.AddLinks(links, "", random.nextInt(3), untilMs);
+    return new Command.AddLinks(links, "", random.nextInt(3), untilMs, 7);
   }
 
   private Command report(String about) {

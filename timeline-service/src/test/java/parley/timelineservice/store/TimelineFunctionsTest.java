@@ -142,7 +142,7 @@ class TimelineFunctionsTest {
           ClosedCommunity.ANN,
           new Command.CloseReport(15),
           new Command.RemoveLinks(8),
-          new Command.AddLinks(List.of(ClosedCommunity.link(3)), "bob", 1, 0));
+          new Command.AddLinks(List.of(ClosedCommunity.link(3)), "bob", 1, 0, 7));
       replica.write();
     }
     assertThat(query(folder, "SELECT idx, sent_by, rule, kind, name, other FROM deeds()"))

@@ -113,7 +113,11 @@ public final class InvitationMethods {
         wish.days() == 0 ? 0 : services.time().nowMs() + TimeUnit.DAYS.toMillis(wish.days());
     Command command =
         new Command.AddLinks(
-            codes.stream().map(community::digest).toList(), wish.forUser(), wish.people(), untilMs);
+            codes.stream().map(community::digest).toList(),
+            wish.forUser(),
+            wish.people(),
+            untilMs,
+            services.timeline().cluster());
     Submissions.submitIfFits(
         services,
         call,
@@ -174,9 +178,12 @@ public final class InvitationMethods {
         stretch -> community.read(call, "", view -> call.reply(page(view, stretch, size))));
   }
 
-  private static ListInvitationsResponse page(CommunityView view, Stretch stretch, int size) {
+  private ListInvitationsResponse page(CommunityView view, Stretch stretch, int size) {
     List<CommunityView.Invitation> rest =
-        view.invitations().stream().filter(one -> one.index() <= stretch.upTo()).toList();
+        view.invitations().stream()
+            .filter(one -> one.cluster() == services.timeline().cluster())
+            .filter(one -> one.index() <= stretch.upTo())
+            .toList();
     return ListInvitationsResponse.newBuilder()
         .addAllInvitations(rest.stream().limit(size).map(InvitationMethods::encode).toList())
         .setNextPageToken(stretch.token(rest.size() > size ? rest.get(size - 1).index() : 0))
