@@ -85,22 +85,7 @@ public final class ReportMethods {
       CallError.noRoom().end(call);
       return;
     }
-    Consumer<ByteString> copied =
-        copy ->
-            community.readAsHost(
-                call,
-                "",
-                view ->
-                    submit(
-                        call,
-                        new Command.Report(
-                            user.name(),
-                            request.getAbout(),
-                            posts,
-                            request.getText(),
-                            copy,
-                            CommunityReader.toTell(view, request.getAbout()),
-                            0)));
+    Consumer<ByteString> copied = copy -> addTold(call, request, posts, copy);
     Consumer<PrivateAccount> admitted = account -> copy(call, request.getAbout(), posts, copied);
     readings.whenCurrent(
         call, EntryCodec.COMMUNITY_FORMAT, () -> readings.whenAdmitted(call, user, admitted));
@@ -132,6 +117,21 @@ public final class ReportMethods {
           } else {
             then.accept(copy);
           }
+        });
+  }
+
+  private void addTold(
+      UnaryCall<?, Report> call, AddReportRequest request, List<Long> posts, ByteString copy) {
+    String about = request.getAbout();
+    community.readAsHost(
+        call,
+        "",
+        view -> {
+          List<String> told = CommunityReader.toTell(view, about);
+          submit(
+              call,
+              new Command.Report(
+                  request.getUser(), about, posts, request.getText(), copy, told, 0));
         });
   }
 

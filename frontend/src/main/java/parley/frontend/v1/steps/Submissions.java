@@ -7,7 +7,7 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.OutcomeListener;
 import parley.log.Command;
 
-/** Sends commands whose size no setting bounds, and which a request alone does not determine. */
+/** Sends commands whose size no setting bounds: links, settings, reports and sign-ups. */
 public final class Submissions {
   private Submissions() {}
 

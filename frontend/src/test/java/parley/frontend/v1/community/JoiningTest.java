@@ -194,6 +194,19 @@ class JoiningTest {
   }
 
   @Test
+  void linksThatDoNotFitIntoABatchAreRefused() {
+    try (FakeCluster small = FakeCluster.with("batchBytesMax", 8_192)) {
+      ParleyClient operator = small.operator(1);
+      assertRefused(
+          Code.INVALID_ARGUMENT,
+          "send less in 'links'",
+          () -> operator.call(getAddInvitationsMethod(), "links: 1000"));
+      assertThat(operator.call(getAddInvitationsMethod(), "links: 100").getCodesList())
+          .hasSize(100);
+    }
+  }
+
+  @Test
   void aLinkGivesOneMemberOneNewPassword() {
     store.createUsers("dora");
     String code = link("for_user: 'Dora'");
