@@ -259,7 +259,7 @@ final class SignInMethods {
         });
   }
 
-  /** A caller who may not know the names gets the same answer for each, after the same work. */
+  /** In a closed community, each name gets the same answer, after the same work. */
   private void useOldPassword(UnaryCall<?, SetPasswordResponse> call, SetPasswordRequest request) {
     NamedUser user = new NamedUser("name", request.getName());
     Runnable verify =
@@ -269,7 +269,7 @@ final class SignInMethods {
                 user.name(),
                 request.getOldPassword(),
                 right -> replacePassword(call, request));
-    if (!services.access().mayRead(call.caller())) {
+    if (services.access().isClosed()) {
       verify.run();
       return;
     }

@@ -297,6 +297,56 @@ class AccessEndsTest {
   }
 
   @Test
+  void administratorGainsAndLosesThatRightWithTheSameToken() {
+    ParleyClient bob = cluster.parleyClient(1, bobsToken);
+    Runnable listLinks = () -> bob.call(ParleyGrpc.getListInvitationsMethod(), "");
+    assertRefused(Code.PERMISSION_DENIED, "only administrators", listLinks);
+    store.setStanding("bob", Standing.ADMINISTRATOR);
+    listLinks.run();
+
+    store.stopTails(1, 2, 3);
+    store.setStanding("bob", Standing.MEMBER);
+    ListenableFuture<?> waiting = bob.begin(ParleyGrpc.getListInvitationsMethod(), "");
+    bob.awaitTaken();
+    store.resumeTails();
+    assertRefused(Code.PERMISSION_DENIED, "only administrators", failure(waiting));
+  }
+
+  @Test
+  void blockEndsLivePostsAndBoostsOfBothUsersWhateverTheyMute() {
+    store.follow("ann", "carol");
+    store.follow("carol", "bob");
+    long annsOlder = store.post("ann", "boosted while blocked");
+    long annsNewer = store.post("ann", "boosted afterwards");
+    String withBoosts = "user: 'carol' with_boosts: true";
+    ParleyClient carol = cluster.parleyClient(1, carolsToken);
+    WatchStream before = carol.watch(withBoosts);
+    await().until(() -> !before.cursor().isEmpty());
+    WatchStream anns = open(cluster.operator(1), "ann");
+
+    store.commit(new Command.Block("ann", "carol", false));
+    WatchStream after = carol.watch(withBoosts);
+    await().until(() -> !after.cursor().isEmpty());
+    store.commit(new Command.Mute("carol", "ann", false));
+    store.commit(new Command.Mute("carol", "ann", true));
+    store.post("ann", "hidden");
+    store.post("carol", "hidden");
+    store.react("bob", Command.React.Kind.BOOST, annsOlder);
+    store.commit(new Command.Block("ann", "carol", true));
+    store.post("ann", "no longer followed");
+    store.react("bob", Command.React.Kind.BOOST, annsNewer);
+    store.follow("ann", "bob");
+    long last = store.post("bob", "last");
+
+    for (WatchStream carols : List.of(before, after)) {
+      awaitPost(carols, last);
+      assertThat(carols.texts()).containsExactly("boosted afterwards", "last");
+    }
+    awaitPost(anns, last);
+    assertThat(anns.texts()).containsExactly("last");
+  }
+
+  @Test
   void frontendThatStartsLetsNobodyInBeforeItKnowsTheSettings() {
     close();
     store.withholdSettings(true);

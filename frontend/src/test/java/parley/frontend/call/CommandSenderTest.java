@@ -95,6 +95,19 @@ class CommandSenderTest {
   }
 
   @Test
+  void commandThatFitsIntoNoSubmissionIsRefusedWithTheReason() {
+    try (FakeCluster small = FakeCluster.with("batchBytesMax", 8_192)) {
+      ParleyClient operator = small.operator(1);
+      assertRefused(
+          Code.INVALID_ARGUMENT,
+          "raise batch.bytes.max",
+          () -> operator.call(ParleyGrpc.getAddInvitationsMethod(), "links: 1000"));
+      assertThat(operator.call(ParleyGrpc.getAddInvitationsMethod(), "links: 200").getCodesList())
+          .hasSize(200);
+    }
+  }
+
+  @Test
   void monitorCommitsInAClosedCommunityWithoutAnyIdentity() {
     store.setCommunity(true, Joiners.INVITED);
     assertRefused(

@@ -97,6 +97,9 @@ public final class FakeStore implements AutoCloseable {
   private static final Set<String> PLAYED =
       Set.of("Connect", "Follow", "Watch", "Status", "PutPicture", "GetPicture");
 
+  /** In the year 9999, the last one that JSON can show. */
+  private static final long TOKENS_END_MS = 253_400_000_000_000L;
+
   private static final int RUN_BYTES = 16 << 10;
 
   /** The producer of {@link #commitDeed}, and its host, which no cluster has. */
@@ -481,7 +484,7 @@ public final class FakeStore implements AutoCloseable {
   public synchronized String signIn(String name) {
     AccessToken token = AccessToken.draw(name);
     commit(
-        new Command.AddToken(name, new Command.Token(token.digest(), "", timeMs, Long.MAX_VALUE)));
+        new Command.AddToken(name, new Command.Token(token.digest(), "", timeMs, TOKENS_END_MS)));
     return token.text();
   }
 

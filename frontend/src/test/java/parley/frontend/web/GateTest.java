@@ -3,260 +3,353 @@ package parley.frontend.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.Status.Code;
+import io.grpc.stub.ClientCalls;
 import java.io.InputStream;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import parley.frontend.fake.Browser;
+import parley.frontend.fake.ClientStream;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.fake.Photos;
 import parley.frontend.fake.TestClient;
 import parley.frontend.mastodon.MastodonApi;
+import parley.log.Command;
+import parley.log.CommunitySettings.Joiners;
+import parley.log.Standing;
+import parley.proto.hw2.MessengerServerGrpc;
+import parley.proto.v1.Cluster;
 import parley.proto.v1.ParleyGrpc;
 
 /**
- * Asks as a stranger at each door of a frontend: every route of the HTTP port, and so every method
- * of {@code parley.v1}. A route that the table does not know fails the build, because its author
- * has to say who gets in.
+ * Knocks at each door of a frontend as each kind of caller: every route of the HTTP port, and every
+ * method of gRPC. A door that the tables do not know fails the build, because its author has to say
+ * who gets in.
  */
 class GateTest {
   private static final String FILE = "0".repeat(64);
 
+  /** A form whose file is no picture, so that only the gate comes before its refusal. */
+  private static final String FORM =
+      "--b\r\n"
+          + "content-disposition: form-data; name=\"file\"; filename=\"a\"\r\n\r\n"
+          + "text\r\n"
+          + "--b--\r\n";
+
   /**
-   * The status for a stranger, the route, and what it needs of a query or a body. Ann has a
-   * password and has posted; Bob has none. 401 asks to sign in, 403 leaves it to operators, and 422
-   * is for what Parley lacks.
+   * Five statuses, the route, and what it needs of a query or a body. The first status is for a
+   * stranger in an open community. The others are for a closed one: a stranger, a user who waits, a
+   * member, and an administrator. Callers with a token act in their own name, and others in Ann's.
+   * NAME and POST stand for this name and its post. FORM sends a file, and JSON asks for no page.
+   *
+   * <p>401 asks to sign in, and 403 needs another standing. 422 is for what Parley lacks. 400 and
+   * 404 come from behind the gate, if the request has not all that it needs.
    */
   private static final String DOORS =
       """
-      200 GET /livez
-      200 GET /readyz
-      200 POST /v1/users {"name":"new"}
-      200 GET /v1/users
-      200 GET /v1/users:batchGet
-      200 GET /v1/users/{name}
-      401 PATCH /v1/users/{name}
-      401 DELETE /v1/users/{name}
-      401 POST /v1/users/{name}/tokens {"password":"wrong"}
-      401 GET /v1/users/{name}/tokens
-      401 DELETE /v1/users/{name}/tokens
-      401 DELETE /v1/users/{name}/tokens/{tokenId}
-      401 PUT /v1/users/{name}/password {"oldPassword":"wrong","newPassword":"12345678"}
-      401 PUT /v1/users/{follower}/followees/{followee}
-      401 DELETE /v1/users/{follower}/followees/{followee}
-      200 GET /v1/users/{user}/followees
-      200 GET /v1/users/{user}/followers
-      401 POST /v1/users/{author}/posts {"text":"x","requestId":"1"}
-      401 POST /v1/users/{author}/posts:stream {"opening":{"writer":7}}
-      401 POST /v1/users/{user}/pictures
-      401 GET /v1/users/{user}/pictures/{id}
-      401 PATCH /v1/users/{user}/pictures/{id}
-      403 DELETE /v1/pictures/{name}
-      200 GET /v1/users/{author}/posts
-      401 DELETE /v1/users/{author}/posts/{index}
-      401 PUT /v1/users/{user}/reactions/{reaction}/{index}
-      401 DELETE /v1/users/{user}/reactions/{reaction}/{index}
-      200 GET /v1/users/{user}/reactions/{reaction}
-      401 GET /v1/users/{user}/notifications
-      401 PUT /v1/users/{user}/muted/{muted}
-      401 DELETE /v1/users/{user}/muted/{muted}
-      401 GET /v1/users/{user}/muted
-      200 GET /v1/posts
-      200 GET /v1/posts:search ?query=tea
-      200 GET /v1/posts/{index}
-      200 GET /v1/posts/{index}/thread
-      200 GET /v1/posts/{index}/reactions/{reaction}
-      401 GET /v1/users/{user}/home
-      401 PUT /v1/users/{user}/home/read {"index":1}
-      401 GET /v1/users/{user}/home/events
-      200 GET /v1/cluster
-      404 GET /media/{name}
-      404 GET /media/{name}/small
-      200 GET /avatars/{name}
-      200 GET /
-      200 GET /@{name}
-      200 GET /@{name}/{index}
-      200 GET /public
-      200 GET /search
-      200 GET /settings
-      200 GET /cluster
-      200 GET /people
-      200 GET /notifications
-      200 GET /tags/{name}
-      200 GET /community
-      200 GET /invite/{code}
-      200 GET /login
-      200 GET /signup
-      200 GET /api
-      200 GET /api/v1/instance
-      200 GET /api/v2/instance
-      200 GET /.well-known/nodeinfo
-      200 GET /nodeinfo/2.0
-      200 GET /.well-known/host-meta
-      200 GET /.well-known/webfinger ?resource=acct:ann@localhost
-      200 GET /.well-known/oauth-authorization-server
-      200 POST /api/v1/apps {"client_name":"x","redirect_uris":"urn:ietf:wg:oauth:2.0:oob"}
-      401 GET /api/v1/apps/verify_credentials
-      400 GET /oauth/authorize
-      400 GET /oauth/authorize/
-      400 POST /oauth/authorize
-      400 POST /oauth/token
-      200 POST /oauth/revoke
-      200 GET /api/v1/accounts/familiar_followers
-      200 GET /api/v1/announcements
-      200 GET /api/v1/blocks
-      200 GET /api/v1/conversations
-      200 GET /api/v1/custom_emojis
-      200 GET /api/v1/domain_blocks
-      200 GET /api/v1/endorsements
-      200 GET /api/v1/featured_tags
-      200 GET /api/v1/featured_tags/suggestions
-      200 GET /api/v1/filters
-      200 GET /api/v1/follow_requests
-      200 GET /api/v1/followed_tags
-      200 GET /api/v1/instance/peers
-      200 GET /api/v1/instance/rules
-      200 GET /api/v1/lists
-      200 GET /api/v1/scheduled_statuses
-      200 GET /api/v1/trends/links
-      200 GET /api/v1/trends/statuses
-      200 GET /api/v1/trends/tags
-      200 GET /api/v2/filters
-      200 GET /api/v2/suggestions
-      200 GET /api/v1/accounts/{id}/featured_tags
-      200 GET /api/v1/accounts/{id}/lists
-      422 POST /api/v1/statuses/{id}/pin
-      422 POST /api/v1/accounts/{id}/endorse
-      422 POST /api/v1/accounts/{id}/pin
-      422 POST /api/v1/statuses/{id}/translate
-      422 POST /api/v1/reports
-      422 POST /api/v1/push/subscription
-      422 POST /api/v1/domain_blocks
-      422 POST /api/v1/featured_tags
-      422 POST /api/v1/accounts/{id}/remove_from_followers
-      422 POST /api/v1/filters
-      422 POST /api/v2/filters
-      422 POST /api/v1/tags/{tag}/follow
-      422 POST /api/v1/statuses/{id}/mute
-      422 POST /api/v1/accounts/{id}/block
-      422 POST /api/v1/accounts
-      422 POST /api/v1/accounts/{id}/note
-      422 POST /api/v1/lists
-      422 POST /api/v1/tags/{tag}/feature
-      200 POST /api/v1/tags/{tag}/unfollow
-      401 POST /api/v1/accounts/{id}/unblock
-      200 POST /api/v1/statuses/{id}/unpin
-      401 POST /api/v1/accounts/{id}/unpin
-      401 POST /api/v1/accounts/{id}/unendorse
-      200 POST /api/v1/statuses/{id}/unmute
-      200 POST /api/v1/tags/{tag}/unfeature
-      200 GET /api/v1/preferences
-      401 GET /api/v1/accounts/verify_credentials
-      401 PATCH /api/v1/accounts/update_credentials
-      401 DELETE /api/v1/profile/avatar
-      401 DELETE /api/v1/profile/header
-      401 GET /api/v1/accounts/relationships
-      200 GET /api/v1/accounts/lookup ?acct=ann
-      200 GET /api/v1/accounts/search
-      200 GET /api/v1/accounts/{id}
-      200 GET /api/v1/accounts/{id}/statuses
-      200 GET /api/v1/accounts/{id}/following
-      200 GET /api/v1/accounts/{id}/followers
-      401 POST /api/v1/accounts/{id}/follow
-      401 POST /api/v1/accounts/{id}/unfollow
-      401 POST /api/v1/accounts/{id}/mute
-      401 POST /api/v1/accounts/{id}/unmute
-      401 GET /api/v1/mutes
-      401 GET /api/v1/timelines/home
-      200 GET /api/v1/timelines/public
-      200 GET /api/v1/timelines/tag/{tag}
-      200 GET /api/v1/statuses
-      401 POST /api/v1/statuses {"status":"x"}
-      200 GET /api/v1/statuses/{id}
-      401 DELETE /api/v1/statuses/{id}
-      422 PUT /api/v1/statuses/{id}
-      200 GET /api/v1/statuses/{id}/source
-      200 GET /api/v1/statuses/{id}/context
-      401 POST /api/v1/media
-      401 POST /api/v2/media
-      401 GET /api/v1/media/{id}
-      401 PUT /api/v1/media/{id}
-      401 DELETE /api/v1/media/{id}
-      401 POST /api/v1/statuses/{id}/favourite
-      401 POST /api/v1/statuses/{id}/unfavourite
-      401 POST /api/v1/statuses/{id}/bookmark
-      401 POST /api/v1/statuses/{id}/unbookmark
-      401 POST /api/v1/statuses/{id}/reblog
-      401 POST /api/v1/statuses/{id}/unreblog
-      200 GET /api/v1/statuses/{id}/favourited_by
-      200 GET /api/v1/statuses/{id}/reblogged_by
-      401 GET /api/v1/favourites
-      401 GET /api/v1/bookmarks
-      200 GET /api/v1/tags/{tag}
-      401 GET /api/v1/notifications
-      401 GET /api/v1/notifications/unread_count
-      401 POST /api/v1/notifications/clear
-      401 GET /api/v1/notifications/{id}
-      401 POST /api/v1/notifications/{id}/dismiss
-      401 GET /api/v1/markers
-      401 POST /api/v1/markers
-      200 GET /api/v2/search ?q=tea
-      401 GET /api/v1/streaming
-      401 GET /api/v1/streaming/user
-      401 GET /api/v1/streaming/user/notification
-      401 GET /api/v1/streaming/public
-      401 GET /api/v1/streaming/public/local
-      401 GET /api/v1/streaming/public/remote
-      401 GET /api/v1/streaming/hashtag
-      401 GET /api/v1/streaming/hashtag/local
-      401 GET /api/v1/streaming/direct
-      200 GET /api/v1/streaming/health
-      404 POST /api/v1/accounts/{id}/{action}
-      404 POST /api/v1/statuses/{id}/{action}
+      200 200 200 200 200 GET /livez
+      200 200 200 200 200 GET /readyz
+      200 200 200 200 200 GET /metrics
+      200 200 200 200 200 POST /v1/users {"name":"newNAME","password":"12345678"}
+      200 401 403 200 200 GET /v1/users
+      200 401 403 200 200 GET /v1/users:batchGet ?names=NAME
+      200 401 403 200 200 GET /v1/users/{name}
+      401 401 403 200 200 PATCH /v1/users/{name}
+      401 401 200 200 200 DELETE /v1/users/{name}
+      401 401 401 401 401 POST /v1/users/{name}/tokens {"password":"wrong"}
+      401 401 403 200 200 GET /v1/users/{name}/tokens
+      401 401 200 200 200 DELETE /v1/users/{name}/tokens
+      401 401 404 404 404 DELETE /v1/users/{name}/tokens/{tokenId}
+      401 401 401 401 401 PUT /v1/users/{name}/password {"oldPassword":"wrong","newPassword":"12345678"}
+      401 401 403 200 200 PUT /v1/users/{follower}/followees/{followee}
+      401 401 403 200 200 DELETE /v1/users/{follower}/followees/{followee}
+      200 401 403 200 200 GET /v1/users/{user}/followees
+      200 401 403 200 200 GET /v1/users/{user}/followers
+      401 401 403 200 200 POST /v1/users/{author}/posts {"text":"x","requestId":"1"}
+      401 401 403 200 200 POST /v1/users/{author}/posts:stream {"opening":{"writer":7}}
+      401 401 403 400 400 POST /v1/users/{user}/pictures
+      401 401 403 404 404 GET /v1/users/{user}/pictures/{id}
+      401 401 403 404 404 PATCH /v1/users/{user}/pictures/{id}
+      403 401 403 403 404 DELETE /v1/pictures/{name}
+      200 401 403 200 200 GET /v1/users/{author}/posts
+      401 401 403 200 200 DELETE /v1/users/{author}/posts/{index}
+      401 401 403 200 200 PUT /v1/users/{user}/reactions/{reaction}/{index}
+      401 401 403 200 200 DELETE /v1/users/{user}/reactions/{reaction}/{index}
+      200 401 403 200 200 GET /v1/users/{user}/reactions/{reaction}
+      401 401 403 200 200 GET /v1/users/{user}/notifications
+      401 401 403 200 200 PUT /v1/users/{user}/muted/{muted}
+      401 401 403 200 200 DELETE /v1/users/{user}/muted/{muted}
+      401 401 403 200 200 GET /v1/users/{user}/muted
+      200 401 403 200 200 GET /v1/posts
+      200 401 403 200 200 GET /v1/posts:search ?query=tea
+      200 401 403 200 200 GET /v1/posts/{index}
+      200 401 403 200 200 GET /v1/posts/{index}/thread
+      200 401 403 200 200 GET /v1/posts/{index}/reactions/{reaction}
+      401 401 403 200 200 GET /v1/users/{user}/home
+      401 401 403 200 200 PUT /v1/users/{user}/home/read {"index":1}
+      401 401 403 200 200 GET /v1/users/{user}/home/events
+      200 200 200 200 200 GET /v1/cluster
+      200 200 200 200 200 GET /v1/community ?invitation=x
+      401 401 403 403 200 PATCH /v1/community {"about":"Tea"}
+      401 401 403 403 200 GET /v1/community/deeds
+      401 401 403 403 200 PUT /v1/users/{name}/standing {"standing":"MEMBER"}
+      401 401 403 403 200 POST /v1/invitations
+      401 401 403 403 200 GET /v1/invitations
+      401 401 403 403 404 DELETE /v1/invitations/{index}
+      401 401 403 200 200 PUT /v1/users/{user}/blocked/{blocked}
+      401 401 403 200 200 DELETE /v1/users/{user}/blocked/{blocked}
+      401 401 403 200 200 GET /v1/users/{user}/blocked
+      401 401 403 200 200 POST /v1/reports {"user":"NAME","about":"bob"}
+      401 401 403 403 200 GET /v1/reports
+      401 401 403 403 404 DELETE /v1/reports/{index}
+      404 404 404 404 404 GET /media/{name}
+      404 404 404 404 404 GET /media/{name}/small
+      200 200 200 200 200 GET /avatars/{name}
+      200 200 200 200 200 GET /
+      200 200 200 200 200 GET /@{name}
+      200 200 200 200 200 GET /@{name}/{index}
+      200 200 200 200 200 GET /public
+      200 200 200 200 200 GET /search
+      200 200 200 200 200 GET /settings
+      200 200 200 200 200 GET /cluster
+      200 200 200 200 200 GET /people
+      200 200 200 200 200 GET /notifications
+      200 200 200 200 200 GET /tags/{name}
+      200 200 200 200 200 GET /community
+      200 200 200 200 200 GET /invite/{code}
+      401 401 401 401 401 GET /invite/{code} JSON
+      200 200 200 200 200 GET /login
+      200 200 200 200 200 GET /signup
+      200 200 200 200 200 GET /api
+      200 200 200 200 200 GET /api/v1/instance
+      200 200 200 200 200 GET /api/v2/instance
+      200 200 200 200 200 GET /.well-known/nodeinfo
+      200 200 200 200 200 GET /nodeinfo/2.0
+      200 200 200 200 200 GET /.well-known/host-meta
+      200 401 403 200 200 GET /.well-known/webfinger ?resource=acct:NAME@localhost
+      200 200 200 200 200 GET /.well-known/oauth-authorization-server
+      200 200 200 200 200 POST /api/v1/apps {"client_name":"x","redirect_uris":"urn:ietf:wg:oauth:2.0:oob"}
+      401 401 403 200 200 GET /api/v1/apps/verify_credentials
+      400 400 400 400 400 GET /oauth/authorize
+      400 400 400 400 400 GET /oauth/authorize/
+      400 400 400 400 400 POST /oauth/authorize
+      400 400 400 400 400 POST /oauth/token
+      200 200 200 200 200 POST /oauth/revoke
+      200 200 200 200 200 GET /api/v1/accounts/familiar_followers ?id=1
+      200 200 200 200 200 GET /api/v1/announcements
+      401 401 403 200 200 GET /api/v1/blocks
+      200 200 200 200 200 GET /api/v1/conversations
+      200 200 200 200 200 GET /api/v1/custom_emojis
+      200 200 200 200 200 GET /api/v1/domain_blocks
+      200 200 200 200 200 GET /api/v1/endorsements
+      200 200 200 200 200 GET /api/v1/featured_tags
+      200 200 200 200 200 GET /api/v1/featured_tags/suggestions
+      200 200 200 200 200 GET /api/v1/filters
+      200 200 200 200 200 GET /api/v1/follow_requests
+      200 200 200 200 200 GET /api/v1/followed_tags
+      200 200 200 200 200 GET /api/v1/instance/peers
+      200 200 200 200 200 GET /api/v1/instance/rules
+      200 200 200 200 200 GET /api/v1/lists
+      200 200 200 200 200 GET /api/v1/scheduled_statuses
+      200 200 200 200 200 GET /api/v1/trends/links
+      200 200 200 200 200 GET /api/v1/trends/statuses
+      200 200 200 200 200 GET /api/v1/trends/tags
+      200 200 200 200 200 GET /api/v2/filters
+      200 200 200 200 200 GET /api/v2/suggestions
+      200 401 403 200 200 GET /api/v1/accounts/{id}/featured_tags
+      200 401 403 200 200 GET /api/v1/accounts/{id}/lists
+      422 422 422 422 422 POST /api/v1/statuses/{id}/pin
+      422 422 422 422 422 POST /api/v1/accounts/{id}/endorse
+      422 422 422 422 422 POST /api/v1/accounts/{id}/pin
+      422 422 422 422 422 POST /api/v1/statuses/{id}/translate
+      401 401 403 200 200 POST /api/v1/reports {"account_id":"1"}
+      422 422 422 422 422 POST /api/v1/push/subscription
+      422 422 422 422 422 POST /api/v1/domain_blocks
+      422 422 422 422 422 POST /api/v1/featured_tags
+      422 422 422 422 422 POST /api/v1/accounts/{id}/remove_from_followers
+      422 422 422 422 422 POST /api/v1/filters
+      422 422 422 422 422 POST /api/v2/filters
+      422 422 422 422 422 POST /api/v1/tags/{tag}/follow
+      422 422 422 422 422 POST /api/v1/statuses/{id}/mute
+      401 401 403 200 200 POST /api/v1/accounts/{id}/block
+      401 401 401 401 401 POST /api/v1/accounts {"username":"NAME","password":"12345678","agreement":true}
+      422 422 422 422 422 POST /api/v1/emails/confirmations
+      422 422 422 422 422 POST /api/v1/accounts/{id}/note
+      422 422 422 422 422 POST /api/v1/lists
+      422 422 422 422 422 POST /api/v1/tags/{tag}/feature
+      200 200 200 200 200 POST /api/v1/tags/{tag}/unfollow
+      401 401 403 200 200 POST /api/v1/accounts/{id}/unblock
+      200 401 403 200 200 POST /api/v1/statuses/{id}/unpin
+      401 401 403 200 200 POST /api/v1/accounts/{id}/unpin
+      401 401 403 200 200 POST /api/v1/accounts/{id}/unendorse
+      200 401 403 200 200 POST /api/v1/statuses/{id}/unmute
+      200 200 200 200 200 POST /api/v1/tags/{tag}/unfeature
+      200 200 200 200 200 GET /api/v1/preferences
+      401 401 403 200 200 GET /api/v1/accounts/verify_credentials
+      401 401 403 200 200 PATCH /api/v1/accounts/update_credentials
+      401 401 403 200 200 DELETE /api/v1/profile/avatar
+      401 401 403 200 200 DELETE /api/v1/profile/header
+      401 401 403 200 200 GET /api/v1/accounts/relationships ?id=1
+      200 401 403 200 200 GET /api/v1/accounts/lookup ?acct=NAME
+      200 401 403 200 200 GET /api/v1/accounts/search ?q=NAME
+      200 401 403 200 200 GET /api/v1/accounts/{id}
+      200 401 403 200 200 GET /api/v1/accounts/{id}/statuses
+      200 401 403 200 200 GET /api/v1/accounts/{id}/following
+      200 401 403 200 200 GET /api/v1/accounts/{id}/followers
+      401 401 403 200 200 POST /api/v1/accounts/{id}/follow
+      401 401 403 200 200 POST /api/v1/accounts/{id}/unfollow
+      401 401 403 200 200 POST /api/v1/accounts/{id}/mute
+      401 401 403 200 200 POST /api/v1/accounts/{id}/unmute
+      401 401 403 200 200 GET /api/v1/mutes
+      401 401 403 200 200 GET /api/v1/timelines/home
+      200 401 403 200 200 GET /api/v1/timelines/public
+      200 401 403 200 200 GET /api/v1/timelines/tag/{tag}
+      200 401 403 200 200 GET /api/v1/statuses ?id=POST
+      401 401 403 200 200 POST /api/v1/statuses {"status":"x"}
+      200 401 403 200 200 GET /api/v1/statuses/{id}
+      401 401 403 200 200 DELETE /api/v1/statuses/{id}
+      422 422 422 422 422 PUT /api/v1/statuses/{id}
+      200 401 403 200 200 GET /api/v1/statuses/{id}/source
+      200 401 403 200 200 GET /api/v1/statuses/{id}/context
+      401 401 403 422 422 POST /api/v1/media FORM
+      401 401 403 422 422 POST /api/v2/media FORM
+      401 401 403 404 404 GET /api/v1/media/{id}
+      401 401 403 404 404 PUT /api/v1/media/{id}
+      401 401 403 404 404 DELETE /api/v1/media/{id}
+      401 401 403 200 200 POST /api/v1/statuses/{id}/favourite
+      401 401 403 200 200 POST /api/v1/statuses/{id}/unfavourite
+      401 401 403 200 200 POST /api/v1/statuses/{id}/bookmark
+      401 401 403 200 200 POST /api/v1/statuses/{id}/unbookmark
+      401 401 403 200 200 POST /api/v1/statuses/{id}/reblog
+      401 401 403 200 200 POST /api/v1/statuses/{id}/unreblog
+      200 401 403 200 200 GET /api/v1/statuses/{id}/favourited_by
+      200 401 403 200 200 GET /api/v1/statuses/{id}/reblogged_by
+      401 401 403 200 200 GET /api/v1/favourites
+      401 401 403 200 200 GET /api/v1/bookmarks
+      200 200 200 200 200 GET /api/v1/tags/{tag}
+      401 401 403 200 200 GET /api/v1/notifications
+      401 401 403 200 200 GET /api/v1/notifications/unread_count
+      401 401 403 200 200 POST /api/v1/notifications/clear
+      401 401 403 404 404 GET /api/v1/notifications/{id}
+      401 401 403 404 404 POST /api/v1/notifications/{id}/dismiss
+      401 401 403 200 200 GET /api/v1/markers
+      401 401 403 200 200 POST /api/v1/markers
+      200 401 403 200 200 GET /api/v2/search ?q=tea
+      401 401 403 200 200 GET /api/v1/streaming
+      401 401 403 200 200 GET /api/v1/streaming/user
+      401 401 403 200 200 GET /api/v1/streaming/user/notification
+      401 401 403 200 200 GET /api/v1/streaming/public
+      401 401 403 200 200 GET /api/v1/streaming/public/local
+      401 401 403 200 200 GET /api/v1/streaming/public/remote
+      401 401 403 200 200 GET /api/v1/streaming/hashtag ?tag=tea
+      401 401 403 200 200 GET /api/v1/streaming/hashtag/local ?tag=tea
+      401 401 403 200 200 GET /api/v1/streaming/direct
+      200 200 200 200 200 GET /api/v1/streaming/health
+      404 404 404 404 404 POST /api/v1/accounts/{id}/{action}
+      404 404 404 404 404 POST /api/v1/statuses/{id}/{action}
       """;
 
-  @AutoClose private final FakeCluster cluster = new FakeCluster();
+  /**
+   * The methods of gRPC, by the first kind of caller that the gate of a closed community lets
+   * through.
+   */
+  private static final Map<Caller, String> METHODS =
+      Map.of(
+          Caller.STRANGER,
+          "Login CreateUser SignIn SetPassword GetCluster GetCommunity",
+          Caller.WAITING,
+          "SignOut DeleteUser",
+          Caller.MEMBER,
+          """
+          List Join Leave Chat GetUser BatchGetUsers UpdateUser ListTokens ListUsers FollowUser
+          UnfollowUser ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
+          GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
+          SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
+          ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
+          ListBlocked AddReport DeletePicture\
+          """,
+          Caller.ADMINISTRATOR,
+          """
+          UpdateCommunity SetStanding AddInvitations ListInvitations RemoveInvitation
+          ListReports CloseReport ListDeeds\
+          """);
 
-  private record Door(int status, String route, String needs) {
-    static Door of(String line) {
-      String[] words = line.split(" ", 4);
-      return new Door(
-          Integer.parseInt(words[0]), words[1] + " " + words[2], words.length > 3 ? words[3] : "");
+  /** These answers differ from one call to the next. Tests of their own look at them. */
+  private static final Set<String> DIFFER_BY_CHANCE =
+      Set.of("GET /metrics", "GET /v1/cluster", "POST /api/v1/apps");
+
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
+  private final FakeStore store = cluster.store();
+  private int visitors;
+
+  /** The kinds of callers, each with its column of {@link #DOORS}. */
+  private enum Caller {
+    STRANGER_WHILE_OPEN(0),
+    STRANGER(1),
+    SUSPENDED(1),
+    SIGNED_OUT(1),
+    DELETED(1),
+    WAITING(2),
+    MEMBER(3),
+    ADMINISTRATOR(4);
+
+    final int column;
+
+    Caller(int column) {
+      this.column = column;
     }
   }
 
-  @Test
-  void eachRouteSaysWhatAStrangerGets() throws Exception {
-    cluster.store().signUp("ann");
-    cluster.store().createUsers("bob");
-    long post = cluster.store().post("ann", "#tea");
-    List<Door> doors = DOORS.lines().map(Door::of).toList();
-    List<String> known = doors.stream().map(Door::route).toList();
-    List<String> routes = routes();
-    assertThat(routes.stream().filter(route -> !known.contains(route)))
-        .as("routes that the table lacks")
-        .isEmpty();
-    assertThat(known.stream().filter(route -> !routes.contains(route)))
-        .as("routes that are gone")
-        .isEmpty();
-    await().until(() -> cluster.browser(1).get("/readyz").statusCode() == 200);
-    List<String> wrong = new ArrayList<>();
-    for (Door door : doors) {
-      int status = knock(door, post);
-      if (status != door.status()) {
-        wrong.add("%s: %d, not %d".formatted(door.route(), status, door.status()));
-      }
+  private record Door(List<Integer> statuses, String route, String needs) {
+    static Door of(String line) {
+      String[] words = line.split(" ", 8);
+      return new Door(
+          Stream.of(words).limit(5).map(Integer::valueOf).toList(),
+          words[5] + " " + words[6],
+          words.length > 7 ? words[7] : "");
     }
-    assertThat(wrong).isEmpty();
+
+    static List<Door> all() {
+      return DOORS.lines().map(Door::of).toList();
+    }
+  }
+
+  /**
+   * Somebody who knocks.
+   *
+   * @param name the user whom requests name
+   * @param token empty for none
+   * @param post the post that requests name
+   */
+  private record Visitor(String name, String token, long post) {}
+
+  private record Answer(int status, String body, String headers) {}
+
+  @Test
+  void eachRouteHasARow() {
+    assertThat(Door.all().stream().map(Door::route).distinct())
+        .containsExactlyInAnyOrderElementsOf(routes());
   }
 
   @Test
@@ -268,6 +361,202 @@ class GateTest {
             ParleyGrpc.getServiceDescriptor().getMethods().stream()
                 .map(method -> method.getFullMethodName())
                 .toList());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachRouteAnswersAsItsRowSays(Caller caller) throws Exception {
+    long annsPost = populate(store);
+    if (caller != Caller.STRANGER_WHILE_OPEN) {
+      store.setCommunity(true, Joiners.APPROVED);
+    }
+    awaitServing(cluster);
+    List<String> wrong = new ArrayList<>();
+    for (Door door : Door.all()) {
+      Answer answer = knock(cluster, door, visitor(caller, annsPost));
+      int expected = door.statuses().get(caller.column);
+      if (answer.status() != expected) {
+        wrong.add("%s: %d, not %d".formatted(door.route(), answer.status(), expected));
+      }
+    }
+    assertThat(wrong).isEmpty();
+  }
+
+  /**
+   * The requests are empty, so a call that the gate lets through mostly fails for another reason.
+   */
+  @ParameterizedTest
+  @EnumSource(names = "STRANGER_WHILE_OPEN", mode = EnumSource.Mode.EXCLUDE)
+  void eachMethodIsForThoseWhomItsRowNames(Caller caller) {
+    long annsPost = populate(store);
+    store.setCommunity(true, Joiners.APPROVED);
+    Map<String, Boolean> expected = new TreeMap<>();
+    METHODS.forEach(
+        (first, names) ->
+            Stream.of(names.split("\\s"))
+                .forEach(name -> expected.put(name, caller.column >= first.column)));
+    String token = visitor(caller, annsPost).token();
+    ParleyClient client =
+        token.isEmpty() ? cluster.parleyClient(1) : cluster.parleyClient(1, "Bearer " + token);
+    Map<String, Boolean> isIn = new TreeMap<>();
+    for (var service :
+        List.of(MessengerServerGrpc.getServiceDescriptor(), ParleyGrpc.getServiceDescriptor())) {
+      boolean maySignIn = caller.column == 1 && service.getName().equals(ParleyGrpc.SERVICE_NAME);
+      for (MethodDescriptor<?, ?> method : service.getMethods()) {
+        Code code = callEmpty(client, method).getCode();
+        boolean isRefused = code == Code.UNAUTHENTICATED || code == Code.PERMISSION_DENIED;
+        assertThat(code)
+            .as(method.getBareMethodName())
+            .isIn(
+                Code.OK,
+                Code.INVALID_ARGUMENT,
+                maySignIn ? Code.UNAUTHENTICATED : Code.PERMISSION_DENIED);
+        isIn.put(method.getBareMethodName(), !isRefused);
+      }
+    }
+    assertThat(isIn).isEqualTo(expected);
+  }
+
+  /**
+   * Compares two closed communities. Ann and Bob are members of one, and the other has nobody but
+   * the caller. So an answer that differs tells something about members.
+   */
+  @ParameterizedTest
+  @EnumSource(names = {"STRANGER", "WAITING"})
+  void noAnswerToAnOutsiderDependsOnMembers(Caller caller) throws Exception {
+    try (FakeCluster empty = new FakeCluster()) {
+      String token = outsider(store, caller);
+      String othersToken = outsider(empty.store(), caller);
+      long post = populate(store);
+      awaitServing(cluster);
+      awaitServing(empty);
+      List<String> telling = new ArrayList<>();
+      for (String name : List.of("ann", "ANN", "bob")) {
+        for (Door door : Door.all()) {
+          Answer one = knock(cluster, door, new Visitor(name, token, post));
+          Answer other = knock(empty, door, new Visitor(name, othersToken, post));
+          if (!one.equals(other) && !DIFFER_BY_CHANCE.contains(door.route())) {
+            telling.add("%s for %s: %s, or %s".formatted(door.route(), name, one, other));
+          }
+        }
+        Door signUp =
+            new Door(List.of(), "POST /v1/users", "{\"name\":\"NAME\",\"password\":\"12345678\"}");
+        assertThat(knock(cluster, signUp, new Visitor(name, token, post)))
+            .isEqualTo(knock(empty, signUp, new Visitor(name, othersToken, post)));
+        assertThat(cluster.client(1).login(name))
+            .isEqualTo(empty.client(1).login(name))
+            .isEqualTo("Invalid Username");
+      }
+      assertThat(telling).isEmpty();
+    }
+  }
+
+  @Test
+  void strangersLearnWhichHostsServeAndNoNumbers() throws Exception {
+    String member = "Bearer " + store.signUp("ann");
+    store.setCommunity(true, Joiners.INVITED);
+    awaitServing(cluster);
+    assertThat(
+            cluster.parleyClient(1, member).call(ParleyGrpc.getGetClusterMethod(), "").getUsers())
+        .isPositive();
+    Cluster told = cluster.parleyClient(1).call(ParleyGrpc.getGetClusterMethod(), "");
+    assertThat(told.getAllFields().keySet())
+        .map(field -> field.getName())
+        .containsExactly("hosts", "answering_host");
+    assertThat(told.getHosts(0).getAllFields().keySet())
+        .map(field -> field.getName())
+        .contains("id", "web_address")
+        .isSubsetOf("id", "address", "role", "web_address", "problem", "serving");
+  }
+
+  @Test
+  void onlyAdministratorsLearnWhatTheHostLacksToKeepSecrets() {
+    ParleyClient member = cluster.parleyClient(1, "Bearer " + store.signUp("ann"));
+    assertThat(member.call(ParleyGrpc.getGetCommunityMethod(), "").getWarningsList()).isEmpty();
+    assertThat(cluster.operator(1).call(ParleyGrpc.getGetCommunityMethod(), "").getWarningsList())
+        .satisfiesExactly(
+            first -> assertThat(first).contains("can't sign in", "web.plaintext=yes"),
+            second -> assertThat(second).contains("no cluster key", "parley certs"));
+  }
+
+  @Test
+  void onlyThisMachineGetsMetricsAboutMembers() throws Exception {
+    List<String> aboutMembers =
+        List.of("parley_users", "parley_sessions", "parley_posts_", "parley_deliveries");
+    awaitServing(cluster);
+    Browser browser = cluster.browser(1);
+    String[] throughProxy = {"x-forwarded-for", "192.0.2.7"};
+    await().until(() -> browser.get("/metrics", throughProxy).body().contains("parley_users"));
+
+    store.setCommunity(true, Joiners.INVITED);
+    assertThat(browser.get("/v1/users").statusCode()).isEqualTo(401);
+    assertThat(browser.get("/metrics").body()).contains(aboutMembers);
+    assertThat(browser.get("/metrics", throughProxy).body())
+        .doesNotContain(aboutMembers)
+        .contains("\nparley_commands_under_way ", "\nparley_client_memory_bytes ");
+  }
+
+  @Test
+  void noSharedCacheKeepsWhatMembersRead() throws Exception {
+    String member = "Bearer " + store.signUp("ann");
+    store.setCommunity(true, Joiners.INVITED);
+    byte[] file = Photos.jpeg(9, 9);
+    Browser browser = cluster.browser(1);
+    for (String path : List.of("/v1/posts", "/api/v1/timelines/public", "/v1/users/nobody")) {
+      assertThat(browser.get(path, "authorization", member).headers().allValues("cache-control"))
+          .containsExactly("no-store");
+    }
+    String name = cluster.parleyClient(1, member).upload("ann", "", file).picture().getName();
+    HttpResponse<String> picture = browser.get("/media/" + name);
+    assertThat(picture.statusCode()).as("apps load pictures without a token").isEqualTo(200);
+    assertThat(picture.headers().firstValue("cache-control").orElseThrow()).startsWith("private");
+  }
+
+  /** An error repeats the name, so the user's own spelling would show that the user exists. */
+  @Test
+  void otherLettersFindNoUserWhoIsHiddenFromTheCaller() {
+    ParleyClient bob = cluster.parleyClient(1, "Bearer " + store.signUp("bob"));
+    store.signUp("ann");
+    assertThat(bob.call(ParleyGrpc.getGetUserMethod(), "name: 'ANN'").getName()).isEqualTo("ann");
+    store.commit(new Command.Block("ann", "bob", false));
+    ParleyClient.assertRefused(
+        Code.NOT_FOUND,
+        "no user named 'ANN'",
+        () -> bob.call(ParleyGrpc.getGetUserMethod(), "name: 'ANN'"));
+  }
+
+  /**
+   * Compares what a member gets for a user who blocks the member, and for a name that nobody has.
+   */
+  @Test
+  void noAnswerTellsABlockedMemberOfTheOtherUser() throws Exception {
+    try (FakeCluster without = new FakeCluster()) {
+      String token = store.signUp("bob");
+      String othersToken = without.store().signUp("bob");
+      store.signUp("ann");
+      long post = store.post("ann", "#tea");
+      store.commit(new Command.Block("ann", "bob", false));
+      without.store().signUp("eve");
+      without.store().commit(new Command.RemovePost("eve", without.store().post("eve", "#tea")));
+      store.setCommunity(true, Joiners.INVITED);
+      without.store().setCommunity(true, Joiners.INVITED);
+      List<String> telling = new ArrayList<>();
+      for (Door door : Door.all()) {
+        // Bob names Ann, and then himself together with her post.
+        boolean hasPost = door.route().matches(".*(posts|reaction}|statuses)/\\{(index|id)}.*");
+        boolean hasName = door.route().contains("/v1/users/{") || door.needs().contains("NAME");
+        for (String name : List.of("ann", "bob")) {
+          if (name.equals("ann") ? hasName : hasPost) {
+            Answer one = knock(cluster, door, new Visitor(name, token, post));
+            Answer other = knock(without, door, new Visitor(name, othersToken, post));
+            if (!one.equals(other)) {
+              telling.add("%s for %s: %s, or %s".formatted(door.route(), name, one, other));
+            }
+          }
+        }
+      }
+      assertThat(telling).isEmpty();
+    }
   }
 
   /** Clients of {@code hw2} know no passwords. So names with one are closed to them. */
@@ -291,50 +580,116 @@ class GateTest {
 
   private static List<String> routes() {
     WebSettings settings = new WebSettings(true, Set.of(), 64, 4_096);
-    Web web =
+    try (Web web =
         new Web(
             null,
             List.of(),
             List.of(),
             name -> CompletableFuture.failedStage(Status.NOT_FOUND.asRuntimeException()),
             settings,
-            () -> 0);
-    MastodonApi.addTo(web.router(), () -> 0, settings);
-    return web.router().routes();
+            () -> 0)) {
+      MastodonApi.addTo(web.router(), () -> 0, settings);
+      // The package app adds this route, from parts that need a running frontend.
+      return Stream.concat(web.router().routes().stream(), Stream.of("GET /metrics")).toList();
+    }
   }
 
-  /** Asks without any identity, and returns the status. Does not wait for the end of a stream. */
-  private int knock(Door door, long post) throws Exception {
+  /** Adds Ann, who has a password, and Bob, who has none. Returns the index of Ann's post. */
+  private static long populate(FakeStore store) {
+    store.signUp("ann");
+    store.createUsers("bob");
+    return store.post("ann", "#tea");
+  }
+
+  private static void awaitServing(FakeCluster cluster) {
+    await().until(() -> cluster.browser(1).get("/readyz").statusCode() == 200);
+  }
+
+  /** Closes a community that needs links, and returns the caller's token in it. */
+  private static String outsider(FakeStore store, Caller caller) {
+    store.setCommunity(true, Joiners.APPROVED);
+    String token = caller == Caller.WAITING ? store.signUpWaiting("wendy") : "";
+    store.setCommunity(true, Joiners.INVITED);
+    return token;
+  }
+
+  /** Makes a new user for each knock, because some doors delete the user or end the token. */
+  private Visitor visitor(Caller caller, long annsPost) {
+    String name = "visitor" + ++visitors;
+    if (caller == Caller.STRANGER_WHILE_OPEN || caller == Caller.STRANGER) {
+      return new Visitor("ann", "", annsPost);
+    } else if (caller == Caller.WAITING) {
+      return new Visitor(name, store.signUpWaiting(name), annsPost);
+    }
+    String token = store.signUp(name);
+    long post = store.post(name, "mine");
+    switch (caller) {
+      case SUSPENDED -> store.setStanding(name, Standing.SUSPENDED);
+      case SIGNED_OUT -> store.commit(new Command.RemoveToken(name, ByteString.EMPTY));
+      case DELETED -> store.commit(new Command.RemoveUser(name));
+      case ADMINISTRATOR -> store.setStanding(name, Standing.ADMINISTRATOR);
+      default -> {}
+    }
+    return new Visitor(name, token, post);
+  }
+
+  private static <Q, R> Status callEmpty(ParleyClient client, MethodDescriptor<Q, R> method) {
+    ClientStream<Q, R> stream = new ClientStream<>(1);
+    ClientCalls.asyncBidiStreamingCall(
+        client.channel().newCall(method, CallOptions.DEFAULT), stream);
+    stream.send(ParleyClient.request(method, ""));
+    stream.halfClose();
+    return stream.end();
+  }
+
+  /** Asks, and returns the answer without the port in it. Does not read an endless body. */
+  private static Answer knock(FakeCluster cluster, Door door, Visitor visitor) throws Exception {
     String[] words =
         door.route()
             .replace("/accounts/{id}", "/accounts/1")
-            .replaceAll("\\{(id|index)}", Long.toString(post))
+            .replaceAll("\\{(id|index)}", Long.toString(visitor.post()))
             .replace("/pictures/{name}", "/pictures/" + FILE)
-            .replaceAll("\\{(name|user|author|follower)}", "ann")
-            .replaceAll("\\{(followee|muted)}", "bob")
+            .replace("{name}/standing", "bob/standing")
+            .replaceAll("\\{(name|user|author|follower)}", visitor.name())
+            .replaceAll("\\{(followee|muted|blocked)}", "bob")
             .replace("{reaction}", "LIKE")
             .replace("{tag}", "tea")
-            .replace("{code}", "3f9a")
-            .replace("{action}", "x")
+            .replaceAll("\\{(action|code)}", "x")
             .replace("{tokenId}", "ab")
             .split(" ");
-    boolean isQuery = door.needs().startsWith("?");
+    boolean isForm = door.needs().equals("FORM");
+    String needs =
+        isForm
+            ? FORM
+            : door.needs().replace("NAME", visitor.name()).replace("POST", "" + visitor.post());
+    boolean isQuery = needs.startsWith("?");
+    boolean wantsJson = needs.equals("JSON");
     Browser browser = cluster.browser(1);
-    HttpResponse<InputStream> answer =
+    HttpRequest.Builder request =
         browser
-            .client()
-            .send(
-                browser
-                    .request(words[1] + (isQuery ? door.needs() : ""))
-                    .header("content-type", "application/json")
-                    .method(
-                        words[0],
-                        isQuery || door.needs().isEmpty()
-                            ? BodyPublishers.noBody()
-                            : BodyPublishers.ofString(door.needs()))
-                    .build(),
-                BodyHandlers.ofInputStream());
-    answer.body().close();
-    return answer.statusCode();
+            .request(words[1] + (isQuery ? needs : ""))
+            .header("content-type", isForm ? "multipart/form-data; boundary=b" : "application/json")
+            .header("accept", wantsJson ? "application/json" : "*/*")
+            .method(
+                words[0],
+                isQuery || wantsJson || needs.isEmpty()
+                    ? BodyPublishers.noBody()
+                    : BodyPublishers.ofString(needs));
+    if (!visitor.token().isEmpty()) {
+      request.header("authorization", "Bearer " + visitor.token());
+    }
+    HttpResponse<InputStream> answer =
+        browser.client().send(request.build(), BodyHandlers.ofInputStream());
+    try (InputStream body = answer.body()) {
+      boolean isEndless = answer.headers().firstValue("content-length").isEmpty();
+      String text = isEndless ? "" : new String(body.readAllBytes(), StandardCharsets.ISO_8859_1);
+      String port = ":" + browser.port();
+      Map<String, List<String>> headers = new TreeMap<>(answer.headers().map());
+      headers
+          .keySet()
+          .removeAll(Set.of("connection", "content-length", "date", "x-ratelimit-reset"));
+      return new Answer(
+          answer.statusCode(), text.replace(port, ""), headers.toString().replace(port, ""));
+    }
   }
 }

@@ -112,9 +112,14 @@ public final class ReadBarrier {
 
   /**
    * Continues if the user exists, and the caller may act in this name. Reads the newest state that
-   * this frontend has applied.
+   * this frontend has applied. In a closed community, the error does not tell whether another user
+   * exists, who may be hidden from the caller.
    */
   public void whenAdmitted(PendingCall call, NamedUser user, Consumer<PrivateAccount> then) {
+    if (services.access().isClosed() && !call.caller().mayActAs(user.name())) {
+      CallError.mayNotActAs(call.caller(), user.name()).end(call);
+      return;
+    }
     services
         .access()
         .read(
