@@ -8,31 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.client.TestCluster;
-import parley.common.config.HostFolder;
-import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.Photos;
 
 /** A password protects a name. Its owner types it once on each machine. */
 class AccountCommandTest extends ClusterCommandTest {
   private static final String PASSWORD = "correct horse\n";
-
-  @BeforeEach
-  void sitAtOneMachine() {
-    sitAt("laptop");
-  }
-
-  private void sitAt(String machine) {
-    System.setProperty("parley.config", folder.resolve(machine).toString());
-  }
-
-  @AfterEach
-  void leave() {
-    System.clearProperty("parley.config");
-  }
 
   @Test
   void newAccountIsSignedInAndOthersLearnHowToSignIn() {
@@ -211,14 +193,5 @@ class AccountCommandTest extends ClusterCommandTest {
 
   private String cat() throws IOException {
     return Files.write(folder.resolve("cat.jpg"), Photos.jpeg(640, 480)).toString();
-  }
-
-  /** Returns the data folder of a host. Its frontend knows the key in there. */
-  private String operate() throws IOException {
-    HostFolder host = new HostFolder(folder.resolve("data/host1"));
-    Files.createDirectories(host.run());
-    Files.writeString(
-        host.run().resolve("operator.key"), frontend.address() + " " + FakeCluster.OPERATOR_KEY);
-    return folder.resolve("data").toString();
   }
 }

@@ -1,0 +1,255 @@
+package parley.client.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import parley.frontend.fake.FakeStore;
+import parley.log.CommunitySettings.Joiners;
+import parley.log.Standing;
+
+/** Operators and administrators run a community from the command line, and nobody else does. */
+class CommunityCommandsTest extends ClusterCommandTest {
+  private static final String PASSWORD = FakeStore.PASSWORD + "\n";
+  private static final String LINK = ".*/invite/\\p{Alnum}{32}";
+
+  /** The option that puts a command on a host. */
+  private String onHost;
+
+  @BeforeEach
+  void addUsers() throws IOException {
+    List.of("anna", "ben", "cleo").forEach(store::signUp);
+    onHost = " --data " + operate();
+  }
+
+  @Test
+  void operatorSetsUpAClosedCommunity() {
+    assertThat(lines("member anna --administrator" + onHost))
+        .containsExactly("anna is now an administrator");
+    assertThat(pipe("y\ny\n", "community --readers members --joiners invited" + onHost).lines())
+        .contains("readers:        members", "joiners:        invited", "administrators: anna");
+    assertThat(lines("invite --links 1" + onHost)).singleElement().asString().matches(LINK);
+    assertThat(lines("member cleo --suspend" + onHost)).containsExactly("cleo is now suspended");
+    assertThat(lines("block anna ben" + onHost)).containsExactly("anna now blocks ben");
+    assertThat(lines("block anna ben --undo --json" + onHost))
+        .containsExactly("{\"user\":\"anna\",\"blocked\":\"ben\",\"changed\":true}");
+    assertThat(lines("member" + onHost))
+        .containsExactly("anna is an administrator", "cleo is suspended");
+    assertThat(lines("community --log" + onHost))
+        .hasSize(4)
+        .startsWith("(host 1) made anna an administrator")
+        .endsWith("(host 1) suspended cleo");
+  }
+
+  @Test
+  void administratorIsFoundAmongSavedTokensAndMembersAreRefused() throws IOException {
+    signIn("ben");
+    for (String command :
+        List.of("member cleo", "invite", "community --name x", "community --log")) {
+      run(command).assertSays(1, "only an operator or an administrator", "--server " + servers);
+    }
+    store.setStanding("anna", Standing.ADMINISTRATOR);
+    signIn("anna");
+    signIn("cleo");
+    lines("member ben --suspend");
+    assertThat(lines("community --log -n 1")).containsExactly("anna suspended ben");
+    run("member anna --suspend").assertSays(1, "your own standing");
+  }
+
+  @Test
+  void operatorReachesAnyRunningHostOfThisMachine() throws Exception {
+    operate(2, other);
+    frontend.kill();
+    lines("member anna --administrator" + onHost);
+    frontend.restart();
+    other.kill();
+    lines("member ben --administrator" + onHost);
+  }
+
+  @Test
+  void closingNamesWhoIsLockedOutAndNeedsAYes() {
+    store.createUsers("bob", "carol");
+    String close = "community --readers members --joiners invited" + onHost;
+    for (String answer : List.of("", "\n", "n\n", "why\n")) {
+      CommandRun refused = pipe(answer, close);
+      assertThat(refused.exitCode()).isEqualTo(1);
+      assertThat(refused.out()).isEmpty();
+      assertThat(refused.err())
+          .contains(
+              "These 2 users have no password, and could not sign in any more: bob, carol\n"
+                  + "Make links for them with: parley invite --without-password\n"
+                  + "Only members can read from now on. Close the community? [y/N]");
+    }
+    assertThat(lines("community")).contains("readers:        everybody");
+    assertThat(lines(close + " --yes")).contains("readers:        members");
+    assertThat(run(close).complaint()).as("no question without a change").isEmpty();
+  }
+
+  @Test
+  void warnsBeforeEverybodyCanJoinAClosedCommunity() {
+    assertThat(run("community --readers members" + onHost).err())
+        .contains("Everybody could sign up");
+    store.setCommunity(true, Joiners.INVITED);
+    CommandRun refused = run("community --joiners everybody" + onHost);
+    assertThat(refused.err()).contains("Everybody could sign up", "Let everybody join? [y/N]");
+    assertThat(lines("community")).contains("joiners:        invited");
+    assertThat(pipe("Yes\r\n", "community --joiners everybody" + onHost).lines())
+        .contains("joiners:        everybody");
+  }
+
+  @Test
+  void onlyAnOperatorWhoTypesTheNumberOfPostsOpensTheCommunity() throws IOException {
+    store.setCommunity(true, Joiners.INVITED);
+    store.setStanding("anna", Standing.ADMINISTRATOR);
+    signIn("anna");
+    String open = "community --readers everybody";
+    pipe("5\n", open).assertSays(1, "only an operator can open");
+    // The store in memory always reports five posts.
+    assertThat(pipe("y\n", open + " --yes" + onHost).err())
+        .contains("could then read 5 posts", "nothing was changed");
+    assertThat(lines("community")).contains("readers:        members");
+    assertThat(pipe("5\n", open + onHost).lines()).contains("readers:        everybody");
+  }
+
+  @Test
+  void textsStayTextAndOtherSettingsStay() {
+    lines(
+        "community", "--data", dataFolder(), "--name", "3b", "--about", "Hi\u001b[2J\nreaders: x");
+    lines("community --contact anna@example.org" + onHost);
+    assertThat(lines("community"))
+        .startsWith(
+            "name:           3b", "about:          Hi\uFFFD[2J", "                readers: x")
+        .contains("contact:        anna@example.org");
+    assertThat(run("community --json").out())
+        .startsWith("{\"readers\":\"EVERYBODY\",\"joiners\":\"EVERYBODY\",\"name\":\"3b\"")
+        .doesNotContain("warnings", "\u001b");
+    assertThat(run("community --json" + onHost).out()).contains("\"waiting\":0", "\"warnings\":[");
+  }
+
+  @Test
+  void numberOfARuleNeverChangesSilently() throws IOException {
+    lines(withRules("Be kind\nNo ads\nNo spoilers\n"));
+    CommandRun shifted = run(withRules("Be kind\nNo spoilers\n"));
+    assertThat(shifted.exitCode()).isEqualTo(1);
+    assertThat(shifted.err()).contains("Rule 3 would become rule 2: No spoilers");
+    assertThat(lines("community")).contains("rule 2:         No ads");
+
+    CommandRun numbered = run(withRules("1. Be nice\n3. No spoilers\n"));
+    assertThat(numbered.err())
+        .contains("Rule 1 gets another text. It was: Be kind", "Rule 2 is given up");
+    assertThat(numbered.lines())
+        .containsSequence("rule 1:         Be nice", "rule 3:         No spoilers");
+  }
+
+  @Test
+  void peopleLearnTheRuleThatTheyBroke() throws IOException {
+    lines(withRules("Be kind\nNo ads\n"));
+    long post = store.post("cleo", "Buy now");
+    run("remove cleo " + post + " --rule 3" + onHost).assertSays(1, "rule");
+    lines("remove cleo " + post + " --rule 2" + onHost);
+    signIn("cleo");
+    assertThat(lines("notifications cleo"))
+        .containsExactly("an administrator has deleted one of your posts because of rule 2");
+    assertThat(run("notifications cleo --json").out())
+        .contains("\"kind\":\"MODERATED\"", "\"rule\":2");
+
+    lines("member cleo --suspend --rule 2" + onHost);
+    pipe(PASSWORD, "account cleo").assertSays(1, "suspended because of rule 2: “No ads”");
+    assertThat(lines("community --log -n 1" + onHost))
+        .containsExactly("(host 1) suspended cleo because of rule 2");
+  }
+
+  @Test
+  void eachOptionTakesBackOnlyItsOwnStanding() {
+    store.setStanding("anna", Standing.ADMINISTRATOR);
+    store.setStanding("cleo", Standing.SUSPENDED);
+    lines("member cleo --administrator --undo" + onHost);
+    run("member cleo --approve" + onHost).assertSays(1, "--suspend --undo");
+    lines("member anna --suspend --undo" + onHost);
+    assertThat(run("member anna --approve --json" + onHost).out()).contains("\"changed\":false");
+    assertThat(lines("member" + onHost))
+        .containsExactly("anna is an administrator", "cleo is suspended");
+
+    lines("member cleo --suspend --undo" + onHost);
+    assertThat(lines("member CLEO" + onHost)).containsExactly("cleo is a member");
+    run("member nobody" + onHost).assertSays(1, "there is no user named 'nobody'");
+  }
+
+  @Test
+  void linksLetPeopleInUntilTheyAreUsedOrWithdrawn() {
+    store.setCommunity(true, Joiners.INVITED);
+    List<String> links = lines("invite --links 3 --days 0" + onHost);
+    assertThat(links).hasSize(3).allMatch(link -> link.matches(LINK)).doesNotHaveDuplicates();
+    pipe(PASSWORD, "account dora").assertSays(1, "parley account dora --invitation LINK");
+    assertThat(pipe(PASSWORD, "account dora --invitation " + links.get(0)).out())
+        .isEqualTo("created the account dora, and signed in\n");
+    lines("post dora hello");
+    pipe(PASSWORD, "account eve --invitation " + links.get(0)).assertSays(1, "no longer works");
+
+    String listed = lines("invite --list" + onHost).get(0);
+    assertThat(listed).endsWith(" by (host 1): 3 links, 1 of 3 used, without an end");
+    String withdraw = "invite --withdraw " + listed.split(" ")[0] + onHost;
+    lines(withdraw);
+    run(withdraw).assertSays(1, "there is no invitation");
+    pipe(PASSWORD, "account eve --invitation " + links.get(1)).assertSays(1, "no longer works");
+  }
+
+  @Test
+  void usersWithoutAPasswordGetALinkEach() {
+    store.createUsers("bob", "carol");
+    store.setCommunity(true, Joiners.INVITED);
+    List<String> links = lines("invite --without-password" + onHost);
+    assertThat(links).allMatch(line -> line.matches("\\w+ " + LINK));
+    assertThat(links).map(line -> line.split(" ")[0]).containsExactly("bob", "carol");
+    String bobs = links.get(0).split(" ")[1];
+    pipe(PASSWORD, "account carol --invitation " + bobs).assertSays(1, "of bob, not of carol");
+    assertThat(pipe(PASSWORD, "account bob --invitation " + bobs).out())
+        .isEqualTo("bob has a new password, and is signed in here\n");
+    lines("post bob back again");
+  }
+
+  @Test
+  void personAsksToJoinAndWaitsForAnAdministrator() throws IOException {
+    store.setCommunity(true, Joiners.APPROVED);
+    store.setStanding("anna", Standing.ADMINISTRATOR);
+    pipe(PASSWORD, "account dora").assertSays(1, "parley account dora --sign-up");
+    assertThat(pipe(PASSWORD, "account dora --sign-up --about neighbour").out())
+        .endsWith(
+            "An administrator will look at your request. You can read and post after that.\n");
+    run("users").assertSays(1, "An administrator will look");
+    assertThat(lines("account dora --json"))
+        .containsExactly("{\"name\":\"dora\",\"standing\":\"WAITING\"}");
+    lines("account dora --sign-out");
+    assertThat(pipe(PASSWORD, "account dora").exitCode()).isZero();
+
+    sitAt("desk");
+    signIn("anna");
+    assertThat(lines("notifications anna"))
+        .containsExactly("dora has signed up, and waits for approval");
+    assertThat(lines("member")).contains("dora is waiting for approval: neighbour");
+    assertThat(lines("member dora --approve")).containsExactly("dora is now a member");
+    sitAt("laptop");
+    lines("post dora thanks");
+  }
+
+  @Test
+  void administratorDeletesPostsAndAccountsOfOthers() throws IOException {
+    store.setStanding("anna", Standing.ADMINISTRATOR);
+    signIn("anna");
+    lines("remove ben " + store.post("ben", "rude"));
+    lines("account cleo --remove");
+    assertThat(cluster.texts("ben")).isEmpty();
+    assertThat(cluster.users()).containsExactly("anna", "ben");
+  }
+
+  private String dataFolder() {
+    return folder.resolve("data").toString();
+  }
+
+  private String withRules(String text) throws IOException {
+    return "community --rules " + Files.writeString(folder.resolve("rules.txt"), text) + onHost;
+  }
+}
