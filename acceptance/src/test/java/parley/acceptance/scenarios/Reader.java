@@ -20,6 +20,7 @@ import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import parley.acceptance.cluster.ProgressWait;
 import parley.client.ServerAddress;
 
@@ -176,8 +177,20 @@ final class Reader implements AutoCloseable {
   void tabTo(String selector) {
     for (int tabs = 0; !hasFocus(selector); tabs++) {
       assertThat(tabs).as("how often Tab has not led to " + selector).isLessThan(100);
-      press(Keys.TAB.toString());
+      new Actions(driver).sendKeys(Keys.TAB).perform(); // much cheaper than keys for an element
     }
+  }
+
+  /** Waits for a button or link, goes there with Tab, and presses Enter. */
+  void choose(String selector) {
+    fill(selector, Keys.ENTER.toString());
+  }
+
+  /** Waits for a field, goes there with Tab, and presses these keys. */
+  void fill(String selector, String keys) {
+    await(selector);
+    tabTo(selector);
+    press(keys);
   }
 
   void awaitFocus(String selector) {

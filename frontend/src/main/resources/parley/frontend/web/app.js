@@ -1,8 +1,11 @@
 /** Starts the page. Shows the view for its address, and brings readers back to where they were. */
-import { applyTheme, expired, loginView, settingsView, signupView } from './account.js';
+import { applyTheme, settingsView } from './account.js';
 import { clusterView } from './cluster.js';
+import { access, administers, audience, community, communityKnown, toDecide } from './community.js';
+import { communityView } from './community-view.js';
 import { write } from './composer.js';
 import { h, openDialog, soon } from './dom.js';
+import { expired, inviteView, loginView, signupView, waitingView } from './entrance.js';
 import { homeView } from './home.js';
 import { inbox, listen } from './inbox.js';
 import { cluster, connection } from './net.js';
@@ -23,11 +26,21 @@ const main = document.querySelector('main');
 const views = new Map();
 let shown;
 let going = 0;
+/** The reader's access to the community when the last view was made. */
+let madeFor;
 
 // ------------------------------------------------------------ views
 
+/** Returns whether this address is a way in. Its view goes on by itself after the sign-in. */
+const isEntrance = url => /^\/(login|signup|invite\/[^/]+)$/.test(url.pathname);
+
 function viewOf(url, place) {
   const parameters = Object.fromEntries(url.searchParams);
+  madeFor = access();
+  if (madeFor !== 'reader' && !isEntrance(url)) {
+    return madeFor === 'waits' ? waitingView() : loginView({ go });
+  }
+  const [, code] = url.pathname.match(/^\/invite\/([^/]+)$/) ?? [];
   const [, name, index] = url.pathname.match(/^\/@([^/]+)(?:\/(\d+))?$/) ?? [];
   const [, tag] = url.pathname.match(/^\/tags\/([^/]+)$/) ?? [];
   if (index) {
@@ -37,6 +50,8 @@ function viewOf(url, place) {
     return userView({ ...parameters, name: decodeURIComponent(name), place });
   } else if (tag) {
     return tagView({ tag: decodeURIComponent(tag) });
+  } else if (code) {
+    return inviteView({ code, go });
   }
   switch (url.pathname) {
     case '/':
@@ -49,6 +64,8 @@ function viewOf(url, place) {
       return searchView(parameters);
     case '/people':
       return peopleView();
+    case '/community':
+      return communityView(parameters);
     case '/cluster':
       return clusterView();
     case '/settings':
@@ -88,6 +105,10 @@ async function show(url, { back = false, place } = {}) {
   if (!view) {
     main.setAttribute('aria-busy', 'true');
     try {
+      await Promise.race([communityKnown(), soon()]);
+      if (turn !== going) {
+        return;
+      }
       view = await viewOf(url, place);
       await Promise.race([view.ready ?? view.feed?.ready, soon()]);
     } catch (error) {
@@ -131,11 +152,29 @@ async function show(url, { back = false, place } = {}) {
   scrollTo({ top: y, behavior: 'instant' });
   view.element.querySelector('h1')?.focus({ preventScroll: true });
   view.shown?.();
-  drawNavigation();
+  drawCommunity();
 }
 
-/** Goes to an address of this page. */
-function go(address) {
+/** Makes the view again, and all others when the reader returns to them. */
+function redraw() {
+  [...views.keys()].forEach(drop);
+  show(new URL(location.href));
+}
+
+/** Takes away all that was shown to the previous reader, or under the previous access. */
+function changeReader() {
+  madeFor = access();
+  document.querySelectorAll('dialog').forEach(dialog => dialog.close());
+  if (me() && isEntrance(location)) {
+    [...views.keys()].forEach(drop);
+  } else {
+    main.replaceChildren();
+    redraw();
+  }
+}
+
+/** Goes to an address of this page. With `replace`, the back button skips the present one. */
+function go(address, { replace = false } = {}) {
   const url = new URL(address, location.href);
   if (url.href === location.href && shown) {
     shown.feed?.reveal();
@@ -143,7 +182,7 @@ function go(address) {
     return;
   }
   leaveMark();
-  history.pushState(null, '', url);
+  history[replace ? 'replaceState' : 'pushState'](null, '', url);
   show(url);
 }
 
@@ -158,7 +197,7 @@ function drawWaiting(count) {
 
 function drawNavigation() {
   const here = location.pathname === '/' && !me() ? '/public' : location.pathname;
-  document.title = `${waiting ? `(${waiting}) ` : ''}${shown?.title ?? 'Parley'} · Parley`;
+  document.title = `${waiting ? `(${waiting}) ` : ''}${shown?.title ?? 'Parley'} · ${community.name || 'Parley'}`;
   for (const link of document.querySelectorAll('#navigation a, .bar a')) {
     const current = link.getAttribute('href') === here;
     link.toggleAttribute('aria-current', current);
@@ -172,12 +211,26 @@ function drawNavigation() {
 const badge = number => (number > 99 ? '99+' : number || '');
 
 /** Shows "Notifications, 3 new". The number is part of the links, so a screen reader tells it only there. */
-function drawInbox() {
+function drawNumber(attribute, number, words) {
   const unseen = text => h('span', { class: 'unseen' }, text);
-  for (const element of document.querySelectorAll('[data-unread]')) {
-    element.dataset.unread = inbox.unread;
-    element.replaceChildren(...(inbox.unread ? [unseen(', '), badge(inbox.unread), unseen(' new')] : []));
+  for (const element of document.querySelectorAll(`[${attribute}]`)) {
+    element.setAttribute(attribute, number);
+    element.replaceChildren(...(number ? [unseen(', '), badge(number), unseen(words)] : []));
   }
+}
+
+const drawInbox = () => drawNumber('data-unread', inbox.unread, ' new');
+
+/** Updates all that depends on the community. The classes of the body show and hide buttons, also in kept views. */
+function drawCommunity() {
+  const { classList } = document.body;
+  classList.toggle('outside', access() !== 'reader');
+  classList.toggle('administers', administers());
+  classList.toggle('administered', community.administrators?.length > 0);
+  document.querySelector('.brand bdi').textContent = community.name || 'Parley';
+  document.querySelectorAll('[data-audience]').forEach(line => line.replaceChildren(...audience()));
+  drawNumber('data-to-decide', toDecide(), ' open');
+  drawNavigation();
 }
 
 const WORDS = {
@@ -262,7 +315,7 @@ const ACTIONS = {
   p: () => press('picture'),
   j: () => step(1),
   k: () => step(-1),
-  n: () => (me() ? write() : go('/login')),
+  n: () => (me() ? access() === 'reader' && write() : go('/login')),
   '.': () => shown.feed?.reveal(),
   '/': () => (location.pathname === '/search' ? main.querySelector('input')?.focus() : go('/search')),
   '?': () =>
@@ -321,7 +374,7 @@ addEventListener('click', event => {
 addEventListener('submit', event => {
   if (event.target.matches('form.search')) {
     event.preventDefault();
-    go(`/search?${new URLSearchParams(new FormData(event.target))}`);
+    go(`${event.target.action}?${new URLSearchParams(new FormData(event.target))}`);
   }
 });
 addEventListener('popstate', event => show(new URL(location.href), { back: true, place: event.state?.place }));
@@ -347,6 +400,14 @@ bus.addEventListener('unproven', expired);
 bus.addEventListener('login', ({ detail }) => go(`/login?name=${encodeURIComponent(detail)}`));
 bus.addEventListener('home', () => drop('/')); // the home timeline has other posts now
 bus.addEventListener('inbox', drawInbox);
+bus.addEventListener('outdated', () => [...views.keys()].filter(address => address !== shown?.address).forEach(drop));
+bus.addEventListener('redraw', ({ detail: address }) => (address ? go(address, { replace: true }) : redraw()));
+bus.addEventListener('community', () => {
+  drawCommunity();
+  if (madeFor && madeFor !== access()) {
+    changeReader();
+  }
+});
 bus.addEventListener('removed', ({ detail }) => {
   if (location.pathname === `/@${detail.author}/${detail.index}`) {
     history.replaceState(null, '', `/@${detail.author}`);
@@ -360,12 +421,10 @@ bus.addEventListener('stale', () => {
   }
 });
 bus.addEventListener('session', () => {
-  [...views.keys()].forEach(drop);
   drawWaiting(0);
   drawSession();
-  if (!['/login', '/signup'].includes(location.pathname)) {
-    show(new URL(location.href));
-  }
+  drawCommunity();
+  changeReader();
 });
 
 history.scrollRestoration = 'manual';

@@ -1,5 +1,6 @@
 /** The form for a new post or reply. Its draft survives a reload. */
 import { Attachments } from './attachments.js';
+import { audience } from './community.js';
 import { h, icon, openDialog, say } from './dom.js';
 import { nameCompletion } from './names.js';
 import { send } from './outbox.js';
@@ -65,13 +66,14 @@ export function composer({ answered, done = () => {} } = {}) {
     { class: 'primary', 'data-action': answered ? 'answer' : 'post' },
     answered ? 'Reply' : 'Post',
   );
+  const readers = h('small', { id: `audience-${forms}`, 'data-audience': true }, audience());
   const label = answered ? `Reply to ${answered.author}` : 'Write a post';
   const text = h('textarea', {
     name: 'text',
     rows: '2',
     dir: 'auto',
     'aria-label': label,
-    'aria-describedby': left.id,
+    'aria-describedby': `${left.id} ${readers.id}`,
     placeholder: answered ? label : 'What’s happening?',
   });
   const warning = h('input', {
@@ -192,6 +194,7 @@ export function composer({ answered, done = () => {} } = {}) {
     warning,
     text,
     h('div', { class: 'buttons' }, attach, warn, left, button),
+    readers,
     nameCompletion(text), // below the buttons, which must not move when it closes
   );
   form.attach = files => attachments.add(files);

@@ -61,7 +61,11 @@ export function openDialog(label, ...content) {
       resolve(dialog.returnValue);
     }),
   );
-  dialog.addEventListener('click', event => event.target === dialog && dialog.close());
+  dialog.addEventListener('click', event => {
+    if (event.target === dialog && dialog.dispatchEvent(new Event('cancel', { cancelable: true }))) {
+      dialog.close(); // as Escape does
+    }
+  });
   return { dialog, closed };
 }
 
@@ -85,6 +89,38 @@ export async function sure(question, explanation, action) {
   return (await closed) === 'yes';
 }
 
+/**
+ * Asks before an action, and runs it. The dialog has a {@link form} with these fields, so it stays open after an error.
+ * Returns whether the action has succeeded.
+ */
+export async function ask(question, fields, button, action) {
+  const heading = h('h2', {}, question);
+  let outcome = false;
+  const element = form([heading, ...fields], button, async values => {
+    const running = action(values);
+    outcome = running.then(
+      () => true,
+      () => false,
+    );
+    await running;
+    dialog.close();
+  });
+  const submit = element.lastChild.firstChild;
+  submit.className = 'danger';
+  submit.dataset.action = 'confirm';
+  submit.before(h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'));
+  const { dialog, closed } = openDialog(heading.textContent, element);
+  await closed;
+  return outcome; // the reader may have closed the dialog while the action ran
+}
+
+/** Creates a checkbox or a radio button with its label. */
+export const choice = (attributes, ...label) =>
+  h('label', { class: 'choice' }, h('input', attributes), h('span', {}, label));
+
+/** Creates an error about a field of a {@link form}. */
+export const wrong = (field, message) => Object.assign(new Error(message), { field });
+
 /** Creates a labelled field. `hint` explains it. */
 export function field(label, input, hint) {
   const name = input.name;
@@ -107,6 +143,7 @@ export function form(fields, button, action) {
       novalidate: true,
       onsubmit: async event => {
         event.preventDefault();
+        const hadFocus = document.activeElement === submit;
         submit.disabled = true;
         problem.replaceChildren();
         for (const input of element.elements) {
@@ -121,6 +158,9 @@ export function form(fields, button, action) {
           wrong?.focus();
         } finally {
           submit.disabled = false;
+          if (hadFocus && document.activeElement === document.body) {
+            submit.focus({ preventScroll: true }); // a disabled button loses the focus
+          }
         }
       },
     },

@@ -11,6 +11,7 @@
  * 3. Posts 900 and 901 arrive, and go above the gap. It now stands for posts 561 to 899.
  */
 import { h, say } from './dom.js';
+import { call, query } from './net.js';
 import { count, moment } from './text.js';
 
 const NEAR_PX = 1_500;
@@ -455,4 +456,32 @@ export class Feed {
       element.focus({ preventScroll: true, focusVisible: false }); // keys continue from here, but none was pressed yet
     }
   }
+}
+
+/**
+ * Creates and starts a {@link Feed} from a call with pages.
+ *
+ * @param list the field of the answer that has the items
+ * @param parameters further parameters of the call
+ */
+export function pagedFeed(address, list, { parameters, ...options }) {
+  const load = async ({ token }) => {
+    const page = query({ ...parameters, pageSize: 50, pageToken: token });
+    const answer = await call('GET', address + page, { patience: Infinity });
+    return { items: answer[list] ?? [], next: answer.nextPageToken };
+  };
+  const feed = new Feed({ ...options, load });
+  feed.start();
+  return feed;
+}
+
+/**
+ * Replaces the buttons of an item by what came of it. The item stays in its list, so that nothing moves. If it is drawn
+ * again, its `outcome` stands in for the buttons.
+ */
+export function settle(item, buttons, words) {
+  item.outcome = h('p', { class: 'outcome', tabindex: '-1' }, words);
+  item.outcome.style.minHeight = `${buttons.offsetHeight}px`;
+  buttons.replaceWith(item.outcome);
+  item.outcome.focus({ preventScroll: true });
 }

@@ -94,8 +94,11 @@ async function refusal(response) {
  * Calls the cluster, at any host that answers. Throws {@link Refused} if the cluster refuses the call. Its `unsure`
  * says that an earlier attempt may have succeeded. Throws another error if no host has answered for `patience`
  * milliseconds.
+ *
+ * @param limited whether the cluster limits how many of such things there are. Status 429 is then a refusal, and does
+ *     not mean that a host is busy
  */
-export async function call(method, path, { body, key, patience = 30_000, proving = false } = {}) {
+export async function call(method, path, { body, key, patience = 30_000, proving = false, limited = false } = {}) {
   const end = Date.now() + patience;
   for (let attempt = 0, unsure = false; ; attempt++) {
     const base = bases[0];
@@ -121,10 +124,16 @@ export async function call(method, path, { body, key, patience = 30_000, proving
         return answer;
       }
       const refused = await refusal(response);
-      if (response.status !== 429 && (response.status < 500 || response.status === 501) && !refused.outdated) {
+      if (
+        (response.status !== 429 || limited) &&
+        (response.status < 500 || response.status === 501) &&
+        !refused.outdated
+      ) {
         refused.unsure = unsure;
         if (refused.status === 401 && !proving && (await hasEnded(used))) {
-          tell('unproven'); // the token has ended, or the name has got a password
+          tell('unproven'); // the token has ended, the name has got a password, or the community was closed
+        } else if (refused.status === 403) {
+          tell('denied');
         }
         throw refused;
       }
@@ -140,6 +149,24 @@ export async function call(method, path, { body, key, patience = 30_000, proving
     }
     await pause(attempt);
   }
+}
+
+/** Resolves with nothing if a call finds nothing. An earlier attempt, or another person, may have removed it. */
+export const unlessGone = answer =>
+  answer.catch(error => {
+    if (error.status !== 404) {
+      throw error;
+    }
+  });
+
+/** Yields all pages of a list. */
+export async function* pages(address) {
+  let pageToken;
+  do {
+    const page = await call('GET', address + query({ pageSize: 1_000, pageToken }));
+    yield page;
+    pageToken = page.nextPageToken;
+  } while (pageToken);
 }
 
 /**
@@ -325,6 +352,9 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
         if (error instanceof Refused && error.status < 429 && !error.outdated) {
           if (error.status === 400) {
             return lost();
+          } else if (error.status === 403) {
+            tell('denied'); // the reader waits for approval
+            await pause(attempt++);
           } else if (await hasEnded(used)) {
             return tell('unproven');
           }

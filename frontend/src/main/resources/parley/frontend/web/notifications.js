@@ -1,4 +1,5 @@
 /** Shows notifications. Many likes of one post are one line: "bob, carol and 98 others like your post". */
+import { ruleWords } from './community.js';
 import { h, icon } from './dom.js';
 import { Feed } from './feed.js';
 import { inbox, markSeen } from './inbox.js';
@@ -33,6 +34,21 @@ const GROUPED = {
     show: 'boosts',
   },
   FOLLOWED: { icon: 'people', one: ' follows you', many: ' follow you' },
+};
+
+/** The kinds that come from the community. Each returns its icon, the address that it opens, and its words. */
+const OFFICIAL = {
+  WAITS: ({ user }) => ['you', '/community?show=decide', [h('bdi', {}, user), ' asked to join']],
+  REPORTED: ({ user, about }) => [
+    'report',
+    '/community?show=decide',
+    [h('bdi', {}, user), ' reported ', h('bdi', {}, about)],
+  ],
+  MODERATED: ({ rule }) => [
+    'remove',
+    '/community',
+    ['An administrator deleted one of your posts', ...(rule ? [' because of ', ...ruleWords(rule)] : [])],
+  ],
 };
 
 /** Returns the group of a notification. Follows are grouped by day. */
@@ -85,6 +101,17 @@ function answerElement({ kind, user, post }, isNew) {
   return postElement(post, { why, inThread: kind === 'REPLY' });
 }
 
+function officialElement(notification, isNew) {
+  const { kind, time } = notification;
+  const [picture, href, words] = OFFICIAL[kind](notification);
+  return h(
+    'article',
+    { class: 'notice-row official', 'data-kind': kind, 'data-opens': href, tabindex: '-1' },
+    h('span', { class: 'kind' }, icon(picture)),
+    h('header', {}, h('a', { href }, isNew && unseenNew(), words), time && timeOf(time)),
+  );
+}
+
 /** Tells screen readers what others see by the colour. */
 const unseenNew = () => h('span', { class: 'unseen' }, 'New: ');
 
@@ -106,7 +133,8 @@ export function notificationsView({ show }) {
       nothing: 'Nothing yet. You’ll see here who answers, mentions, likes or follows you.',
       render: group => {
         const isNew = Number(group.index) > read;
-        const element = group.kind in GROUPED ? groupElement(group, isNew) : answerElement(group, isNew);
+        const create = group.kind in GROUPED ? groupElement : group.kind in OFFICIAL ? officialElement : answerElement;
+        const element = create(group, isNew);
         element.classList.toggle('new', isNew);
         return element;
       },

@@ -36,13 +36,13 @@ function newKey() {
 const nameOf = entry => (entry.reaction ? wishName(entry.reaction, entry.index, entry.author) : `outbox.${entry.key}`);
 const wishName = (reaction, index, author = me()) => `wish.${author} ${reaction} ${index}`;
 
-const waiting = () =>
+const waiting = (author = me()) =>
   [...entries.values()]
-    .filter(entry => entry.author === me() && entry.state !== 'safe')
+    .filter(entry => entry.author === author && entry.state !== 'safe')
     .sort((a, b) => a.time - b.time);
 
 /** Returns the posts that the cluster has not confirmed, oldest first. Their `state` is sending or refused. */
-export const unsent = () => waiting().filter(entry => !entry.reaction);
+export const unsent = author => waiting(author).filter(entry => !entry.reaction);
 
 function keep(entry, change) {
   Object.assign(entry, change);
@@ -59,6 +59,13 @@ function forget(entry) {
 export function discard(entry) {
   forget(entry);
   tell('outbox');
+}
+
+/** Keeps an author's unsent posts from being sent at the next sign-in, and returns them. The author can edit them. */
+export function holdBack(author, problem) {
+  const posts = unsent(author);
+  posts.forEach(entry => keep(entry, { state: 'refused', problem }));
+  return posts;
 }
 
 /**

@@ -1,9 +1,10 @@
 /** Shows people: avatar, display name, username, and a button to follow them. */
-import { h, say, soon } from './dom.js';
+import { community, isClosed } from './community.js';
+import { ask, h, say, soon } from './dom.js';
 import { Feed } from './feed.js';
 import { call, path, query } from './net.js';
 import { image } from './pictures.js';
-import { me, tell } from './session.js';
+import { bus, me, tell } from './session.js';
 import { count, exactly } from './text.js';
 
 const known = new Map();
@@ -67,7 +68,7 @@ export const metNames = () => [...known.keys()].reverse();
 /** Loads display names before posts are shown. Resolves without them if they take long. */
 export function introduce(names) {
   names.filter(name => !known.has(name)).forEach(name => asked.set(name, asked.get(name) ?? []));
-  return Promise.race([ask(), soon()]);
+  return Promise.race([loadAsked(), soon()]);
 }
 
 const nameOf = name => known.get(name)?.displayName || name;
@@ -84,10 +85,10 @@ export function called(name) {
 /** Requests a person, together with all others that the page is about to show. */
 function askFor(name, ...elements) {
   asked.set(name, [...(asked.get(name) ?? []), ...elements]);
-  setTimeout(ask);
+  setTimeout(loadAsked);
 }
 
-async function ask() {
+async function loadAsked() {
   if (!asked.size) {
     return;
   }
@@ -147,9 +148,9 @@ async function toggleFollow({ currentTarget: button }) {
   }
 }
 
-/** Creates a button to follow or unfollow a person. Returns null for the reader's own name, and without a sign-in. */
+/** Creates a button to follow or unfollow a person. Returns null where the reader cannot follow this person. */
 export function followButton(user) {
-  if (!me() || user.name === me()) {
+  if (!me() || user.name === me() || user.blockedByViewer) {
     return null;
   }
   const button = h('button', {
@@ -161,7 +162,7 @@ export function followButton(user) {
   return button;
 }
 
-/** Creates a button to mute a person, who does not learn of it. Returns null like {@link followButton}. */
+/** Creates a button to mute a person, who does not learn of it. Returns null without a sign-in, and for the reader. */
 export function muteButton(user) {
   if (!me() || user.name === me()) {
     return null;
@@ -196,6 +197,42 @@ export function muteButton(user) {
   return button;
 }
 
+function askToBlock(name, block) {
+  const effect = h(
+    'p',
+    {},
+    'You won’t see each other, and they can’t follow, answer or mention you. ',
+    community.administrators?.includes(name)
+      ? 'As an administrator, they can still read your posts.'
+      : !isClosed() && 'They can still read your posts without signing in.',
+  );
+  return ask(['Block ', h('bdi', {}, name), '?'], [effect], 'Block', block);
+}
+
+/** Creates a button to block or unblock a person, and calls `done` after that. Returns null like {@link muteButton}. */
+export function blockButton(user, done = () => {}) {
+  const { name } = user;
+  const label = () => (user.blockedByViewer ? 'Unblock' : 'Block');
+  const send = method => call(method, path`/v1/users/${me()}/blocked/${name}`);
+  async function toggle() {
+    const blocks = !user.blockedByViewer;
+    if (!blocks) {
+      await send('DELETE');
+    } else if (!(await askToBlock(name, () => send('PUT')))) {
+      return;
+    }
+    user.blockedByViewer = blocks;
+    changed.delete(name); // a block ends the follows
+    button.textContent = label();
+    say([blocks ? 'You blocked ' : 'You unblocked ', h('bdi', {}, name)]);
+    tell('outdated');
+    done();
+  }
+  const onclick = () => toggle().catch(error => say(error.message));
+  const button = h('button', { class: 'link', 'data-block': name, onclick }, label());
+  return me() && name !== me() ? button : null;
+}
+
 /** Creates the row for one person in a list. */
 export function personRow(user) {
   meet([user]);
@@ -211,7 +248,7 @@ export function personRow(user) {
       user.about && h('p', { dir: 'auto' }, user.about),
       h('small', {}, count(user.followerCount, 'follower')),
     ),
-    user.mutedByViewer ? muteButton(user) : followButton(user),
+    user.blockedByViewer ? blockButton(user) : user.mutedByViewer ? muteButton(user) : followButton(user),
   );
 }
 
@@ -239,3 +276,9 @@ export function peopleFeed(label, address, nothing, parameters) {
   feed.start();
   return feed;
 }
+
+bus.addEventListener('session', () => {
+  // The next reader may not know these people, and has other follows.
+  known.clear();
+  changed.clear();
+});

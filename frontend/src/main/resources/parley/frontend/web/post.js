@@ -2,7 +2,8 @@
 import { composer } from './composer.js';
 import { h, icon, say, sure } from './dom.js';
 import { linked } from './links.js';
-import { call, path, query } from './net.js';
+import { removePost, report } from './moderation.js';
+import { call, path, query, unlessGone } from './net.js';
 import { avatar, introduce, nameLink, userLink } from './people.js';
 import { pictureGrid } from './pictures.js';
 import { drawReactions, learn, reactionsTo } from './reactions.js';
@@ -67,12 +68,7 @@ async function remove(post) {
     return;
   }
   try {
-    await call('DELETE', path`/v1/users/${post.author}/posts/${post.index}`).catch(error => {
-      if (error.status !== 404) {
-        // 404: it is gone, by an earlier attempt or another tab
-        throw error;
-      }
-    });
+    await unlessGone(call('DELETE', path`/v1/users/${post.author}/posts/${post.index}`));
     tell('removed', { author: post.author, index: Number(post.index) });
     say('Post deleted');
   } catch (error) {
@@ -147,9 +143,19 @@ export function postElement(post, { why, inThread } = {}) {
     contentOf(post),
   );
   const row = reactionsTo(post, ({ currentTarget }) => answer(article, post, currentTarget));
+  const rare = (action, picture, label, onclick, look = '') =>
+    h(
+      'button',
+      { class: `rare ${look}`, 'data-action': action, 'aria-label': label, title: label, onclick },
+      icon(picture),
+    );
   if (post.author === me()) {
-    const label = { 'aria-label': 'Delete post', title: 'Delete' };
-    row.append(h('button', { 'data-action': 'remove', ...label, onclick: () => remove(post) }, icon('remove')));
+    row.append(rare('remove', 'remove', 'Delete post', () => remove(post)));
+  } else if (me()) {
+    row.append(
+      rare('report', 'report', 'Report post', () => report(post.author, post), 'for-reporters'),
+      rare('moderate', 'remove', 'Delete post', () => removePost(post), 'for-administrators'),
+    );
   }
   article.append(row);
   return article;

@@ -54,6 +54,9 @@ export function moment(time) {
   return name + clock.format(date);
 }
 
+/** Returns a time in the future: "12 Nov, 18:02". */
+export const until = time => `${dateOf(new Date(time))}, ${clock.format(new Date(time))}`;
+
 /** Returns "Saturday, 12 November 2026 at 18:02:31". */
 export const exactly = time => toTheSecond.format(new Date(time));
 

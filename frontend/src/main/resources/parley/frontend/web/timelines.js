@@ -1,10 +1,11 @@
 /** The views that need no sign-in: all posts, posts of a person or with a tag, a search, and lists of people. */
 import { h, icon } from './dom.js';
 import { Feed, placeOf } from './feed.js';
+import { manageButton, report, standingTag } from './moderation.js';
 import { call, path, query } from './net.js';
-import { avatar, followButton, meet, muteButton, peopleFeed, personRow } from './people.js';
+import { avatar, blockButton, followButton, meet, muteButton, peopleFeed, personRow } from './people.js';
 import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post.js';
-import { bus, me } from './session.js';
+import { bus, me, tell } from './session.js';
 import { count, dayOf } from './text.js';
 
 const POLL_MS = 10_000;
@@ -152,6 +153,20 @@ const LISTS = {
     ),
 };
 
+/** Creates the buttons against a person who disturbs. */
+function personActions(user) {
+  const { name } = user;
+  const changed = ({ isRemoved } = {}) => tell('redraw', isRemoved && '/community?show=members');
+  return h(
+    'span',
+    { class: 'actions' },
+    muteButton(user),
+    blockButton(user, changed),
+    h('button', { class: 'link if-administered', 'data-report': name, onclick: () => report(name) }, 'Report'),
+    manageButton(name, changed, { look: 'link' }),
+  );
+}
+
 /** The view of a person: profile, posts, likes, and who follows whom. */
 export async function userView({ name: written, show, place }) {
   const user = await call('GET', path`/v1/users/${written}` + query({ viewer: me() }));
@@ -170,7 +185,9 @@ export async function userView({ name: written, show, place }) {
       show === 'replies' ? `Posts and replies by ${name}` : `Posts by ${name}`,
       mine
         ? 'Your posts appear here, and in your followers’ home timelines.'
-        : [h('bdi', {}, name), ' hasn’t posted yet.'],
+        : user.blockedByViewer
+          ? ['You’ve blocked ', h('bdi', {}, name), '.']
+          : [h('bdi', {}, name), ' hasn’t posted yet.'],
       show === 'replies' ? {} : { withBoosts: true, withoutReplies: true },
     );
     list.feed.start(place);
@@ -192,6 +209,8 @@ export async function userView({ name: written, show, place }) {
           h('bdi', { class: 'handle' }, `@${user.name}`),
           ' ',
           user.followsViewer && h('span', { class: 'tag' }, 'follows you'),
+          ' ',
+          standingTag(user),
         ),
         mine
           ? h(
@@ -207,7 +226,7 @@ export async function userView({ name: written, show, place }) {
           { class: 'figures-line' },
           link(`${Number(user.followeeCount ?? 0).toLocaleString('en')} following`, 'following'),
           link(count(user.followerCount, 'follower'), 'followers'),
-          muteButton(user),
+          me() && !mine && personActions(user),
         ),
         h(
           'p',
@@ -239,10 +258,11 @@ export async function userView({ name: written, show, place }) {
   };
 }
 
-function searchForm(words, label, more) {
+/** Creates a form that leads to the view at `action`, with the words as `q`. */
+export function searchForm(words, label, more, action = '/search') {
   return h(
     'form',
-    { class: 'search', role: 'search', action: '/search', method: 'get' },
+    { class: 'search', role: 'search', action, method: 'get' },
     h('input', {
       type: 'search',
       name: 'q',

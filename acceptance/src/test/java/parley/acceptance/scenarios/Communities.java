@@ -1,0 +1,225 @@
+package parley.acceptance.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+import parley.acceptance.cluster.LocalCluster;
+import parley.common.config.HostFolder;
+import parley.common.config.OperatorKey;
+
+/** People run a closed community on the page, by keyboard alone. */
+interface Communities extends Scenario {
+  String PASSWORD = "a good password";
+  String CONFIRM = "dialog [data-action=confirm]";
+  String INSULT = "You are all fools";
+
+  /** Lets the next sign-up reach its host, and loses the answer. */
+  String LOSE_ANSWER =
+      """
+      const send = fetch;
+      window.fetch = async (address, request) => {
+        const answer = await send(address, request);
+        if (request.method === 'POST' && address.endsWith('/v1/users')) {
+          window.fetch = send;
+          throw new TypeError('the answer is lost');
+        }
+        return answer;
+      };
+      """;
+
+  @Test
+  default void peopleJoinAClosedCommunityAndOneIsReportedAndSuspended() throws Exception {
+    try (Reader teacher = Reader.open(hosts().web(1), PATIENCE);
+        Reader dora = Reader.open(hosts().web(2), PATIENCE);
+        Reader carol = Reader.open(hosts().web(3), PATIENCE)) {
+      operate("POST", "/v1/users", "{'name': 'oldtimer'}");
+      operate("POST", "/v1/users", "{'name': 'teacher', 'password': '" + PASSWORD + "'}");
+      operate("PUT", "/v1/users/teacher/standing", "{'standing': 'ADMINISTRATOR'}");
+      try {
+        teacher.goTo("/login");
+        enter(teacher, "teacher");
+        teacher.await("[data-composer]");
+        teacher.awaitShown("Everybody can read this.");
+
+        closeCommunity(teacher);
+        joinByLink(teacher, dora);
+        askToJoin(teacher, carol);
+        reportAndBlock(dora, carol);
+        deletePost(teacher, carol);
+        suspend(teacher, carol);
+        givePassword(teacher, carol);
+      } finally {
+        openAgain();
+      }
+    }
+  }
+
+  private static void closeCommunity(Reader teacher) {
+    teacher.goTo("/community?show=settings");
+    teacher.fill("[data-settings=description] [name=name]", "Class 3b" + Keys.ENTER);
+    teacher.awaitShown("Class 3b");
+    teacher.fill("[aria-label='Rule 1']", "No insults" + Keys.ENTER);
+    teacher.await("[aria-label='Rule 1'][value='No insults']");
+    teacher.goTo("/community?show=settings");
+    teacher.fill("[name=readers]", Keys.ARROW_DOWN.toString());
+    teacher.fill("[name=joiners]", Keys.ARROW_DOWN.toString() + Keys.ENTER);
+    teacher.awaitShown("no password, and can’t sign in any more");
+    teacher.choose(CONFIRM);
+    teacher.awaitShown("only an operator can do it");
+    assertThat(teacher.run("return document.title")).isEqualTo("Settings · Class 3b");
+  }
+
+  /** The link is for one person, so the repeated sign-up is refused as not invited. */
+  private static void joinByLink(Reader teacher, Reader dora) {
+    dora.goTo("/@teacher");
+    dora.awaitShown("Only members of Class 3b can read this.");
+    dora.awaitShown("No insults");
+
+    teacher.goTo("/community?show=links");
+    teacher.choose("main form button");
+    String link = takeLink(teacher);
+    dora.goTo(link);
+    dora.awaitShown("teacher invites you to join.");
+    dora.run(LOSE_ANSWER);
+    enter(dora, "dora");
+    dora.await("[aria-label='Public timeline']");
+    dora.goTo("/@teacher");
+    dora.await("[data-follow=teacher][data-following=true]");
+    dora.goTo(link);
+    dora.awaitShown("This link no longer works.");
+  }
+
+  private static void askToJoin(Reader teacher, Reader carol) {
+    carol.goTo("/signup");
+    carol.fill("[name=name]", "carol" + Keys.TAB + PASSWORD);
+    carol.fill("[name=about]", "I sit next to Dora" + Keys.TAB + Keys.ENTER);
+    carol.awaitShown("An administrator will look at your request.");
+
+    teacher.await("#navigation [data-to-decide='1']");
+    teacher.goTo("/notifications");
+    teacher.choose("[data-kind=WAITS] a");
+    teacher.awaitShown("I sit next to Dora");
+    teacher.choose("[data-user=carol] [data-action=approve]");
+    teacher.await("#navigation [data-to-decide='0']");
+
+    carol.fill("[data-composer] textarea", INSULT + Keys.chord(Keys.CONTROL, Keys.ENTER));
+    carol.awaitRead(List.of(INSULT));
+    carol.awaitShown("Only members of Class 3b can read this.");
+  }
+
+  private static void reportAndBlock(Reader dora, Reader carol) {
+    dora.goTo("/@carol");
+    dora.await("body.administered");
+    dora.choose("[data-action=report]");
+    dora.fill("dialog textarea", "That hurts");
+    dora.choose(CONFIRM);
+    dora.awaitFocus("[data-action=report]");
+
+    dora.goTo("/@carol");
+    dora.choose("[data-block=carol]");
+    dora.choose(CONFIRM);
+    dora.awaitShown("You’ve blocked carol.");
+    dora.goTo("/settings");
+    dora.await("[aria-label='Blocked people'] [data-block=carol]");
+    carol.goTo("/@dora");
+    carol.awaitShown("Page not found");
+  }
+
+  private static void deletePost(Reader teacher, Reader carol) {
+    teacher.goTo("/community?show=decide");
+    teacher.awaitShown("dora reported carol");
+    teacher.awaitShown("That hurts");
+    teacher.choose("[data-action=remove-post]");
+    teacher.fill("dialog select", Keys.ARROW_DOWN.toString());
+    teacher.choose(CONFIRM);
+    teacher.awaitFocus("blockquote .outcome");
+    carol.goTo("/notifications");
+    carol.awaitShown("deleted one of your posts because of rule 1: “No insults”");
+  }
+
+  private void suspend(Reader teacher, Reader carol) throws Exception {
+    operate("POST", "/v1/invitations", "{'people': 30}");
+    teacher.awaitShown(INSULT); // the report has a copy
+    teacher.choose("[data-manage=carol]");
+    teacher.choose("dialog [data-action=suspend]");
+    teacher.fill("dialog select", Keys.ARROW_DOWN.toString());
+    teacher.awaitShown("1 link for 30 people");
+    teacher.fill("dialog [type=checkbox]", " ");
+    teacher.choose(CONFIRM);
+    teacher.awaitFocus("[data-manage=carol]");
+    teacher.choose("[data-action=close-report]");
+    teacher.choose(CONFIRM);
+    teacher.await("#navigation [data-to-decide='0']");
+    teacher.goTo("/community?show=links");
+    teacher.awaitShown("No link works at the moment.");
+    teacher.goTo("/community?show=log");
+    teacher.awaitShown("teacher suspended carol");
+
+    carol.await("body.outside [name=name][value=carol]");
+    assertThat(carol.run("return document.body.innerText").toString()).doesNotContain("deleted");
+    carol.fill("[name=password]", PASSWORD + Keys.ENTER);
+    carol.awaitShown("suspended because of rule 1: “No insults”");
+  }
+
+  private static void givePassword(Reader teacher, Reader oldtimer) {
+    teacher.goTo("/community?show=members&q=oldtimer");
+    teacher.choose("[data-manage=oldtimer]");
+    teacher.choose("dialog [data-action=password-link]");
+    teacher.choose(CONFIRM);
+    oldtimer.goTo(takeLink(teacher));
+    oldtimer.fill("[name=newPassword]", PASSWORD + Keys.ENTER);
+    oldtimer.await("[data-composer]");
+  }
+
+  /** Fills in the form to sign in or up. */
+  private static void enter(Reader reader, String name) {
+    reader.fill("main [name=name]", name + Keys.TAB + PASSWORD + Keys.ENTER);
+  }
+
+  /** Returns the path of the link that a dialog shows. The dialog warns before the link is lost. */
+  private static String takeLink(Reader administrator) {
+    String link = administrator.await("dialog .links").getDomProperty("value");
+    administrator.choose("dialog [data-action=close]");
+    administrator.awaitShown("You haven’t copied it yet.");
+    administrator.choose("dialog [data-action=close]");
+    return URI.create(link).getPath();
+  }
+
+  /** Leaves the hosts as the other scenarios expect them. */
+  private void openAgain() throws Exception {
+    operate("PUT", "/v1/users/teacher/standing", "{'standing': 'MEMBER'}");
+    operate(
+        "PATCH",
+        "/v1/community",
+        "{'readers': 'EVERYBODY', 'joiners': 'EVERYBODY', 'name': '', 'rules': {}}");
+    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      HttpRequest.Builder users = request(host, "/v1/users");
+      PATIENCE.await("strangers can read at host " + host, () -> send(users).statusCode() == 200);
+    }
+  }
+
+  /** Makes a call as the operator of host 1. The JSON has single quotes. */
+  private void operate(String method, String path, String json) throws Exception {
+    String key = OperatorKey.read(HostFolder.of(hosts().data(1), 1)).key();
+    HttpResponse<String> answer =
+        send(
+            request(1, path)
+                .header("authorization", "Operator " + key)
+                .method(method, HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))));
+    assertThat(answer.statusCode()).as("%s %s: %s", method, path, answer.body()).isEqualTo(200);
+  }
+
+  private HttpRequest.Builder request(int host, String path) {
+    return HttpRequest.newBuilder(URI.create("http://" + hosts().web(host) + path));
+  }
+
+  private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+    return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
+  }
+}

@@ -1,0 +1,300 @@
+/** The view of the community. Members read what it says about itself. Administrators also decide and manage here. */
+import {
+  administers,
+  audience,
+  community,
+  introduction,
+  isClosed,
+  isOperator,
+  learnCommunity,
+  refreshCommunity,
+  ruleWords,
+  toDecide,
+} from './community.js';
+import { settingsPart, warnings } from './community-settings.js';
+import { ask, h, say } from './dom.js';
+import { pagedFeed, settle } from './feed.js';
+import { linksPart } from './invitations.js';
+import { manageButton, removeAccount, removePost, setStanding, standingTag } from './moderation.js';
+import { call, path, query, unlessGone } from './net.js';
+import { avatar, meet, nameLink, userLink } from './people.js';
+import { contentOf } from './post.js';
+import { bus, tell } from './session.js';
+import { dayOf, timeOf } from './text.js';
+import { searchForm } from './timelines.js';
+
+const JOINERS = {
+  EVERYBODY: 'Everybody can join.',
+  APPROVED: 'An administrator approves new members.',
+  INVITED: 'New members need a link from an administrator.',
+};
+
+function aboutPart() {
+  const { administrators = [], joiners } = community;
+  return {
+    content: h(
+      'div',
+      { class: 'settings' },
+      h('p', { class: 'notice' }, audience(), ' ', JOINERS[joiners]),
+      introduction(),
+      h(
+        'section',
+        {},
+        h('h2', {}, 'Administrators'),
+        administrators.length
+          ? h(
+              'ul',
+              { class: 'administrators' },
+              administrators.map(name => h('li', {}, avatar(name), nameLink(name))),
+            )
+          : h(
+              'p',
+              {},
+              'There are none yet. An operator names the first one: ',
+              h('code', {}, 'parley member NAME --administrator'),
+            ),
+      ),
+    ),
+  };
+}
+
+/** Creates a button whose action may fail. */
+const actionButton = (action, label, act, attributes) =>
+  h('button', { 'data-action': action, onclick: () => act().catch(error => say(error.message)), ...attributes }, label);
+
+// ------------------------------------------------------------ to decide
+
+function requestRow(user) {
+  meet([user]);
+  const approve = async () => {
+    // Another administrator may have decided. Approving would then end a suspension.
+    const { standing } = await call('GET', path`/v1/users/${user.name}`);
+    if (standing === 'WAITING') {
+      await setStanding(user, 'MEMBER');
+    }
+    settle(user, buttons, standing === 'WAITING' ? 'Approved' : 'Decided already');
+  };
+  const decline = async () => (await removeAccount(user)) && settle(user, buttons, 'Declined');
+  const buttons = h(
+    'div',
+    { class: 'buttons' },
+    actionButton('decline', 'Decline', decline, { 'aria-label': `Decline ${user.name}` }),
+    actionButton('approve', 'Approve', approve, { 'aria-label': `Approve ${user.name}`, class: 'primary' }),
+  );
+  return h(
+    'article',
+    { class: 'case', 'data-user': user.name, tabindex: '-1' },
+    h('header', {}, nameLink(user.name), user.createTime && timeOf(user.createTime)),
+    user.about ? contentOf({ text: user.about }) : h('p', { class: 'muted' }, 'They wrote nothing about themselves.'),
+    user.outcome ?? buttons,
+  );
+}
+
+/** Shows the copy of a reported post. */
+function copyOf(post) {
+  const remove = async () => (await removePost(post)) && settle(post, button, 'Deleted');
+  const button = actionButton('remove-post', 'Delete post', remove, { class: 'link' });
+  return h(
+    'blockquote',
+    {},
+    contentOf(post),
+    h('footer', {}, h('a', { href: `/@${post.author}/${post.index}` }, 'Open post'), post.outcome ?? button),
+  );
+}
+
+function reportRow(report) {
+  const { index, user, about, text, posts = [], createTime } = report;
+  const close = async () => {
+    const effect = h(
+      'p',
+      {},
+      'This erases the report and its copies of posts. It deletes no post, and nobody is told.',
+    );
+    const send = () => unlessGone(call('DELETE', path`/v1/reports/${index}`));
+    if (await ask('Close this report?', [effect], 'Close report', send)) {
+      settle(report, buttons, 'Closed');
+      refreshCommunity();
+    }
+  };
+  const changed = ({ isRemoved }) => isRemoved && settle(report, buttons, 'Account deleted');
+  const buttons = h(
+    'div',
+    { class: 'buttons' },
+    manageButton(about, changed, { label: ['Manage ', h('bdi', {}, about)] }),
+    actionButton('close-report', 'Close report', close, { class: 'primary' }),
+  );
+  return h(
+    'article',
+    { class: 'case', 'data-report': index, tabindex: '-1' },
+    h('header', {}, h('span', {}, userLink(user), ' reported ', userLink(about)), createTime && timeOf(createTime)),
+    text && contentOf({ text }),
+    posts.map(copyOf),
+    report.outcome ?? buttons,
+  );
+}
+
+function decisionsPart() {
+  const reports = pagedFeed('/v1/reports', 'reports', {
+    label: 'Reports',
+    nothing: 'No open reports.',
+    render: reportRow,
+  });
+  const requests = pagedFeed('/v1/users', 'users', {
+    label: 'Requests to join',
+    nothing: 'Nobody is waiting.',
+    render: requestRow,
+    key: user => user.name,
+    parameters: { standing: 'WAITING' },
+  });
+  const fresh = h('button', { 'data-new-posts': '1', hidden: true, onclick: () => tell('redraw') }, '↑ More to decide');
+  let listed = toDecide();
+  return {
+    ready: Promise.all([reports.ready, requests.ready]),
+    update: () => {
+      fresh.hidden &&= toDecide() <= listed;
+      listed = toDecide();
+    },
+    content: h(
+      'div',
+      { class: 'decisions' },
+      h('div', { class: 'fresh' }, fresh),
+      h('h2', {}, 'Reports'),
+      reports.element,
+      h('h2', {}, 'Requests to join'),
+      requests.element,
+    ),
+  };
+}
+
+// ------------------------------------------------------------ members and log
+
+function memberRow(user) {
+  meet([user]);
+  const who = h('div', { class: 'who' });
+  const draw = () =>
+    who.replaceChildren(
+      nameLink(user.name),
+      standingTag(user) || '',
+      h('small', {}, user.createTime && `Joined ${dayOf(user.createTime)}. `, !user.hasPassword && 'No password.'),
+    );
+  const button = manageButton(user.name, changed => {
+    Object.assign(user, changed);
+    draw();
+    if (user.isRemoved) {
+      settle(user, button, 'Deleted');
+    }
+  });
+  draw();
+  return h(
+    'article',
+    { class: 'person', 'data-user': user.name, tabindex: '-1' },
+    avatar(user.name),
+    who,
+    user.outcome ?? button,
+  );
+}
+
+function membersPart({ q = '', standing }) {
+  const feed = pagedFeed('/v1/users', 'users', {
+    label: 'Members',
+    nothing: 'Nobody found.',
+    render: memberRow,
+    key: user => user.name,
+    parameters: { query: q, standing },
+  });
+  const filter = (label, value) =>
+    h(
+      'a',
+      {
+        href: `/community${query({ show: 'members', standing: value })}`,
+        'aria-current': standing === value && 'page',
+      },
+      label,
+    );
+  return {
+    ready: feed.ready,
+    content: [
+      searchForm(q, 'Find members', h('input', { type: 'hidden', name: 'show', value: 'members' }), '/community'),
+      h(
+        'nav',
+        { class: 'views', 'aria-label': 'Members' },
+        filter('All'),
+        filter('Administrators', 'ADMINISTRATOR'),
+        filter('Suspended', 'SUSPENDED'),
+      ),
+      feed.element,
+    ],
+  };
+}
+
+function deedRow({ by, text, rule, time }) {
+  return h(
+    'article',
+    { class: 'case', tabindex: '-1' },
+    h(
+      'header',
+      {},
+      h('span', {}, isOperator(by) ? `An operator ${by}` : userLink(by), ' ', h('bdi', {}, text)),
+      time && timeOf(time),
+    ),
+    rule > 0 && h('small', {}, 'Because of ', ruleWords(rule)),
+  );
+}
+
+function logPart() {
+  const feed = pagedFeed('/v1/community/deeds', 'deeds', { label: 'Log', render: deedRow });
+  const explanation = h('p', { class: 'muted' }, 'What administrators and operators did. Only they can read this.');
+  return { ready: feed.ready, content: [explanation, feed.element] };
+}
+
+// ------------------------------------------------------------ the view
+
+/** The parts of the view, by the `show` in its address. Each returns `content`, and perhaps `ready` and `update`. */
+const PARTS = new Map([
+  [undefined, ['About', aboutPart]],
+  ['decide', ['To decide', decisionsPart]],
+  ['members', ['Members', membersPart]],
+  ['links', ['Links', linksPart]],
+  ['settings', ['Settings', settingsPart]],
+  ['log', ['Log', logPart]],
+]);
+
+export async function communityView(parameters) {
+  await learnCommunity();
+  const manages = administers();
+  const show = manages && PARTS.has(parameters.show) ? parameters.show : undefined;
+  const [title, create] = PARTS.get(show);
+  const { content, ready, update } = create(parameters);
+  const tabs = [...PARTS].map(([value, [label]]) =>
+    h(
+      'a',
+      { href: `/community${query({ show: value })}`, 'aria-current': show === value && 'page' },
+      label,
+      value === 'decide' && h('b', { class: 'number', 'data-to-decide': true }),
+    ),
+  );
+  const heading = h('bdi', {}, community.name || 'Community');
+  const element = h(
+    'div',
+    {},
+    h('h1', { tabindex: '-1', class: 'community-name' }, heading),
+    manages && h('nav', { class: 'views', 'aria-label': 'Community' }, tabs),
+    isClosed() && (!show || show === 'settings') && warnings(),
+    content,
+  );
+  const onCommunity = () => {
+    heading.textContent = community.name || 'Community';
+    update?.();
+    if (administers() !== manages) {
+      tell(element.isConnected ? 'redraw' : 'outdated');
+    }
+  };
+  bus.addEventListener('community', onCommunity);
+  return {
+    title: show ? title : 'Community',
+    element,
+    ready,
+    feed: show === 'decide' ? { reveal: () => tell('redraw') } : undefined,
+    end: () => bus.removeEventListener('community', onCommunity),
+  };
+}

@@ -1,0 +1,107 @@
+/** Knows the settings of the community, and the reader's standing in it. The event `community` announces each answer. */
+import { h } from './dom.js';
+import { linked } from './links.js';
+import { call } from './net.js';
+import { bus, hasEnded, me, tell, token } from './session.js';
+
+const REFRESH_MS = 60_000;
+
+/** The standings of a user whose token works. */
+const STANDINGS = ['MEMBER', 'WAITING', 'ADMINISTRATOR'];
+
+/** The last answer of GetCommunity. It is empty before the first one. */
+export let community = {};
+
+let asked = 0;
+let answered = 0;
+let first;
+
+export const isClosed = () => community.readers === 'MEMBERS';
+
+export const administers = () => community.standing === 'ADMINISTRATOR';
+
+/** Returns how many people and reports wait for an administrator. */
+export const toDecide = () => (community.waiting ?? 0) + (community.openReports ?? 0);
+
+/** Returns what the reader is to the page: a `stranger` in a closed community, a person who `waits`, or a `reader`. */
+export const access = () =>
+  community.standing === 'WAITING' ? 'waits' : isClosed() && !token() ? 'stranger' : 'reader';
+
+/** Asks the cluster again. An answer never replaces a newer one. */
+export async function learnCommunity() {
+  const turn = ++asked;
+  const used = token();
+  try {
+    const answer = await call('GET', '/v1/community');
+    if (used && !STANDINGS.includes(answer.standing)) {
+      if (await hasEnded(used)) {
+        tell('unproven'); // the cluster takes the reader for a stranger
+      }
+    } else if (turn > answered) {
+      community = answer;
+      tell('community');
+    }
+  } finally {
+    answered = Math.max(answered, turn);
+  }
+}
+
+/** Asks again, and keeps the last answer if that fails. */
+export const refreshCommunity = () => learnCommunity().catch(() => {});
+
+/** Resolves when the first question since the last sign-in or sign-out has ended. */
+export const communityKnown = () => (first ??= refreshCommunity());
+
+// ------------------------------------------------------------ words
+
+/** Returns " of Class 3b", or nothing if the community has no name. */
+export const ofCommunity = () => (community.name ? [' of ', h('bdi', {}, community.name)] : []);
+
+/** Returns the sentence that says who can read. */
+export const audience = () =>
+  isClosed()
+    ? ['Only members', ...ofCommunity(), ' can read this.']
+    : community.readers
+      ? ['Everybody can read this.']
+      : [];
+
+/** Returns "rule 2: “No insults”". A rule that was given up has only its number. */
+export function ruleWords(number) {
+  const text = community.rules?.[number - 1];
+  return text ? [`rule ${number}: “`, h('bdi', {}, text), '”'] : [`rule ${number}`];
+}
+
+/** Returns whether the `by` of a deed or link is the operator of a host, such as "(host 2)". */
+export const isOperator = by => by.startsWith('(');
+
+/** Creates the sections in which the community describes itself: text, rules and contact. */
+export function introduction() {
+  const { about, rules = [], contact } = community;
+  const text = words => h('p', { class: 'text', dir: 'auto' }, linked(words, []));
+  const items = rules.map((rule, i) => rule && h('li', { value: i + 1 }, text(rule))).filter(Boolean);
+  return [
+    about && h('section', {}, h('h2', {}, 'About'), text(about)),
+    items.length && h('section', {}, h('h2', {}, 'Rules'), h('ol', { class: 'rules' }, items)),
+    contact && h('section', {}, h('h2', {}, 'Contact'), text(contact)),
+  ].filter(Boolean);
+}
+
+// ------------------------------------------------------------ staying up to date
+
+bus.addEventListener('session', () => {
+  const { readers, joiners, name, about, rules, contact } = community;
+  community = { readers, joiners, name, about, rules, contact }; // the rest was for the previous reader
+  answered = asked;
+  first = refreshCommunity();
+});
+
+// A refusal may mean that the community was closed, or that the reader has another standing.
+for (const refusal of ['unproven', 'denied']) {
+  bus.addEventListener(refusal, () => answered === asked && refreshCommunity());
+}
+bus.addEventListener('inbox', () => administers() && refreshCommunity()); // the notification may be about a request
+bus.addEventListener('community', () => isClosed() && me() && !token() && tell('unproven'));
+
+const refreshIfSeen = () => document.hidden || answered < asked || refreshCommunity();
+document.addEventListener('visibilitychange', refreshIfSeen);
+setInterval(refreshIfSeen, REFRESH_MS);

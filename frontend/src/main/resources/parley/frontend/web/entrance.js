@@ -1,0 +1,451 @@
+/** The ways in and out: signing in, signing up, following a link, and waiting for approval. */
+import {
+  audience,
+  community,
+  communityKnown,
+  introduction,
+  isClosed,
+  isOperator,
+  ofCommunity,
+  refreshCommunity,
+} from './community.js';
+import { ask, field, form, h, say, sure, wrong } from './dom.js';
+import { call, path, query } from './net.js';
+import { holdBack, unsent } from './outbox.js';
+import { me, renewing, setSession, tell, token } from './session.js';
+import { bytes, count } from './text.js';
+
+/** The host has written these settings into the page. */
+const limits = document.documentElement.dataset;
+const PASSWORD_BYTES_MIN = 8;
+const PASSWORD_BYTES_MAX = 72;
+const WAITING_POLL_MS = 5_000;
+const LINK_ENDED = 'This link no longer works. Ask the person who sent it for a new one.';
+
+const takesPasswords = limits.takesPasswords === 'true';
+
+const user = name => path`/v1/users/${name}`;
+
+/** Turns a refusal with this status into an error about a field. */
+export const explained = (answer, status, field, message) =>
+  answer.catch(error => {
+    throw error.status === status ? wrong(field, message) : error;
+  });
+
+/** Names this browser, so that people recognize it among their devices. */
+function device() {
+  const agent = navigator.userAgent;
+  const browser = [
+    ['Edg', 'Edge'],
+    ['OPR', 'Opera'],
+    ['Firefox', 'Firefox'],
+    ['Chrome', 'Chrome'],
+    ['Safari', 'Safari'],
+  ].find(([sign]) => agent.includes(sign));
+  const system = [
+    ['Android', 'Android'],
+    ['iPhone', 'iPhone'],
+    ['iPad', 'iPad'],
+    ['Windows', 'Windows'],
+    ['Mac', 'macOS'],
+    ['Linux', 'Linux'],
+  ].find(([sign]) => agent.includes(sign));
+  return [browser?.[1] ?? 'Browser', system && `on ${system[1]}`].filter(Boolean).join(' ');
+}
+
+/** Signs a user in. Throws an error for a form if that fails. */
+export async function signIn(name, password) {
+  if (!password) {
+    if (isClosed()) {
+      throw wrong('password', 'Enter your password.');
+    }
+    const found = await explained(
+      call('GET', user(name), { proving: true }),
+      404,
+      'name',
+      'There’s no account with that username.',
+    );
+    if (found.hasPassword) {
+      throw wrong('password', 'Enter your password.');
+    }
+    return setSession(found.name);
+  }
+  const answer = await explained(
+    call('POST', `${user(name)}/tokens`, { body: { password, device: device() }, proving: true }),
+    401,
+    'password',
+    'Wrong username or password.',
+  );
+  setSession(answer.name ?? name, answer.token); // the reader may have typed other capital letters
+}
+
+/** Signs the reader out, here or on all devices. */
+export async function signOut(everywhere) {
+  if (
+    unsent().length &&
+    !(await sure(
+      'You have unsent posts',
+      'They stay in this browser, and will be sent when you sign in here again.',
+      'Sign out',
+    ))
+  ) {
+    return;
+  }
+  if (token()) {
+    await call('DELETE', `${user(me())}/tokens${everywhere ? '?everywhere=true' : ''}`, { proving: true }).catch(
+      error => {
+        if (error.status !== 401) {
+          // 401: the token has ended already
+          throw error;
+        }
+      },
+    );
+  }
+  setSession();
+}
+
+/** Signs the reader out, because the token has expired or was revoked, or because the name has got a password. */
+export function expired() {
+  const name = me();
+  if (name) {
+    const waited = community.standing === 'WAITING';
+    setSession();
+    say(
+      waited
+        ? 'You were signed out. Your request may have been declined.'
+        : 'You were signed out. Please sign in again.',
+    );
+    tell('login', name);
+  }
+}
+
+// ------------------------------------------------------------ parts of the views
+
+/** Creates a view with the community's name above its content, and the community's text and rules below. */
+function entrance(title, ...content) {
+  return {
+    title,
+    element: h(
+      'div',
+      { class: 'narrow' },
+      community.name && h('p', { class: 'community-name' }, h('bdi', {}, community.name)),
+      h('h1', { tabindex: '-1' }, title),
+      ...content,
+      h('div', { class: 'introduction' }, introduction()),
+    ),
+  };
+}
+
+const notice = (...words) => h('p', { class: 'notice' }, ...words);
+
+const orSignIn = () =>
+  !me() && h('p', { class: 'muted' }, 'Already have an account? ', h('a', { href: '/login' }, 'Sign in'));
+
+const orSignUp = () =>
+  h(
+    'p',
+    { class: 'muted' },
+    'New here? ',
+    community.joiners === 'INVITED'
+      ? 'Ask an administrator for a link.'
+      : h('a', { href: '/signup' }, community.joiners === 'APPROVED' ? 'Ask to join' : 'Sign up'),
+  );
+
+const signOutButton = () =>
+  h('button', { 'data-action': 'sign-out', onclick: () => signOut().catch(error => say(error.message)) }, 'Sign out');
+
+const unencrypted = (...consequence) =>
+  notice(h('strong', {}, 'This connection isn’t encrypted, so you can’t set a password here. '), consequence);
+
+const USE_HTTPS = 'Open this page with https:// or ask an administrator.';
+
+const newPasswordField = (label, name) =>
+  field(
+    label,
+    h('input', { name, type: 'password', autocomplete: 'new-password', required: true }),
+    `At least ${PASSWORD_BYTES_MIN} characters.`,
+  );
+
+/** The field for a username. */
+const usernameInput = attributes =>
+  h('input', {
+    name: 'name',
+    autocomplete: 'username',
+    autocapitalize: 'none',
+    spellcheck: 'false',
+    required: true,
+    ...attributes,
+  });
+
+/** Refuses a name that the cluster would refuse. */
+function checkName(name) {
+  const [other] = name.match(/[^A-Za-z0-9_.-]/u) ?? [];
+  if (!name) {
+    throw wrong('name', 'Enter a username.');
+  } else if (other) {
+    const what = /\s/.test(other) ? 'spaces' : `“${other}”`;
+    throw wrong('name', `Usernames can’t contain ${what}: use a–z, digits, _ - .`);
+  } else if (name.length > limits.nameBytesMax) {
+    throw wrong('name', `Too long: use at most ${count(limits.nameBytesMax, 'character')}.`);
+  }
+}
+
+/** Refuses a password that the cluster would refuse. */
+export function checkNewPassword(field, typed) {
+  const password = typed.normalize(); // as hosts count it
+  if (bytes(password) < PASSWORD_BYTES_MIN) {
+    throw wrong(field, `Too short: use at least ${PASSWORD_BYTES_MIN} characters.`);
+  } else if (bytes(password) > PASSWORD_BYTES_MAX) {
+    throw wrong(field, `Too long: use at most ${PASSWORD_BYTES_MAX} characters.`);
+  }
+}
+
+/**
+ * Returns a function that sends a call which works only once, and then signs in. A repeated call is refused, although
+ * the first attempt has succeeded:
+ *
+ * 1. Dora signs up with a link for one person. The cluster commits that, and the frontend dies before it answers.
+ * 2. The page sends the call again. The name is taken now, and the link is used up.
+ * 3. The page signs in with Dora's password. That works, so the first attempt was hers.
+ */
+function entering() {
+  let unsure = false;
+  return async (answer, name, password) => {
+    try {
+      await answer;
+    } catch (error) {
+      unsure ||= error.unsure ?? true; // without a refusal, no host has answered
+      if (!unsure || ![403, 409].includes(error.status)) {
+        throw error;
+      }
+      return signIn(name, password).catch(() => Promise.reject(error));
+    }
+    unsure = true; // the reader sends the form again if the sign-in fails
+    await signIn(name, password);
+  };
+}
+
+// ------------------------------------------------------------ signing in
+
+/** Tells why a person cannot sign in. It shows their unsent posts, which would be out of place weeks later. */
+function suspendedView(name, reason) {
+  const posts = holdBack(name, 'Your account was suspended.');
+  return entrance(
+    'Account suspended',
+    h('p', { class: 'notice sentence' }, reason),
+    posts.length > 0 && [
+      h('p', {}, 'These posts weren’t sent. They stay in this browser:'),
+      ...posts.map(({ text }) => h('blockquote', { class: 'text', dir: 'auto' }, text)),
+    ],
+    h('p', {}, h('button', { onclick: () => tell('redraw') }, 'Back')),
+  );
+}
+
+/** The view to sign in. In a closed community, strangers get it at each address. `go` shows another view. */
+export function loginView({ name = '', go }) {
+  const kept = name ? unsent(name).length : 0;
+  const view = entrance(
+    'Sign in',
+    isClosed() && notice(audience()),
+    kept > 0 && notice(`This browser keeps ${count(kept, 'unsent post')} until you sign in again.`),
+    form(
+      [
+        field('Username', usernameInput({ value: name })),
+        field(
+          'Password',
+          h('input', { name: 'password', type: 'password', autocomplete: 'current-password' }),
+          isClosed()
+            ? 'Forgot it, or have none? Ask an administrator for a link.'
+            : 'Leave empty if your account has none.',
+        ),
+      ],
+      'Sign in',
+      async values => {
+        const name = values.name.trim().replace(/^@/, '');
+        if (!name) {
+          throw wrong('name', 'Enter your username.');
+        }
+        try {
+          await signIn(name, values.password);
+        } catch (error) {
+          if (error.status !== 403 || !/\bsuspended\b/.test(error.message)) {
+            throw error;
+          }
+          view.element.replaceChildren(...suspendedView(name, error.message).element.children);
+          say([]); // the request to sign in again is void
+          return view.element.querySelector('h1').focus();
+        }
+        if (location.pathname === '/login') {
+          go('/');
+        } // any other address shows its own view now
+      },
+    ),
+    orSignUp(),
+  );
+  return view;
+}
+
+// ------------------------------------------------------------ signing up
+
+/**
+ * Creates the form to sign up. It asks for a password unless others on the network could read it.
+ *
+ * @param invitation the code of a link, if any
+ * @param done called when the new user is signed in
+ */
+function signupForm(invitation, done) {
+  const asks = !invitation && community.joiners === 'APPROVED';
+  if (!takesPasswords && (asks || isClosed())) {
+    return unencrypted(USE_HTTPS);
+  }
+  const enter = entering();
+  const element = form(
+    [
+      field(
+        'Username',
+        usernameInput({ maxlength: limits.nameBytesMax }),
+        'a–z, digits, _ - . You can’t change it later.',
+      ),
+      takesPasswords && newPasswordField('Password', 'password'),
+      field(
+        'Display name (optional)',
+        h('input', { name: 'displayName', autocomplete: 'name', dir: 'auto' }),
+        'Any language or alphabet. You can change it later.',
+      ),
+      asks &&
+        field(
+          'About you',
+          h('textarea', { name: 'about', rows: '3', dir: 'auto' }),
+          'A few words about you. Administrators read them now, and everybody who reads here can see them later.',
+        ),
+    ],
+    asks ? 'Ask to join' : takesPasswords ? 'Sign up' : 'Sign up without a password',
+    async values => {
+      const name = values.name.trim();
+      checkName(name);
+      if (takesPasswords) {
+        checkNewPassword('password', values.password);
+      }
+      const answer = call('POST', '/v1/users', { body: { ...values, name, invitation }, proving: true, limited: asks });
+      await explained(enter(answer, name, values.password), 409, 'name', 'That username is taken. Try another.');
+      await done();
+    },
+  );
+  return [
+    !takesPasswords &&
+      unencrypted(
+        'Without one, anyone can post as you or delete your account, and you can’t add one later. ',
+        'For an account of your own, open this page with https:// or ask an administrator.',
+      ),
+    element,
+  ];
+}
+
+/** The view to sign up without a link. */
+export async function signupView({ go }) {
+  await communityKnown();
+  const { joiners } = community;
+  if (joiners === 'INVITED') {
+    return entrance(
+      'Sign up',
+      notice('You need a link to join. Ask an administrator', ofCommunity(), ' for one.'),
+      orSignIn(),
+    );
+  }
+  return entrance(
+    joiners === 'APPROVED' ? 'Ask to join' : 'Sign up',
+    signupForm(undefined, () => go(joiners === 'APPROVED' ? '/' : '/people')),
+    orSignIn(),
+  );
+}
+
+/** The view of a person who has asked to join. The page leaves it when an administrator has decided. */
+export function waitingView() {
+  const withdraw = () =>
+    ask(
+      'Withdraw your request?',
+      [h('p', {}, 'This deletes your account. It can’t be undone, and no one can use this username again.')],
+      'Delete account',
+      () => call('DELETE', user(me())).then(() => setSession()),
+    );
+  const view = entrance(
+    'Waiting for approval',
+    notice(`An administrator will look at your request. You can ${isClosed() ? 'read and post' : 'post'} after that.`),
+    !isClosed() && h('p', {}, 'To read in the meantime, sign out.'),
+    h(
+      'div',
+      { class: 'buttons start' },
+      signOutButton(),
+      h('button', { class: 'danger', onclick: withdraw }, 'Withdraw request'),
+    ),
+  );
+  const timer = setInterval(() => view.element.isConnected && !document.hidden && refreshCommunity(), WAITING_POLL_MS);
+  return { ...view, end: () => clearInterval(timer) };
+}
+
+// ------------------------------------------------------------ links
+
+function newPasswordForm(name, invitation, done) {
+  const enter = entering();
+  return form(
+    [
+      field('Username', usernameInput({ value: name, readonly: true })),
+      newPasswordField('New password', 'newPassword'),
+    ],
+    'Set password',
+    async ({ newPassword }) => {
+      checkNewPassword('newPassword', newPassword);
+      const answer = call('PUT', `${user(name)}/password`, { body: { newPassword, invitation }, proving: true });
+      await renewing(enter(answer, name, newPassword));
+      done();
+    },
+  );
+}
+
+/** The view of a link. It lets a new member sign up, or a member choose a new password. */
+export async function inviteView({ code, go }) {
+  const [{ invitation }] = await Promise.all([
+    call('GET', `/v1/community${query({ invitation: code })}`),
+    communityKnown(),
+  ]);
+  if (!invitation) {
+    return entrance(
+      'Link expired',
+      notice(LINK_ENDED),
+      me() ? h('a', { class: 'button', href: '/' }, 'Go to Home') : orSignIn(),
+    );
+  }
+  const { by, forUser } = invitation;
+  const title = forUser ? 'Choose a new password' : 'You’re invited';
+  if (me() && me() !== forUser) {
+    const words = [
+      'This link works, but you’re signed in as ',
+      h('bdi', {}, me()),
+      '. Pass it on, or sign out to use it.',
+    ];
+    return entrance(title, notice(words), signOutButton());
+  }
+  const leave = address => go(address, { replace: true }); // the back button would lead to a link that has ended
+  if (forUser) {
+    return entrance(
+      title,
+      takesPasswords
+        ? [notice('This signs you out on all other devices.'), newPasswordForm(forUser, code, () => leave('/'))]
+        : unencrypted(USE_HTTPS),
+    );
+  }
+  const welcome = async () => {
+    if (!isOperator(by)) {
+      await call('PUT', path`/v1/users/${me()}/followees/${by}`).catch(() => {}); // the account works without it
+    }
+    leave('/public');
+  };
+  const view = entrance(
+    title,
+    notice(isOperator(by) ? 'This link lets you join.' : [h('bdi', {}, by), ' invites you to join.'], ' ', audience()),
+    signupForm(code, welcome),
+    orSignIn(),
+  );
+  view.element.classList.add('invited');
+  return view;
+}
