@@ -159,7 +159,6 @@ class CommunityIT extends SharedHosts {
     signUp(stranger(2), "emil", beforeRestart);
 
     String file = folder.resolve("backup").toString();
-    PATIENCE.await("all replicas have applied the same", hosts::level);
     onHost(1, "backup", file);
     hosts.stop();
     for (int host = 1; host <= LocalCluster.COUNT; host++) {

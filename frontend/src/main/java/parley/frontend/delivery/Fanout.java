@@ -314,7 +314,8 @@ public final class Fanout {
       deliveries++;
     } else if (event instanceof TimelineEvent.Unboosted unboosted) {
       subscription.subscriber.deliverRemoval(index, unboosted.notice());
-    } else if (event instanceof TimelineEvent.Removed removed) {
+    } else if (event instanceof TimelineEvent.Removed removed
+        && !subscription.isBlocked(removed.author())) {
       subscription.subscriber.deliverRemoval(index, removed.notice());
     }
   }

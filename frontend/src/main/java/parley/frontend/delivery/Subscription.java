@@ -138,9 +138,12 @@ public final class Subscription {
   }
 
   private boolean isHidden(int author, long timeMs) {
-    return timeMs < mutedUntilMs.get(author)
-        || blocked.contains(author)
-        || blockers.contains(author);
+    return timeMs < mutedUntilMs.get(author) || isBlocked(author);
+  }
+
+  /** Returns whether one of the two blocks the other. */
+  boolean isBlocked(int other) {
+    return blocked.contains(other) || blockers.contains(other);
   }
 
   private boolean isForReader(TimelineEvent.Posted post) {

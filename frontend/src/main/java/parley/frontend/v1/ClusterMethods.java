@@ -57,6 +57,7 @@ public record ClusterMethods(
           .setAddress(host.getAddress())
           .setRole(host.getRole())
           .setServing(host.getServing())
+          .setEpoch(host.getEpoch())
           .setWebAddress(host.getWebAddress())
           .setProblem(host.getProblem());
     }

@@ -503,6 +503,7 @@ class FanoutTest {
           && follows.contains(unboosted.user())) {
         expected.add(new String(unboosted.notice(), UTF_8));
       } else if (event instanceof TimelineEvent.Removed removed
+          && !isBlocked(user, removed.author())
           && (selection.withBoosts() || follows.contains(removed.author()))) {
         expected.add(new String(removed.notice(), UTF_8));
       }

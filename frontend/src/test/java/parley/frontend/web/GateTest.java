@@ -466,7 +466,7 @@ class GateTest {
     assertThat(told.getHosts(0).getAllFields().keySet())
         .map(field -> field.getName())
         .contains("id", "web_address")
-        .isSubsetOf("id", "address", "role", "web_address", "problem", "serving");
+        .isSubsetOf("id", "address", "role", "web_address", "problem", "serving", "epoch");
   }
 
   @Test
