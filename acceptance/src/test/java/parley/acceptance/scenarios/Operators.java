@@ -27,6 +27,8 @@ import parley.acceptance.cluster.StoredPost;
 import parley.acceptance.load.ChatClient;
 import parley.acceptance.load.Messenger;
 import parley.client.ServerAddress;
+import parley.common.config.HostFolder;
+import parley.common.config.OperatorKey;
 import parley.common.config.ProcessKind;
 
 /** What somebody who runs the hosts does with them, and reads of them. */
@@ -179,7 +181,7 @@ interface Operators extends Scenario {
     assertThat(Files.readString(report.resolve("status.txt"))).contains("primary");
     assertThat(Files.readString(report.resolve("host1/log/timeline-service.out")))
         .contains("\"replica\"", "JNI global ref");
-    String key = Files.readString(hosts().data(1).resolve("host1/run/operator.key")).strip();
+    String key = OperatorKey.read(HostFolder.of(hosts().data(1), 1)).key();
     try (var files = Files.walk(report)) {
       for (Path each : files.filter(Files::isRegularFile).toList()) {
         assertThat(Files.readString(each, StandardCharsets.ISO_8859_1))

@@ -2,12 +2,14 @@ package parley.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeStore;
+import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Standing;
 
@@ -42,6 +44,32 @@ class CommunityCommandsTest extends ClusterCommandTest {
         .hasSize(4)
         .startsWith("(host 1) made anna an administrator")
         .endsWith("(host 1) suspended cleo");
+  }
+
+  @Test
+  void onlyAnOperatorReadsAndClosesAReportAboutTheOnlyAdministrator() throws IOException {
+    store.setStanding("anna", Standing.ADMINISTRATOR);
+    signIn("anna");
+    ByteString copy =
+        Command.Report.copyOf(List.of(new Command.Post("anna", "rude\u001b", 0, 0, false)));
+    long report =
+        store.commit(new Command.Report("ben", "anna", List.of(2L), "look", copy, List.of(), 1));
+    assertThat(lines("community --reports")).isEmpty();
+    run("community --close-report " + report).assertSays(1, "there is no open report");
+    assertThat(lines("community --reports" + onHost))
+        .hasSize(2)
+        .startsWith(report + ": ben reported anna: look")
+        .last()
+        .asString()
+        .startsWith("  post 2: rude")
+        .doesNotContain("\u001b");
+    assertThat(lines("community --reports --json" + onHost))
+        .singleElement()
+        .asString()
+        .contains("\"about\":\"anna\"", "\"posts\":[{\"index\":2,");
+    assertThat(lines("community --close-report " + report + onHost))
+        .containsExactly("closed the report " + report);
+    assertThat(lines("community --reports" + onHost)).isEmpty();
   }
 
   @Test

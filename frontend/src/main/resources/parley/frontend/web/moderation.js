@@ -14,7 +14,7 @@ const them = name => h('bdi', {}, name);
 
 /** Tells the administrators about a person, and perhaps about one post. */
 export async function report(name, post) {
-  const readsIt = community.administrators?.includes(name);
+  const isOnlyAdministrator = community.administrators?.every(one => one === name);
   const isSent = await ask(
     post ? ['Report this post by ', them(name), '?'] : ['Report ', them(name), '?'],
     [
@@ -23,8 +23,13 @@ export async function report(name, post) {
         {},
         post ? 'The administrators get your name and a copy of the post.' : 'The administrators get your name.',
       ),
-      readsIt &&
-        h('p', { class: 'caution' }, them(name), ' is an administrator, and will see this report and your name.'),
+      isOnlyAdministrator &&
+        h(
+          'p',
+          { class: 'caution' },
+          them(name),
+          ' is the only administrator, and won’t see this report. Tell the people who run the servers: they can read it.',
+        ),
       field(
         'What’s wrong? (optional)',
         h('textarea', { name: 'text', rows: '3', dir: 'auto', maxlength: REPORT_CHARACTERS_MAX }),
@@ -38,8 +43,7 @@ export async function report(name, post) {
       }),
   );
   if (isSent) {
-    const secret = readsIt ? [] : [' ', them(name), ' won’t learn who reported them.'];
-    say(['Sent to the administrators', ...ofCommunity(), '.', ...secret]);
+    say(['Sent to the administrators', ...ofCommunity(), '. ', them(name), ' won’t learn who reported them.']);
   }
 }
 

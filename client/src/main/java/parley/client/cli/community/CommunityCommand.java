@@ -31,7 +31,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Shows and changes the settings of the community, and shows what administrators did. */
+/**
+ * Shows and changes the settings of the community, and shows reports and what administrators did.
+ */
 @Command(
     name = "community",
     description = {
@@ -103,21 +105,36 @@ public final class CommunityCommand implements Callable<Integer> {
       description = "With --log: show at most this many lines (" + DEEDS + ").")
   private Integer newest;
 
-  @Option(names = "--json", description = "Print an object, or one for each line of the log.")
+  @Option(names = "--reports", description = "Show the open reports, with the reported posts.")
+  private boolean reports;
+
+  @Option(
+      names = "--close-report",
+      paramLabel = "INDEX",
+      description = "Close a report, which erases its text and its copies of posts.")
+  private Long closedReport;
+
+  @Option(
+      names = "--json",
+      description = "Print an object, or one for each report or line of the log.")
   private boolean json;
 
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
     boolean changes =
         Stream.of(name, about, rules, contact, readers, joiners).anyMatch(Objects::nonNull);
-    if (log && changes) {
-      throw new ParameterException(spec.commandLine(), "--log can't be used with a change");
+    if (Collections.frequency(List.of(changes, log, reports, closedReport != null), true) > 1) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--log, --reports and --close-report can't be used with a change, or with each other");
     }
     if (newest != null && (!log || newest < 0)) {
       throw new ParameterException(spec.commandLine(), "-n needs --log, and must be 0 or more");
     }
     if (log) {
       showLog();
+    } else if (reports || closedReport != null) {
+      onReports();
     } else {
       print(changes ? update() : read());
     }
@@ -189,6 +206,19 @@ public final class CommunityCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     (json ? List.of(OverviewPrinter.json(overview)) : OverviewPrinter.lines(overview))
         .forEach(out::println);
+  }
+
+  private void onReports() throws IOException, InterruptedException, ParleyException, UserError {
+    try (ParleyClient client = callers.administrator()) {
+      OpenReports open =
+          new OpenReports(
+              client.community(), spec.commandLine().getOut(), spec.commandLine().getErr(), json);
+      if (reports) {
+        open.show();
+      } else {
+        open.close(closedReport);
+      }
+    }
   }
 
   private void showLog() throws IOException, InterruptedException, ParleyException, UserError {

@@ -1,0 +1,82 @@
+package parley.client.cli.community;
+
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import parley.client.cli.shared.Json;
+import parley.client.cli.shared.Pages;
+import parley.client.cli.shared.UserError;
+import parley.client.v1.Community;
+import parley.client.v1.Community.Report;
+import parley.client.v1.ParleyClient;
+import parley.client.v1.ParleyException;
+import parley.common.terminal.Printable;
+
+/**
+ * Shows and closes reports. The page does the same, but not for operators. Only they can read a
+ * report about the only administrator.
+ */
+record OpenReports(Community community, PrintWriter out, PrintWriter err, boolean json) {
+
+  private record ReportFields(
+      long index,
+      String user,
+      String about,
+      String text,
+      List<PostFields> posts,
+      Instant created) {}
+
+  private record PostFields(long index, String text) {}
+
+  private record ClosedFields(long index, boolean closed) {}
+
+  /** Prints all open reports, the newest last. */
+  void show() throws InterruptedException, ParleyException {
+    List<Report> reports = Pages.all(community::reports);
+    if (reports.isEmpty()) {
+      err.println("parley: no report is open");
+    }
+    Collections.reverse(reports);
+    reports.forEach(this::print);
+  }
+
+  private void print(Report report) {
+    List<PostFields> posts =
+        report.posts().stream()
+            .map(post -> new PostFields(post.post().index(), post.post().text()))
+            .toList();
+    if (json) {
+      out.println(
+          Json.of(
+              new ReportFields(
+                  report.index(),
+                  report.user(),
+                  report.about(),
+                  report.text(),
+                  posts,
+                  report.created())));
+      return;
+    }
+    String why = report.text().isEmpty() ? "" : ": " + report.text();
+    out.println(
+        Printable.of(
+            "[%s] %d: %s reported %s%s"
+                .formatted(
+                    Words.of(report.created()),
+                    report.index(),
+                    report.user(),
+                    report.about(),
+                    why)));
+    posts.forEach(
+        post -> out.println(Printable.of("  post %d: %s".formatted(post.index(), post.text()))));
+  }
+
+  void close(long index) throws InterruptedException, ParleyException, UserError {
+    if (!ParleyClient.await(community.closeReport(index))) {
+      throw new UserError(
+          "there is no open report %d; see parley community --reports".formatted(index));
+    }
+    out.println(json ? Json.of(new ClosedFields(index, true)) : "closed the report " + index);
+  }
+}
