@@ -86,9 +86,9 @@ public record ClusterStatus(List<Host> hosts, long users, long posts, Optional<C
           0);
     }
 
-    /** Returns false if only the role is known. A closed community tells strangers no more. */
+    /** Returns false if only role and epoch are known: a closed community's answer to strangers. */
     public boolean hasDetails() {
-      return !version.isEmpty() || epoch > 0;
+      return !version.isEmpty() || dataBytes > 0 || appliedIndex > 0;
     }
   }
 
