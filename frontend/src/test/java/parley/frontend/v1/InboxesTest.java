@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static parley.log.Command.React.Kind.LIKE;
 
+import com.google.common.collect.Iterables;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +39,7 @@ class InboxesTest {
   private static void awaitInbox(WatchStream watch, int unread, long newest, long read) {
     Inbox inbox =
         Inbox.newBuilder().setUnread(unread).setNewestIndex(newest).setReadIndex(read).build();
-    await().until(() -> watch.inboxes().get(watch.inboxes().size() - 1).equals(inbox));
+    await().until(() -> Iterables.getLast(watch.inboxes()).equals(inbox));
   }
 
   @Test

@@ -310,7 +310,8 @@ class CommunityQueriesTest {
         .setLinks(2)
         .setPeople(1)
         .setUntilMs(LINKS_END_MS)
-        .setUsed(1);
+        .setUsed(1)
+        .setCluster(7);
     assertThat(community("ann", 0, 0)).isEqualTo(all.build());
   }
 

@@ -145,7 +145,7 @@ public record CallError(Status status, Metadata details) {
 
   /** Only people with a link can join, and the request has none. */
   public static CallError linkNeeded() {
-    String text = "Only people with a link can join. Ask a member or an administrator for one.";
+    String text = "Only people with a link can join. Ask an administrator for one.";
     return of(Code.PERMISSION_DENIED, text, field("invitation", text));
   }
 
