@@ -64,9 +64,10 @@ stop_all() {
 }
 
 trap stop_all EXIT
-trap 'exit 130' INT
-trap 'exit 143' TERM
-trap 'exit 129' HUP
+# make passes a signal on, so it may come twice. A second exit would end stop_all before it has begun.
+trap 'stop_all; exit 130' INT
+trap 'stop_all; exit 143' TERM
+trap 'stop_all; exit 129' HUP
 
 failed=0
 for host in "${hosts[@]}"; do
