@@ -234,12 +234,14 @@ class ClientMemoryTest {
 
   @Test
   void whatComesForAMethodThatIsNotThereIsNotKept() {
+    // The server's memory also counts connections that come and go meanwhile.
+    ClientMemory own = ClientMemory.ofThisProcess();
     ServerStreamTracer received =
-        memory.tracers().newServerStreamTracer("test/Unknown", new Metadata());
-    long before = memory.held();
+        own.tracers().newServerStreamTracer("test/Unknown", new Metadata());
+    long before = own.held();
     received.inboundWireSize(1_000);
     received.streamClosed(Status.UNIMPLEMENTED);
-    assertThat(memory.held()).isEqualTo(before);
+    assertThat(own.held()).isEqualTo(before);
   }
 
   /** Clients may say that they remember gigabytes of headers, and the server would have to, too. */

@@ -14,13 +14,16 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledWriterTest {
 
   private static final int KILLS = 5;
+  private static final int KILLS_MAX = 100;
 
   @TempDir Path folder;
 
   @Test
   void nothingToldToBeDurableIsLostWhenTheWriterIsKilled() throws Exception {
     Crash writers = new Crash(folder, new Random().nextLong());
-    while (writers.kills() < KILLS) {
+    // A process may be killed before it has checked anything, on a busy machine more often.
+    while ((writers.kills() < KILLS || writers.checked() <= KILLS / 4)
+        && writers.kills() < KILLS_MAX) {
       writers.killNext();
     }
     assertThat(writers.checked())
