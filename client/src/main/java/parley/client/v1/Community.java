@@ -50,7 +50,7 @@ public interface Community {
   }
 
   /**
-   * What administrators have decided. Each text may be empty.
+   * The settings that administrators have chosen. Each text may be empty.
    *
    * @param rules rule 1 comes first. A rule that was given up is empty, so that the others keep
    *     their numbers
@@ -160,7 +160,7 @@ public interface Community {
   }
 
   /**
-   * What the holder of a link learns about it.
+   * The facts about a link that its holder learns.
    *
    * @param by as in {@link Deed}
    * @param forUser as in {@link Invitation}

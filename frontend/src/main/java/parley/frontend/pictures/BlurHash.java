@@ -34,7 +34,7 @@ final class BlurHash {
     for (int i = 0; i < width * height; i++) {
       int pixel = pixels.getRGB(i % width, i / width);
       for (int color = 0; color < COLORS; color++) {
-        // What is transparent shows a white page.
+        // Transparent parts show a white page.
         double alpha = (pixel >>> 24) / 255.0;
         double shade = (pixel >> 8 * (2 - color) & 0xff) / 255.0;
         light[color][i] = toLight(alpha * shade + 1 - alpha);

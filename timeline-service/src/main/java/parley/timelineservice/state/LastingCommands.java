@@ -35,7 +35,7 @@ public final class LastingCommands {
                 == index;
   }
 
-  /** Returns the same for an entry. What an administrator did outlasts its users and its texts. */
+  /** Returns the same for an entry. A deed outlasts its users and its texts. */
   public boolean has(long index, Entry entry) {
     return entry.isAdministration() || has(index, entry.command());
   }
