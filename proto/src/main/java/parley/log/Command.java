@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import parley.proto.store.Posts;
 
 /** A request to change the timeline. */
@@ -63,6 +64,20 @@ public sealed interface Command {
     R of(Report report);
 
     R of(CloseReport close);
+
+    R of(EditPost edit);
+
+    R of(TalkMessage message);
+
+    R of(RemoveMessage remove);
+
+    R of(LeaveTalk leave);
+
+    R of(SetPush set);
+
+    R of(MarkPushed mark);
+
+    R of(SetPushKey set);
   }
 
   /** Returns the answer for this kind of command. */
@@ -220,6 +235,8 @@ public sealed interface Command {
    * @param timeMs the time at which the primary received the post, in milliseconds of the cluster's
    *     clock since 1970; 0 before that. Only people see it
    * @param more an encoded {@link More}; empty for a post with nothing but its text
+   * @param editedMs the time of the {@link EditPost} whose text stands here; 0 for none. No
+   *     producer may send it
    */
   record Post(
       String author,
@@ -229,7 +246,8 @@ public sealed interface Command {
       boolean hasTime,
       PostKey key,
       long timeMs,
-      ByteString more)
+      ByteString more,
+      long editedMs)
       implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
@@ -245,6 +263,19 @@ public sealed interface Command {
     public Post {
       seconds = Math.max(SECONDS_MIN, Math.min(seconds, SECONDS_MAX));
       nanos = Math.max(0, Math.min(nanos, NANOS_MAX));
+    }
+
+    /** Creates a post that was never edited. */
+    public Post(
+        String author,
+        String text,
+        long seconds,
+        int nanos,
+        boolean hasTime,
+        PostKey key,
+        long timeMs,
+        ByteString more) {
+      this(author, text, seconds, nanos, hasTime, key, timeMs, more, 0);
     }
 
     /** Creates a post without a key that the primary has not received yet. */
@@ -271,12 +302,18 @@ public sealed interface Command {
 
     @Override
     public Command at(long newTimeMs) {
-      return new Post(author, text, seconds, nanos, hasTime, key, newTimeMs, more);
+      return new Post(author, text, seconds, nanos, hasTime, key, newTimeMs, more, editedMs);
     }
 
     /** Returns the same post with other additions to its text. */
     public Post with(More other) {
-      return new Post(author, text, seconds, nanos, hasTime, key, timeMs, other.encode());
+      return new Post(author, text, seconds, nanos, hasTime, key, timeMs, other.encode(), editedMs);
+    }
+
+    /** Returns the post as it is after an edit. */
+    public Post after(EditPost edit) {
+      return new Post(
+          author, edit.text(), seconds, nanos, hasTime, key, timeMs, edit.more(), edit.timeMs());
     }
 
     /** Returns the author, and then the author of the answered post, if there is one. */
@@ -447,12 +484,25 @@ public sealed interface Command {
    * @param index in the home timeline
    * @param notificationsIndex in the notifications
    * @param clearedIndex hides the notifications up to this index
+   * @param talk a talk of the user; 0 for none
+   * @param talkIndex in that talk
    */
-  record MarkRead(String name, long index, long notificationsIndex, long clearedIndex)
+  record MarkRead(
+      String name,
+      long index,
+      long notificationsIndex,
+      long clearedIndex,
+      long talk,
+      long talkIndex)
       implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
+    }
+
+    /** Stores how far a user has read, but in no talk. */
+    public MarkRead(String name, long index, long notificationsIndex, long clearedIndex) {
+      this(name, index, notificationsIndex, clearedIndex, 0, 0);
     }
 
     /** Stores how far a user has read the home timeline. */
@@ -747,7 +797,17 @@ public sealed interface Command {
 
     /** Encodes posts as a copy. */
     public static ByteString copyOf(List<Post> posts) {
+      return copyOf(posts, List.of());
+    }
+
+    /**
+     * Encodes posts and messages ({@link TalkMessage#asPost}) as a copy.
+     *
+     * @param messages the indexes of the messages among them
+     */
+    public static ByteString copyOf(List<Post> posts, List<Long> messages) {
       return Posts.newBuilder()
+          .addAllMessages(messages)
           .addAllPosts(posts.stream().map(EntryCodec::message).toList())
           .build()
           .toByteString();
@@ -755,10 +815,19 @@ public sealed interface Command {
 
     /** Returns the copied posts, in the order of their indexes; none once they are overwritten. */
     public List<Post> copied() {
+      return decodedCopy().getPostsList().stream().map(EntryCodec::post).toList();
+    }
+
+    /** Returns the indexes of those copied posts that are messages. */
+    public List<Long> copiedMessages() {
+      return decodedCopy().getMessagesList();
+    }
+
+    private Posts decodedCopy() {
       try {
-        return Posts.parseFrom(copy).getPostsList().stream().map(EntryCodec::post).toList();
+        return Posts.parseFrom(copy);
       } catch (InvalidProtocolBufferException overwritten) {
-        return List.of();
+        return Posts.getDefaultInstance();
       }
     }
 
@@ -775,6 +844,241 @@ public sealed interface Command {
 
   /** Closes the {@link Report} at this index, which erases its text and its copy. */
   record CloseReport(long index) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of();
+    }
+  }
+
+  /**
+   * Replaces the text of a post, which keeps its index. The caller must have read the post, and
+   * checked that this is its author.
+   *
+   * @param more as in {@link Post}. It must name the same answered post as before
+   * @param removed whether the log has lost this text, too. No producer may send this
+   * @param timeMs as in {@link Post}
+   */
+  record EditPost(
+      String author, long index, String text, ByteString more, boolean removed, long timeMs)
+      implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    /** Creates an edit that the primary has not received yet. */
+    public EditPost(String author, long index, String text, More more) {
+      this(author, index, text, more.encode(), false, 0);
+    }
+
+    @Override
+    public Command at(long newTimeMs) {
+      return new EditPost(author, index, text, more, removed, newTimeMs);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of(author);
+    }
+  }
+
+  /**
+   * A command of a talk. Only people with a seat there may learn of it. Its users are the one who
+   * acts, and then the others.
+   */
+  sealed interface InTalk extends Command {
+    /** The most people of a talk. Apps name them in the text, which counts so many names. */
+    int PEOPLE_MAX = TextLinks.EACH_MAX;
+
+    /** Returns the index of the talk's first message; 0 in that message itself. */
+    long talk();
+
+    /** Returns the people of the talk, without the one who acts. */
+    List<String> others();
+
+    /** Returns the id of the talk, given the index of this command. */
+    default long talkAt(long index) {
+      return talk() == 0 ? index : talk();
+    }
+
+    @Override
+    default List<String> users() {
+      return Stream.concat(Stream.of(user()), others().stream()).toList();
+    }
+  }
+
+  /**
+   * A message for the people of a talk. It is no {@link Post}, so no code for posts can show it.
+   * The components that a post has, too, mean the same.
+   *
+   * @param removed whether the log has lost the text. The message has the same effect then. No
+   *     producer may send this
+   */
+  record TalkMessage(
+      String author,
+      long talk,
+      List<String> others,
+      String text,
+      ByteString more,
+      PostKey key,
+      boolean removed,
+      long timeMs)
+      implements InTalk {
+    public TalkMessage {
+      others = List.copyOf(others);
+    }
+
+    /** Creates a message that the primary has not received yet. */
+    public TalkMessage(
+        String author, long talk, List<String> others, String text, More more, PostKey key) {
+      this(author, talk, others, text, more.encode(), key, false, 0);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    /** Returns the message as a {@link Report} copies it. */
+    public Post asPost() {
+      return new Post(author, text, 0, 0, false, PostKey.NONE, timeMs, more);
+    }
+
+    @Override
+    public Command at(long newTimeMs) {
+      return new TalkMessage(author, talk, others, text, more, key, removed, newTimeMs);
+    }
+
+    @Override
+    public String user() {
+      return author;
+    }
+  }
+
+  /**
+   * Deletes a message and its pictures. The caller must have read the message, and checked its
+   * author and its talk.
+   *
+   * @param others the people whose open streams learn of it
+   */
+  record RemoveMessage(String author, long index, long talk, List<String> others)
+      implements InTalk {
+    public RemoveMessage {
+      others = List.copyOf(others);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public String user() {
+      return author;
+    }
+  }
+
+  /**
+   * Ends a user's seat in a talk for ever.
+   *
+   * @param timeMs as in {@link Post}
+   */
+  record LeaveTalk(String name, long talk, List<String> others, long timeMs) implements InTalk {
+    public LeaveTalk {
+      others = List.copyOf(others);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public Command at(long newTimeMs) {
+      return new LeaveTalk(name, talk, others, newTimeMs);
+    }
+
+    @Override
+    public String user() {
+      return name;
+    }
+  }
+
+  /**
+   * Gives a token its push subscription, in place of the one that it had.
+   *
+   * @param token the token's digest
+   * @param subscription an encoded {@code PushSubscription}; empty to end it
+   * @param accessToken the token itself; empty if the phone does not need it, and zeros after a
+   *     restore
+   * @param replaces the index of the only subscription that this command may replace; 0 for any
+   * @param timeMs as in {@link Post}
+   */
+  record SetPush(
+      String name,
+      ByteString token,
+      ByteString subscription,
+      String accessToken,
+      long replaces,
+      long timeMs)
+      implements Command {
+    /** The longest endpoint, in characters. */
+    public static final int ENDPOINT_CHARS_MAX = 1_000;
+
+    /** The longest encoded subscription. */
+    public static final int BYTES_MAX = 2_500;
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    /** Returns the command that ends a subscription. */
+    public static SetPush end(String name, ByteString token, long replaces) {
+      return new SetPush(name, token, ByteString.EMPTY, "", replaces, 0);
+    }
+
+    /** Tells whether the command ends a subscription. */
+    public boolean isEnd() {
+      return subscription.isEmpty();
+    }
+
+    @Override
+    public Command at(long newTimeMs) {
+      return new SetPush(name, token, subscription, accessToken, replaces, newTimeMs);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of(name);
+    }
+  }
+
+  /** Phones have got all news up to this index. The mark only grows. */
+  record MarkPushed(long index) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of();
+    }
+  }
+
+  /**
+   * Sets the key of P-256 by which push services know the cluster. Only the first one takes effect.
+   *
+   * @param privateKey as PKCS #8
+   * @param publicKey an uncompressed point
+   */
+  record SetPushKey(ByteString privateKey, ByteString publicKey) implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

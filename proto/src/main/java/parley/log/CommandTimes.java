@@ -10,12 +10,16 @@ import java.util.Set;
 import parley.proto.store.AddPicture;
 import parley.proto.store.AddToken;
 import parley.proto.store.CreateUser;
+import parley.proto.store.EditPost;
 import parley.proto.store.Entry;
 import parley.proto.store.Follow;
+import parley.proto.store.LeaveTalk;
 import parley.proto.store.Post;
 import parley.proto.store.React;
 import parley.proto.store.Report;
 import parley.proto.store.SetPassword;
+import parley.proto.store.SetPush;
+import parley.proto.store.TalkMessage;
 
 /**
  * Writes the cluster's time into encoded commands and deeds. The sender has reserved a field of
@@ -33,7 +37,11 @@ final class CommandTimes {
           Entry.REACT_FIELD_NUMBER,
           Entry.ADD_PICTURE_FIELD_NUMBER,
           Entry.SET_PASSWORD_FIELD_NUMBER,
-          Entry.REPORT_FIELD_NUMBER);
+          Entry.REPORT_FIELD_NUMBER,
+          Entry.EDIT_POST_FIELD_NUMBER,
+          Entry.MESSAGE_FIELD_NUMBER,
+          Entry.LEAVE_TALK_FIELD_NUMBER,
+          Entry.SET_PUSH_FIELD_NUMBER);
 
   private static final int TIME_TAG = Post.TIME_MS_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_FIXED64;
   private static final int DEED_TIME_TAG =
@@ -48,7 +56,11 @@ final class CommandTimes {
             React.TIME_MS_FIELD_NUMBER,
             AddPicture.TIME_MS_FIELD_NUMBER,
             SetPassword.TIME_MS_FIELD_NUMBER,
-            Report.TIME_MS_FIELD_NUMBER);
+            Report.TIME_MS_FIELD_NUMBER,
+            EditPost.TIME_MS_FIELD_NUMBER,
+            TalkMessage.TIME_MS_FIELD_NUMBER,
+            LeaveTalk.TIME_MS_FIELD_NUMBER,
+            SetPush.TIME_MS_FIELD_NUMBER);
     if (others.stream().anyMatch(number -> number != Post.TIME_MS_FIELD_NUMBER)) {
       throw new AssertionError("time_ms has different numbers in log.proto");
     }

@@ -40,6 +40,7 @@ public record Deed(String by, int rule, long timeMs) {
   public static boolean isPossibleFor(Command command) {
     return isNeededFor(command)
         || command instanceof Command.RemovePost
+        || command instanceof Command.RemoveMessage
         || command instanceof Command.RemovePicture
         || command instanceof Command.RemoveUser
         || command instanceof Command.SetProfile;

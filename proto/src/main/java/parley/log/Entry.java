@@ -21,6 +21,13 @@ public record Entry(
     this(producerId, sequence, false, command);
   }
 
+  /** Returns whether an administrator has sent this post to everybody. */
+  public boolean isAnnouncement() {
+    return (command instanceof Command.Post || command instanceof Command.RemovedPost)
+        && !deed.isNone()
+        && command.user().equals(deed.by());
+  }
+
   /** Returns whether an administrator or a host has sent the entry for others. */
   public boolean isAdministration() {
     return !deed.isNone() && Deed.isPossibleFor(command);

@@ -1,14 +1,18 @@
 package parley.log;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import parley.proto.store.EditPost;
 import parley.proto.store.Entries;
 import parley.proto.store.Mute;
 import parley.proto.store.Post;
 import parley.proto.store.React;
 import parley.proto.store.Report;
+import parley.proto.store.SetPush;
+import parley.proto.store.TalkMessage;
 
 /**
  * Encodes and decodes entries as the log and the wire hold them ({@code parley/store/log.proto}),
@@ -21,10 +25,10 @@ public final class EntryCodec {
    * The newest format of the log that this release knows. A release that adds a command or a field,
    * or changes the effect of one, adds 1 here. No host may propose it before {@link
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0, 2 is
-   * {@link #CONVERSATION_FORMAT}, 3 is {@link #PICTURE_FORMAT}, 4 is {@link #AUDIENCE_FORMAT}, and
-   * 5 is {@link #COMMUNITY_FORMAT}.
+   * {@link #CONVERSATION_FORMAT}, 3 is {@link #PICTURE_FORMAT}, 4 is {@link #AUDIENCE_FORMAT}, 5 is
+   * {@link #COMMUNITY_FORMAT}, and 6 is {@link #TALK_FORMAT}.
    */
-  public static final int FORMAT = 5;
+  public static final int FORMAT = 6;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -41,6 +45,9 @@ public final class EntryCodec {
 
   /** The first format with the settings of a community, standings, links, blocks and reports. */
   public static final int COMMUNITY_FORMAT = 5;
+
+  /** The first format with talks, edits, announcements and push subscriptions. */
+  public static final int TALK_FORMAT = 6;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;
@@ -112,10 +119,7 @@ public final class EntryCodec {
     for (Entry entry : entries) {
       if (entry.producerId() != producerId
           || entry.sequence() != sequence
-          || entry.command() instanceof Command.Register
-          || entry.command() instanceof Command.RaiseFormat
-          || entry.command() instanceof Command.RemovedPost
-          || entry.command() instanceof Command.AddPicture add && add.removed()) {
+          || isMadeByReplicas(entry.command())) {
         throw new MalformedEntries(
             "command %d of producer %x was to come, not %d of producer %x"
                 .formatted(sequence, producerId, entry.sequence(), entry.producerId()));
@@ -123,6 +127,16 @@ public final class EntryCodec {
       EntryLimits.check(entry);
       sequence++;
     }
+  }
+
+  private static boolean isMadeByReplicas(Command command) {
+    return command instanceof Command.Register
+        || command instanceof Command.RaiseFormat
+        || command instanceof Command.RemovedPost
+        || command instanceof Command.Post post && post.editedMs() != 0
+        || command instanceof Command.EditPost edit && edit.removed()
+        || command instanceof Command.TalkMessage message && message.removed()
+        || command instanceof Command.AddPicture add && add.removed();
   }
 
   /**
@@ -264,7 +278,9 @@ public final class EntryCodec {
               message.getMarkRead().getName(),
               message.getMarkRead().getIndex(),
               message.getMarkRead().getNotificationsIndex(),
-              message.getMarkRead().getClearedIndex());
+              message.getMarkRead().getClearedIndex(),
+              message.getMarkRead().getTalk(),
+              message.getMarkRead().getTalkIndex());
       case REACT -> react(message.getReact());
       case ADD_PICTURE ->
           new Command.AddPicture(
@@ -296,6 +312,25 @@ public final class EntryCodec {
       case REMOVE_LINKS -> new Command.RemoveLinks(message.getRemoveLinks().getIndex());
       case REPORT -> report(message.getReport());
       case CLOSE_REPORT -> new Command.CloseReport(message.getCloseReport().getIndex());
+      case EDIT_POST -> edit(message.getEditPost());
+      case MESSAGE -> talkMessage(message.getMessage());
+      case REMOVE_MESSAGE ->
+          new Command.RemoveMessage(
+              message.getRemoveMessage().getAuthor(),
+              message.getRemoveMessage().getIndex(),
+              message.getRemoveMessage().getTalk(),
+              message.getRemoveMessage().getOthersList());
+      case LEAVE_TALK ->
+          new Command.LeaveTalk(
+              message.getLeaveTalk().getName(),
+              message.getLeaveTalk().getTalk(),
+              message.getLeaveTalk().getOthersList(),
+              message.getLeaveTalk().getTimeMs());
+      case SET_PUSH -> setPush(message.getSetPush());
+      case MARK_PUSHED -> new Command.MarkPushed(message.getMarkPushed().getIndex());
+      case SET_PUSH_KEY ->
+          new Command.SetPushKey(
+              message.getSetPushKey().getPrivateKey(), message.getSetPushKey().getPublicKey());
       case COMMAND_NOT_SET ->
           throw new MalformedEntries(
               "entry "
@@ -324,6 +359,42 @@ public final class EntryCodec {
         message.getTimeMs());
   }
 
+  /** A crash may have left the text erased, and its additions not yet. */
+  private static Command edit(EditPost edit) {
+    boolean removed = edit.hasRemovedText();
+    return new Command.EditPost(
+        edit.getAuthor(),
+        edit.getIndex(),
+        edit.getText(),
+        removed ? ByteString.EMPTY : edit.getMore(),
+        removed,
+        edit.getTimeMs());
+  }
+
+  private static Command talkMessage(TalkMessage message) {
+    boolean removed = message.hasRemovedText();
+    return new Command.TalkMessage(
+        message.getAuthor(),
+        message.getTalk(),
+        message.getOthersList(),
+        message.getText(),
+        removed ? ByteString.EMPTY : message.getMore(),
+        new Command.PostKey(message.getWriter(), message.getSequence()),
+        removed,
+        message.getTimeMs());
+  }
+
+  /** Converts a message to a push subscription. */
+  public static Command.SetPush setPush(SetPush message) {
+    return new Command.SetPush(
+        message.getName(),
+        message.getToken(),
+        message.getSubscription(),
+        message.getAccessToken(),
+        message.getReplaces(),
+        message.getTimeMs());
+  }
+
   /** Converts a message to a reaction. */
   public static Command.React react(React message) {
     return new Command.React(
@@ -348,7 +419,8 @@ public final class EntryCodec {
         message.getHasTime(),
         key(message),
         message.getTimeMs(),
-        message.getMore());
+        message.getMore(),
+        message.getEditedMs());
   }
 
   private static Command.PostKey key(Post message) {
@@ -372,11 +444,24 @@ public final class EntryCodec {
             .setHasTime(post.hasTime())
             .setWriter(post.key().writer())
             .setSequence(post.key().sequence())
-            .setTimeMs(post.timeMs());
+            .setTimeMs(post.timeMs())
+            .setEditedMs(post.editedMs());
     if (!post.more().isEmpty() && format >= CONVERSATION_FORMAT) {
       message.setMore(post.more());
     }
     return message.build();
+  }
+
+  /** Converts a push subscription to a message. */
+  public static SetPush message(Command.SetPush set) {
+    return SetPush.newBuilder()
+        .setName(set.name())
+        .setToken(set.token())
+        .setSubscription(set.subscription())
+        .setAccessToken(set.accessToken())
+        .setReplaces(set.replaces())
+        .setTimeMs(set.timeMs())
+        .build();
   }
 
   /** Converts a reaction to a message. */

@@ -17,6 +17,10 @@ final class EntryLimits {
   /** Longer than any bcrypt hash. */
   private static final int PASSWORD_CHARS_MAX = 100;
 
+  /** A token begins with the name of its user. */
+  private static final int TOKEN_CHARS_MAX = EntryCodec.NAME_CHARS_MAX + 100;
+
+  private static final int KEY_BYTES_MAX = 500;
   private static final int SHA256_BYTES = 32;
 
   private EntryLimits() {}
@@ -55,6 +59,27 @@ final class EntryLimits {
       checkSize("a report's copy", report.copy().size(), "bytes", Command.Report.COPY_BYTES_MAX);
       report.copied().forEach(EntryLimits::checkSizes);
       checkTold(report.told());
+    } else if (command instanceof Command.EditPost edit) {
+      check(edit.more());
+    } else if (command instanceof Command.InTalk inTalk) {
+      check(inTalk);
+    } else if (command instanceof Command.SetPush set) {
+      checkDigest("a token", set.token());
+      checkSize("a subscription", set.subscription().size(), "bytes", Command.SetPush.BYTES_MAX);
+      checkSize("a token", set.accessToken().length(), TOKEN_CHARS_MAX);
+    } else if (command instanceof Command.SetPushKey set) {
+      checkSize("a key", set.privateKey().size() + set.publicKey().size(), "bytes", KEY_BYTES_MAX);
+    }
+  }
+
+  private static void check(Command.InTalk command) {
+    List<String> people = command.users();
+    checkSize("a talk", people.size(), "people", Command.InTalk.PEOPLE_MAX);
+    if (Set.copyOf(people).size() < people.size()) {
+      throw new MalformedEntries("a command of a talk names somebody twice");
+    }
+    if (command instanceof Command.TalkMessage message) {
+      check(message.more());
     }
   }
 

@@ -6,14 +6,18 @@ import parley.proto.store.AddPicture;
 import parley.proto.store.AddToken;
 import parley.proto.store.CloseReport;
 import parley.proto.store.CreateUser;
+import parley.proto.store.EditPost;
 import parley.proto.store.Entry;
 import parley.proto.store.Follow;
+import parley.proto.store.LeaveTalk;
+import parley.proto.store.MarkPushed;
 import parley.proto.store.MarkRead;
 import parley.proto.store.Mute;
 import parley.proto.store.Post;
 import parley.proto.store.RaiseFormat;
 import parley.proto.store.Register;
 import parley.proto.store.RemoveLinks;
+import parley.proto.store.RemoveMessage;
 import parley.proto.store.RemovePicture;
 import parley.proto.store.RemovePost;
 import parley.proto.store.RemoveToken;
@@ -21,7 +25,9 @@ import parley.proto.store.RemoveUser;
 import parley.proto.store.Report;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetProfile;
+import parley.proto.store.SetPushKey;
 import parley.proto.store.SetStanding;
+import parley.proto.store.TalkMessage;
 import parley.proto.store.Unfollow;
 
 /** Writes one entry as a message, in one format of the log. Use it once. */
@@ -155,7 +161,9 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
             .setName(read.name())
             .setIndex(read.index())
             .setNotificationsIndex(read.notificationsIndex())
-            .setClearedIndex(read.clearedIndex()));
+            .setClearedIndex(read.clearedIndex())
+            .setTalk(read.talk())
+            .setTalkIndex(read.talkIndex()));
   }
 
   @Override
@@ -248,5 +256,72 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
   @Override
   public Entry.Builder of(Command.CloseReport close) {
     return message.setCloseReport(CloseReport.newBuilder().setIndex(close.index()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.EditPost edit) {
+    EditPost.Builder edited =
+        EditPost.newBuilder()
+            .setAuthor(edit.author())
+            .setIndex(edit.index())
+            .setTimeMs(edit.timeMs());
+    if (!edit.more().isEmpty()) {
+      edited.setMore(edit.more());
+    }
+    return message.setEditPost(
+        edit.removed() ? edited.setRemovedText(ByteString.EMPTY) : edited.setText(edit.text()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.TalkMessage sent) {
+    TalkMessage.Builder written =
+        TalkMessage.newBuilder()
+            .setAuthor(sent.author())
+            .setTalk(sent.talk())
+            .addAllOthers(sent.others())
+            .setWriter(sent.key().writer())
+            .setSequence(sent.key().sequence())
+            .setTimeMs(sent.timeMs());
+    if (!sent.more().isEmpty()) {
+      written.setMore(sent.more());
+    }
+    return message.setMessage(
+        sent.removed() ? written.setRemovedText(ByteString.EMPTY) : written.setText(sent.text()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.RemoveMessage remove) {
+    return message.setRemoveMessage(
+        RemoveMessage.newBuilder()
+            .setAuthor(remove.author())
+            .setIndex(remove.index())
+            .setTalk(remove.talk())
+            .addAllOthers(remove.others()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.LeaveTalk leave) {
+    return message.setLeaveTalk(
+        LeaveTalk.newBuilder()
+            .setName(leave.name())
+            .setTalk(leave.talk())
+            .addAllOthers(leave.others())
+            .setTimeMs(leave.timeMs()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.SetPush set) {
+    return message.setSetPush(EntryCodec.message(set));
+  }
+
+  @Override
+  public Entry.Builder of(Command.MarkPushed mark) {
+    return message.setMarkPushed(MarkPushed.newBuilder().setIndex(mark.index()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.SetPushKey set) {
+    return message.setSetPushKey(
+        SetPushKey.newBuilder().setPrivateKey(set.privateKey()).setPublicKey(set.publicKey()));
   }
 }

@@ -16,11 +16,12 @@ import parley.proto.store.Post;
 import parley.proto.store.Report;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetProfile;
+import parley.proto.store.SetPush;
 
 /**
  * The place of a text in an encoded batch that can be overwritten there. Such texts are those of
- * posts, profiles, password hashes, names of devices, reports, and descriptions and previews of
- * pictures.
+ * posts, edits, messages, push subscriptions, profiles, password hashes, names of devices, reports,
+ * and descriptions and previews of pictures.
  *
  * @param tagAt the offset of the last byte of the field's tag
  * @param erasedTag the tag that marks an erased text; the present one if the command has no mark
@@ -68,7 +69,8 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
 
   private static Set<Integer> textFields(int command) {
     return switch (command) {
-      case Entry.POST_FIELD_NUMBER ->
+      // These three have the same numbers for their texts.
+      case Entry.POST_FIELD_NUMBER, Entry.EDIT_POST_FIELD_NUMBER, Entry.MESSAGE_FIELD_NUMBER ->
           Set.of(
               Post.TEXT_FIELD_NUMBER,
               Post.REMOVED_TEXT_FIELD_NUMBER,
@@ -89,6 +91,8 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
       case Entry.SET_PASSWORD_FIELD_NUMBER -> Set.of(SetPassword.PASSWORD_FIELD_NUMBER);
       case Entry.ADD_TOKEN_FIELD_NUMBER -> Set.of(AddToken.DEVICE_FIELD_NUMBER);
       case Entry.REPORT_FIELD_NUMBER -> Set.of(Report.TEXT_FIELD_NUMBER, Report.COPY_FIELD_NUMBER);
+      case Entry.SET_PUSH_FIELD_NUMBER ->
+          Set.of(SetPush.SUBSCRIPTION_FIELD_NUMBER, SetPush.ACCESS_TOKEN_FIELD_NUMBER);
       default -> Set.of();
     };
   }

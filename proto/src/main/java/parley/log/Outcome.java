@@ -12,11 +12,11 @@ public enum Outcome {
   INVALID_USER,
   /** Follow, Mute, Block, SetStanding: it was so before. */
   ALREADY_FOLLOWING,
-  /** Unfollow, and the end of a mute or block: there is none. */
+  /** Unfollow, and the end of a mute, a block or a push subscription: there is none. */
   NOT_FOLLOWING,
   /**
    * Post with a key: the writer's post with this sequence, or a later one, has taken effect.
-   * AddLinks: one of the links exists.
+   * AddLinks: one of the links exists. SetPushKey: there is a key.
    */
   ALREADY_POSTED,
   /**
@@ -24,7 +24,10 @@ public enum Outcome {
    * SetCommunity: there are newer settings than those that it replaces.
    */
   OUT_OF_SEQUENCE,
-  /** All commands that name an index: there is nothing at this index, or no longer. */
+  /**
+   * All commands that name an index: there is nothing at this index, or no longer. TalkMessage,
+   * LeaveTalk: the talk has other people than the command names.
+   */
   NO_SUCH_POST,
   /** CreateUser, RemoveUser: a user of this name was deleted. */
   USER_REMOVED,
@@ -35,12 +38,13 @@ public enum Outcome {
   NOT_PROVEN,
   /** CreateUser: the name of another user differs only in case. */
   NAME_TOO_SIMILAR,
-  /** RemoveToken: there is no such token. */
+  /** RemoveToken, SetPush: there is no such token, or it has a newer subscription. */
   NO_SUCH_TOKEN,
   /** CreateUser, SetPassword: the command needs a link that works, and has none. */
   NOT_INVITED,
   /**
-   * CreateUser, AddLinks, Report: too many users wait, links work, or reports of the user are open.
+   * CreateUser, AddLinks, Report, TalkMessage: too many users wait, links work, seats are taken, or
+   * reports of the user are open.
    */
   TOO_MANY;
 

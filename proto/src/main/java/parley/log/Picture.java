@@ -70,6 +70,12 @@ public record Picture(
     if (command instanceof Command.Post post) {
       return More.decode(post.more()).pictures();
     }
+    if (command instanceof Command.EditPost edit) {
+      return More.decode(edit.more()).pictures();
+    }
+    if (command instanceof Command.TalkMessage message) {
+      return More.decode(message.more()).pictures();
+    }
     if (command instanceof Command.Report report) {
       return report.copied().stream().flatMap(post -> shownBy(post).stream()).toList();
     }

@@ -23,15 +23,20 @@ public final class PostingKeys {
    *
    * @param ids returns the id of a user, also of a deleted one; -1 for any other name
    */
-  public static long[] of(Entry entry, ToIntFunction<String> ids) {
-    long[] keys = of(entry.command(), ids);
+  public static long[] of(long index, Entry entry, ToIntFunction<String> ids) {
+    long[] keys =
+        entry.command() instanceof Command.InTalk inTalk
+            ? ofTalk(index, inTalk, ids)
+            : of(entry.command(), ids);
     if (entry.deed().isNone()) {
       return keys;
     }
     LongStream ofDeed =
         LongStream.concat(
             LongStream.of(PostingKind.DEEDS.key(PostingKind.EVERYBODY)),
-            notices(moderated(entry), ids));
+            entry.isAnnouncement()
+                ? LongStream.of(PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY))
+                : notices(moderated(entry), ids));
     return LongStream.concat(Arrays.stream(keys), ofDeed).toArray();
   }
 
@@ -53,6 +58,18 @@ public final class PostingKeys {
       };
     }
     return LongStream.concat(picturesOf(command), noticesOf(command, ids)).distinct().toArray();
+  }
+
+  /** No list that others read has a message: none of tags, replies or notifications. */
+  private static long[] ofTalk(long index, Command.InTalk command, ToIntFunction<String> ids) {
+    LongStream talk = LongStream.of(PostingKind.TALK.key(command.talkAt(index)));
+    if (command instanceof Command.TalkMessage message) {
+      LongStream sent = LongStream.of(PostingKind.SENT.key(ids.applyAsInt(message.author())));
+      return LongStream.concat(LongStream.concat(talk, sent), picturesOf(message))
+          .distinct()
+          .toArray();
+    }
+    return command instanceof Command.LeaveTalk ? talk.toArray() : NONE;
   }
 
   private static LongStream picturesOf(Command command) {

@@ -43,13 +43,20 @@ public enum PostingKind {
   /** The listed posts with a hashtag. The id is a hash of {@link TextLinks#tag}. */
   TAG,
   /**
-   * The uploads of a file, and the posts, profiles and reports that show it. See {@link #picture}.
+   * The uploads of a file, and the posts, messages, profiles and reports that show it. See {@link
+   * #picture}.
    */
   PICTURE,
   /** The uploads of a user, or, under {@link #EVERYBODY}, of all users. */
   UPLOADS,
   /** Under {@link #EVERYBODY}: all entries with a {@link Deed}. */
-  DEEDS;
+  DEEDS,
+  /** Under {@link #EVERYBODY}: the posts that administrators have sent to everybody. */
+  ANNOUNCEMENTS,
+  /** The messages of the talk that begins at an index, and who has left it. */
+  TALK,
+  /** The messages of a user. */
+  SENT;
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;
@@ -102,9 +109,12 @@ public enum PostingKind {
 
   /**
    * Returns an index that is lower than all indexes in a list. Reactions to a post and replies have
-   * higher indexes than the post. 0 for lists that are not about one post.
+   * higher indexes than the post. 0 for lists that are not about one post or talk.
    */
   public static long behind(long key) {
+    if (TALK.has(key)) {
+      return Math.max(0, (key & (1L << ID_BITS) - 1) - 1);
+    }
     boolean isOfPost =
         REPLIES.has(key)
             || LIKES.has(key)

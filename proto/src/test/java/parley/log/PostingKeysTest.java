@@ -15,7 +15,7 @@ class PostingKeysTest {
   private static final List<String> USERS = List.of("alice", "bob", "carol");
 
   private static long[] of(Command command) {
-    return PostingKeys.of(new Entry(1, 1, command), USERS::indexOf);
+    return PostingKeys.of(99, new Entry(1, 1, command), USERS::indexOf);
   }
 
   private static Command.Post post(String author, String text, More more) {
@@ -108,7 +108,7 @@ class PostingKeysTest {
   }
 
   private static long[] byAlice(Command command) {
-    return PostingKeys.of(new Entry(1, 1, true, new Deed("alice", 2), command), USERS::indexOf);
+    return PostingKeys.of(99, new Entry(1, 1, true, new Deed("alice", 2), command), USERS::indexOf);
   }
 
   @Test

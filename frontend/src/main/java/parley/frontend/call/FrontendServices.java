@@ -62,6 +62,8 @@ public record FrontendServices(
           case EntryCodec.PICTURE_FORMAT -> "you can post, but without pictures";
           case EntryCodec.COMMUNITY_FORMAT ->
               "everybody can read and join, and there are no administrators, blocks or reports";
+          case EntryCodec.TALK_FORMAT ->
+              "you can post, but not edit, announce or send messages, and phones stay silent";
           default ->
               "posts can't be unlisted, pictures can't be hidden, and mutes can't have an end";
         };

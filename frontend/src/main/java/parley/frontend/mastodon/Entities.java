@@ -479,7 +479,7 @@ record Entities(String origin, Map<String, User> users) {
   /** Returns Mastodon's name for a kind of notifications. */
   static String type(Notification.Kind kind) {
     return switch (kind) {
-      case REPLY, MENTION -> "mention";
+      case REPLY, MENTION, MESSAGE -> "mention";
       case LIKED -> "favourite";
       case BOOSTED -> "reblog";
       case FOLLOWED -> "follow";

@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -20,6 +21,7 @@ import parley.proto.store.IndexedEntry;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
+import parley.proto.store.Talk;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.Visibility;
 
@@ -87,6 +89,9 @@ final class LookupQuery {
     long[] counted = request.getCountedKeysList().stream().mapToLong(key -> key).toArray();
     Arrays.stream(reads.lengths(counted, request.getUpToIndex())).forEach(reply::addLengths);
     addSingleCommands();
+    if (request.getWithMessages() && request.hasTalks()) {
+      addTalks(reply);
+    }
     if (request.getWithCommands() || request.getWithPosts()) {
       SortedSet<Long> posts = add(listed, false, LookupQuery::post);
       if (request.getWithPosts()) {
@@ -97,6 +102,18 @@ final class LookupQuery {
         .addAllCommands(commands.values())
         .setCutBehind(cutAt == Long.MAX_VALUE ? 0 : cutAt - 1)
         .build();
+  }
+
+  private void addTalks(LookupReply.Builder reply) {
+    TalksQuery query = new TalksQuery(request, reads, visibility);
+    List<Talk> talks = query.talks();
+    reply.addAllTalks(talks).setUnreadTalks(query.unread());
+    if (request.getWithCommands()) {
+      add(
+          talks.stream().map(query::position).collect(Collectors.toCollection(TreeSet::new)),
+          true,
+          command -> 0);
+    }
   }
 
   // ------------------------------------------------------------------ lists
@@ -186,13 +203,23 @@ final class LookupQuery {
         Entry entry = found.entry();
         leadTo.add(next.applyAsLong(entry.command()));
         if (found.index() < cutAt
-            && (evenMuted ? visibility.mayRead(entry) : visibility.shows(entry))) {
+            && isAskedFor(entry)
+            && (evenMuted
+                ? visibility.mayRead(found.index(), entry)
+                : visibility.shows(found.index(), entry))) {
           add(found);
         }
       }
     }
     leadTo.remove(0L);
     return leadTo;
+  }
+
+  /** A question for posts never brings a message, whichever index it names. */
+  private boolean isAskedFor(Entry entry) {
+    return request.getWithMessages()
+        || !(entry.command() instanceof Command.InTalk)
+        || entry.isAdministration();
   }
 
   private void add(TimelineReads.IndexedEntry found) {

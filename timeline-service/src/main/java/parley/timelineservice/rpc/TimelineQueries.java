@@ -8,6 +8,8 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import parley.log.Deed;
+import parley.log.EntryCodec;
 import parley.log.LinkDigest;
 import parley.log.Standing;
 import parley.log.WordMatcher;
@@ -28,6 +30,7 @@ import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
 import parley.timelineservice.state.Community;
 import parley.timelineservice.state.Mutes;
+import parley.timelineservice.state.Phones;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.Visibility;
@@ -134,6 +137,14 @@ final class TimelineQueries {
           among.and(
               admit(request.getCaller(), request.getBlockedBy(), request.getNowMs())::isBlocked);
     }
+    if (request.getWithPush()) {
+      SocialGraph graph = reads.graph();
+      among =
+          among.and(
+              id ->
+                  visibility.isOwn(graph.name(id))
+                      && graph.community().phones().has(graph.name(id)));
+    }
     return among;
   }
 
@@ -188,13 +199,25 @@ final class TimelineQueries {
     requireApplied(request.getAppliedIndex());
     int user = reads.graph().id(request.getName());
     Community.Status status = reads.graph().community().status(request.getName());
-    return user == SocialGraph.UNKNOWN
-        ? AccountReply.newBuilder().setUnknownUser(true).build()
-        : StoreCodec.toProto(reads.graph().account(user))
-            .setUser(user)
-            .setStanding(status.standing().message())
-            .setRule(status.rule())
-            .build();
+    if (user == SocialGraph.UNKNOWN) {
+      return AccountReply.newBuilder().setUnknownUser(true).build();
+    }
+    AccountReply.Builder reply = StoreCodec.toProto(reads.graph().account(user));
+    if (request.getWithPush()) {
+      Phones phones = reads.graph().community().phones();
+      for (AccountReply.Token.Builder token : reply.getTokensBuilderList()) {
+        phones
+            .of(request.getName(), token.getDigest())
+            .ifPresent(
+                push ->
+                    token.setPush(EntryCodec.message(push.command())).setPushIndex(push.index()));
+      }
+    }
+    return reply
+        .setUser(user)
+        .setStanding(status.standing().message())
+        .setRule(status.rule())
+        .build();
   }
 
   FolloweesReply followees(FolloweesRequest request) {
@@ -251,6 +274,12 @@ final class TimelineQueries {
         .ofLink(new LinkDigest(request.getLink()), request.getNowMs())
         .map(StoreCodec::toProto)
         .ifPresent(reply::setOfLink);
+    Phones phones = community.phones();
+    phones.key().ifPresent(key -> reply.getPushKeyBuilder().setPublicKey(key.publicKey()));
+    if (Deed.isHost(request.getCaller())) {
+      phones.key().ifPresent(key -> reply.getPushKeyBuilder().setPrivateKey(key.privateKey()));
+      reply.setPushedIndex(phones.pushedIndex());
+    }
     if (visibility.admits()) {
       community.users(Standing.ADMINISTRATOR).stream()
           .map(graph::id)

@@ -1,5 +1,6 @@
 package parley.timelineservice.state;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -58,6 +59,10 @@ public record Account(
 
   public boolean hasPassword() {
     return !password.isEmpty();
+  }
+
+  boolean hasToken(ByteString digest) {
+    return tokens.stream().anyMatch(given -> given.token().digest().equals(digest));
   }
 
   Account withProfile(Command.Profile told, long index) {

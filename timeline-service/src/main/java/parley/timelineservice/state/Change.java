@@ -1,5 +1,6 @@
 package parley.timelineservice.state;
 
+import parley.log.Command;
 import parley.log.Entry;
 import parley.log.Outcome;
 
@@ -29,6 +30,12 @@ public sealed interface Change {
     void on(CameIntoForce came) throws E;
 
     void on(ForceEnded ended) throws E;
+
+    void on(SeatStands seat) throws E;
+
+    void on(SeatEnded seat) throws E;
+
+    void on(PostEdited edited) throws E;
 
     void on(TextRemoved text) throws E;
 
@@ -128,9 +135,36 @@ public sealed interface Change {
     }
   }
 
+  /** The user has a seat in a talk, and has read it up to this index. */
+  record SeatStands(int user, long talk, long readIndex) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
+
+  /** The user has left a talk for ever. */
+  record SeatEnded(int user, long talk) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
+
   /**
-   * The text of the command at this index is removed for ever. It belonged to a post, a reaction, a
-   * report or an account.
+   * A post has the text of the edit at this index. Only storage acts on it, so the state needs no
+   * memory for edits.
+   */
+  record PostEdited(long index, Command.EditPost edit) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
+
+  /**
+   * The text of the command at this index is removed for ever. It belonged to a post, a message, a
+   * reaction, a push subscription, a report or an account.
    */
   record TextRemoved(long index) implements Change {
     @Override

@@ -1,5 +1,6 @@
 package parley.timelineservice.state;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -166,7 +167,72 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.MarkRead read) {
     int user = graph.id(read.name());
-    return account(user, graph.account(user).after(read, index));
+    long before = graph.talks().readIndex(user, read.talk());
+    long after = Math.min(read.talkIndex(), index);
+    boolean movesSeat = before != Talks.NO_SEAT && after > before;
+    return join(
+        account(user, graph.account(user).after(read, index)),
+        movesSeat ? List.of(new Change.SeatStands(user, read.talk(), after)) : List.of());
+  }
+
+  /**
+   * An edit without its text comes from a copied log, in which a later command has removed that
+   * text.
+   */
+  @Override
+  public List<Change> of(Command.EditPost edit) {
+    return edit.removed() ? List.of() : List.of(new Change.PostEdited(index, edit));
+  }
+
+  /** The author has read the talk up to the own message. */
+  @Override
+  public List<Change> of(Command.TalkMessage message) {
+    List<Change> changes = new ArrayList<>();
+    changes.add(new Change.SeatStands(graph.id(message.author()), message.talkAt(index), index));
+    if (message.talk() == 0) {
+      message
+          .others()
+          .forEach(other -> changes.add(new Change.SeatStands(graph.id(other), index, 0)));
+    }
+    return changes;
+  }
+
+  @Override
+  public List<Change> of(Command.RemoveMessage remove) {
+    return withPictures(remove.index());
+  }
+
+  @Override
+  public List<Change> of(Command.LeaveTalk leave) {
+    return List.of(new Change.SeatEnded(graph.id(leave.name()), leave.talk()));
+  }
+
+  @Override
+  public List<Change> of(Command.SetPush set) {
+    return join(
+        set.isEnd() ? List.of() : List.of(inForce()), unsubscribed(set.name(), set.token()));
+  }
+
+  /** Returns the end of a token's subscription, if it has one. The log loses its texts. */
+  private List<Change> unsubscribed(String user, ByteString token) {
+    return community
+        .phones()
+        .of(user, token)
+        .map(push -> join(ended(push.index()), List.of(new Change.TextRemoved(push.index()))))
+        .orElse(List.of());
+  }
+
+  @Override
+  public List<Change> of(Command.MarkPushed mark) {
+    Phones phones = community.phones();
+    return mark.index() > phones.pushedIndex()
+        ? join(List.of(inForce()), ended(phones.markIndex()))
+        : List.of();
+  }
+
+  @Override
+  public List<Change> of(Command.SetPushKey set) {
+    return List.of(inForce());
   }
 
   @Override
@@ -271,6 +337,11 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     if (needless.contains(before.profileIndex())) {
       changes.add(new Change.PicturesHidden(before.profileIndex()));
     }
+    before.tokens().stream()
+        .map(given -> given.token().digest())
+        .distinct()
+        .filter(token -> !after.hasToken(token))
+        .forEach(token -> changes.addAll(unsubscribed(graph.name(user), token)));
     return changes;
   }
 

@@ -1,5 +1,6 @@
 package parley.timelineservice.state;
 
+import java.util.List;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Entry;
@@ -15,6 +16,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   static final int WAITING_MAX = 1_000;
   static final int LINKS_MAX = 10_000;
   static final int REPORTS_EACH_MAX = 20;
+  static final int SEATS_EACH_MAX = 10_000;
 
   private final SocialGraph graph;
   private final Community community;
@@ -112,10 +114,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.Follow follow) {
-    boolean isBlocked =
-        community.blocksSince(follow.follower(), follow.followee()) != 0
-            || community.blocksSince(follow.followee(), follow.follower()) != 0;
-    return isBlocked
+    return community.parts(follow.follower(), follow.followee())
         ? Outcome.INVALID_USER
         : follows(follow.follower(), follow.followee(), false, Outcome.ALREADY_FOLLOWING);
   }
@@ -187,10 +186,10 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   }
 
   /**
-   * Returns whether the post, reaction or picture at this index can be removed. The frontend has
-   * read the command, and knows what it is and whose. The state checks the rest: it was applied in
-   * an earlier slot, it was not removed since, and neither an account nor the community needs it.
-   * Storage fails, on all replicas, if an index is removed twice.
+   * Returns whether the post, message, reaction or picture at this index can be removed. The
+   * frontend has read the command, and knows what it is and whose. The state checks the rest: it
+   * was applied in an earlier slot, it was not removed since, and neither an account nor the
+   * community needs it. Storage fails, on all replicas, if an index is removed twice.
    */
   private boolean isThere(long index) {
     return index >= 1
@@ -279,8 +278,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
    */
   @Override
   public Outcome of(Command.SetStanding set) {
-    boolean isSomebody =
-        set.standing() == Standing.MEMBER || graph.account(graph.id(set.name())).hasPassword();
+    boolean isSomebody = set.standing() == Standing.MEMBER || hasPassword(set.name());
     if (!isUser(set.name())
         || !isSomebody
         || set.name().equals(entry.deed().by())
@@ -310,6 +308,101 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   @Override
   public Outcome of(Command.RemoveLinks remove) {
     return community.invitations().has(remove.index()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
+  }
+
+  @Override
+  public Outcome of(Command.EditPost edit) {
+    return ofUser(edit.author(), isThere(edit.index()), Outcome.NO_SUCH_POST);
+  }
+
+  /**
+   * Judges the key first, so that a repeated message gets the same answer after people have left.
+   */
+  @Override
+  public Outcome of(Command.TalkMessage message) {
+    Outcome byKey = posted(message.author(), message.key());
+    if (byKey != Outcome.DONE) {
+      return byKey;
+    }
+    if (message.talk() == 0) {
+      return beginning(message.author(), message.others());
+    }
+    if (!namesAllSeats(message)) {
+      return Outcome.NO_SUCH_POST;
+    }
+    List<String> others = message.others();
+    boolean isUnheard =
+        others.isEmpty() || others.size() == 1 && community.parts(message.author(), others.get(0));
+    return isUnheard ? Outcome.INVALID_USER : Outcome.DONE;
+  }
+
+  /** Only the author's own seats count. Otherwise others could fill those of a user. */
+  private Outcome beginning(String author, List<String> others) {
+    if (others.isEmpty()
+        || others.stream()
+            .anyMatch(other -> !areTwo(author, other) || community.parts(author, other))) {
+      return Outcome.INVALID_USER;
+    }
+    if (!hasPassword(author) || !others.stream().allMatch(this::hasPassword)) {
+      return Outcome.NOT_PROVEN;
+    }
+    return graph.talks().seatsOf(graph.id(author)) < SEATS_EACH_MAX
+        ? Outcome.DONE
+        : Outcome.TOO_MANY;
+  }
+
+  private boolean hasPassword(String user) {
+    return graph.account(graph.id(user)).hasPassword();
+  }
+
+  /**
+   * Returns whether the users of a command are exactly those with a seat. Frontends deliver it to
+   * them.
+   */
+  private boolean namesAllSeats(Command.InTalk command) {
+    int user = graph.id(command.user());
+    return graph.talks().hasSeat(user, command.talk())
+        && graph
+            .talks()
+            .others(user, command.talk())
+            .equals(command.others().stream().map(graph::id).sorted().toList());
+  }
+
+  @Override
+  public Outcome of(Command.RemoveMessage remove) {
+    if (remove.others().stream().anyMatch(other -> graph.idEver(other) == SocialGraph.UNKNOWN)) {
+      return Outcome.INVALID_USER;
+    }
+    return ofUser(remove.author(), isThere(remove.index()), Outcome.NO_SUCH_POST);
+  }
+
+  @Override
+  public Outcome of(Command.LeaveTalk leave) {
+    return ofUser(leave.name(), namesAllSeats(leave), Outcome.NO_SUCH_POST);
+  }
+
+  @Override
+  public Outcome of(Command.SetPush set) {
+    if (!isUser(set.name())) {
+      return Outcome.INVALID_USER;
+    }
+    long present =
+        community.phones().of(set.name(), set.token()).map(Phones.InForce::index).orElse(0L);
+    if (!graph.account(graph.id(set.name())).hasToken(set.token())
+        || set.replaces() != 0 && set.replaces() != present) {
+      return Outcome.NO_SUCH_TOKEN;
+    }
+    return set.isEnd() && present == 0 ? Outcome.NOT_FOLLOWING : Outcome.DONE;
+  }
+
+  @Override
+  public Outcome of(Command.MarkPushed mark) {
+    return Outcome.DONE;
+  }
+
+  @Override
+  public Outcome of(Command.SetPushKey set) {
+    return community.phones().key().isEmpty() ? Outcome.DONE : Outcome.ALREADY_POSTED;
   }
 
   private Outcome ofUser(String name, boolean isPossible, Outcome otherwise) {

@@ -13,10 +13,10 @@ import parley.log.Entry;
 import parley.log.Standing;
 
 /**
- * The settings of the community, standings, blocks, invitations and open reports. All of it follows
- * from the entries that are <em>in force</em>: the last {@code SetCommunity}, each block that has
- * not ended, and so on. So storage keeps only their indexes, and a start reads these entries again,
- * in order.
+ * The settings of the community, standings, blocks, invitations, open reports and phones. All of it
+ * follows from the entries that are <em>in force</em>: the last {@code SetCommunity}, each block
+ * that has not ended, and so on. So storage keeps only their indexes, and a start reads these
+ * entries again, in order.
  *
  * <p>The replica's loop changes it, and any thread may read it meanwhile. A new entry comes into
  * force before the one that it replaces ends. So no reader sees a closed community open in between.
@@ -26,6 +26,7 @@ public final class Community {
   // Approximate sizes in a JVM with compressed pointers.
   private static final int ENTRY_BYTES = 300;
   private static final int LINK_BYTES = 150;
+  private static final int SUBSCRIPTION_BYTES = 200;
 
   /**
    * The settings in force.
@@ -59,6 +60,7 @@ public final class Community {
   private final Map<String, Map<String, Long>> blockers = new LinkedHashMap<>();
 
   private final Invitations invitations = new Invitations();
+  private final Phones phones = new Phones();
   private final NavigableMap<Long, Report> reports = new TreeMap<>();
   private volatile Settings settings = new Settings(CommunitySettings.OPEN, 0);
   private long bytes;
@@ -84,6 +86,10 @@ public final class Community {
 
   public Invitations invitations() {
     return invitations;
+  }
+
+  public Phones phones() {
+    return phones;
   }
 
   /** Returns the status of a user. A name that no user has counts as a plain member. */
@@ -112,6 +118,11 @@ public final class Community {
   /** Returns the users who block a user. */
   public synchronized List<String> blockersOf(String user) {
     return List.copyOf(blockers.getOrDefault(user, Map.of()).keySet());
+  }
+
+  /** Returns whether one of two users blocks the other. */
+  boolean parts(String user, String other) {
+    return blocksSince(user, other) != 0 || blocksSince(other, user) != 0;
   }
 
   /** Returns the index at which a block began; 0 if there is none. */
@@ -167,11 +178,18 @@ public final class Community {
 
   synchronized void make(Change.CameIntoForce came) {
     Entry entry = came.entry();
-    int links = entry.command() instanceof Command.AddLinks add ? add.digests().size() : 0;
-    InForce added = new InForce(ENTRY_BYTES + links * LINK_BYTES, begin(came.index(), entry));
+    InForce added =
+        new InForce(ENTRY_BYTES + contentBytes(entry.command()), begin(came.index(), entry));
     inForce.put(came.index(), added);
     bytes += added.bytes();
     checksum.addInForce(came.index());
+  }
+
+  private static int contentBytes(Command command) {
+    if (command instanceof Command.SetPush set) {
+      return SUBSCRIPTION_BYTES + set.subscription().size() + set.accessToken().length();
+    }
+    return command instanceof Command.AddLinks add ? add.digests().size() * LINK_BYTES : 0;
   }
 
   synchronized void make(Change.ForceEnded ended) {
@@ -204,6 +222,15 @@ public final class Community {
     } else if (command instanceof Command.Report report) {
       reports.put(index, new Report(report.name(), report.about()));
       return () -> reports.remove(index);
+    } else if (command instanceof Command.SetPush set) {
+      phones.add(index, set);
+      return () -> phones.remove(index, set);
+    } else if (command instanceof Command.SetPushKey set) {
+      phones.set(index, set);
+      return () -> {};
+    } else if (command instanceof Command.MarkPushed mark) {
+      phones.set(index, mark);
+      return () -> {};
     }
     throw new IllegalArgumentException(
         "the command at index %d cannot be in force".formatted(index));

@@ -92,9 +92,11 @@ final class EntryHash implements Command.Cases<Long> {
   @Override
   public Long of(Command.MarkRead read) {
     long timelineRead = of(17, read.name(), read.index());
-    return read.notificationsIndex() == 0 && read.clearedIndex() == 0
-        ? timelineRead
-        : hash(timelineRead, read.notificationsIndex(), read.clearedIndex(), 0);
+    long allRead =
+        read.notificationsIndex() == 0 && read.clearedIndex() == 0
+            ? timelineRead
+            : hash(timelineRead, read.notificationsIndex(), read.clearedIndex(), 0);
+    return read.talk() == 0 ? allRead : hash(allRead, read.talk(), read.talkIndex(), 0);
   }
 
   @Override
@@ -152,6 +154,45 @@ final class EntryHash implements Command.Cases<Long> {
   @Override
   public Long of(Command.CloseReport close) {
     return of(31, "", close.index());
+  }
+
+  @Override
+  public Long of(Command.EditPost edit) {
+    return of(32, edit.author(), edit.index());
+  }
+
+  @Override
+  public Long of(Command.TalkMessage message) {
+    return hash(
+        of(33, message.author(), message.talk()),
+        hash(String.join(" ", message.others())),
+        message.key().writer(),
+        message.key().sequence());
+  }
+
+  @Override
+  public Long of(Command.RemoveMessage remove) {
+    return of(34, remove.author(), remove.index());
+  }
+
+  @Override
+  public Long of(Command.LeaveTalk leave) {
+    return of(35, leave.name(), leave.talk());
+  }
+
+  @Override
+  public Long of(Command.SetPush set) {
+    return of(set.isEnd() ? 37 : 36, set.name(), set.replaces());
+  }
+
+  @Override
+  public Long of(Command.MarkPushed mark) {
+    return of(38, "", mark.index());
+  }
+
+  @Override
+  public Long of(Command.SetPushKey set) {
+    return of(39, "", 0);
   }
 
   @Override

@@ -22,6 +22,7 @@ public final class LastingCommands {
    */
   public boolean has(long index, Command command) {
     if (command instanceof Command.RemovedPost
+        || command instanceof Command.TalkMessage message && message.removed()
         || removals.hasText(index)
         || !isUser(command.user())) {
       return false;

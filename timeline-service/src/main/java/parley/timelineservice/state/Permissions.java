@@ -27,6 +27,10 @@ final class Permissions {
     if (Deed.isNeededFor(command)) {
       return false;
     }
+    // Frontends send these two for no user.
+    if (command instanceof Command.MarkPushed || command instanceof Command.SetPushKey) {
+      return true;
+    }
     // A link is the proof of these two, and their outcomes judge it.
     if (command instanceof Command.CreateUser
         || command instanceof Command.SetPassword set && set.hasLink()) {
@@ -35,9 +39,16 @@ final class Permissions {
     String user = command.user();
     boolean isAnybodys =
         !entry.authenticated()
+            && !isPrivate(command)
             && !community.isClosed()
             && !graph.account(graph.id(user)).hasPassword();
     return (entry.authenticated() || isAnybodys) && fits(community.standing(user), command);
+  }
+
+  /** Not even a user without a password lets anybody act in a talk. */
+  private static boolean isPrivate(Command command) {
+    return command instanceof Command.InTalk
+        || command instanceof Command.MarkRead read && read.talk() != 0;
   }
 
   private static boolean fits(Standing standing, Command command) {
@@ -55,10 +66,7 @@ final class Permissions {
   private boolean allowDeed(Entry entry) {
     String by = entry.deed().by();
     Command command = entry.command();
-    boolean isAnnouncement =
-        (command instanceof Command.Post || command instanceof Command.RemovedPost)
-            && command.user().equals(by);
-    if (!entry.authenticated() || !Deed.isPossibleFor(command) && !isAnnouncement) {
+    if (!entry.authenticated() || !Deed.isPossibleFor(command) && !entry.isAnnouncement()) {
       return false;
     }
     return Deed.isHost(by) || isAdministrator(by) && !needsHost(command);

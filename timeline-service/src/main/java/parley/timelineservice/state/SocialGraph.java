@@ -60,6 +60,7 @@ public final class SocialGraph {
   private final StateChecksum checksum;
   private final Removals removals;
   private final Community community;
+  private final Talks talks;
   private long bytes;
   private long posts;
 
@@ -70,6 +71,7 @@ public final class SocialGraph {
     this.checksum = checksum;
     this.removals = removals;
     community = new Community(checksum);
+    talks = new Talks(checksum);
   }
 
   private static final class Member {
@@ -141,6 +143,11 @@ public final class SocialGraph {
   /** Returns the community that the users form. */
   public Community community() {
     return community;
+  }
+
+  /** Returns the talks between the users. */
+  public Talks talks() {
+    return talks;
   }
 
   /** Returns the user's id, or {@link #UNKNOWN} if there is no such user, or no longer. */
@@ -227,9 +234,9 @@ public final class SocialGraph {
     return Math.max(0, users.get(id).posts);
   }
 
-  /** Returns about how much memory the graph and the community take. */
+  /** Returns about how much memory the graph, the community and the talks take. */
   public synchronized long bytes() {
-    return bytes + community.bytes();
+    return bytes + community.bytes() + talks.bytes();
   }
 
   /** Returns the index at which a follow began; 0 if there is none. */
@@ -316,7 +323,8 @@ public final class SocialGraph {
   }
 
   /**
-   * Returns the changes that end all follows and mutes by a user and of a user. Looks at all users.
+   * Returns the changes that end the seats of a user, and all follows and mutes by it and of it.
+   * Looks at all users.
    */
   synchronized List<Change> partings(int id) {
     List<Change> partings = new ArrayList<>();
@@ -336,6 +344,7 @@ public final class SocialGraph {
     for (int other : user.mutes.ids()) {
       partings.add(new Change.Unmuted(id, other));
     }
+    talks.of(id).forEach(talk -> partings.add(new Change.SeatEnded(id, talk)));
     return partings;
   }
 

@@ -64,6 +64,9 @@ final class StateChecksum {
     if (element instanceof Change.Muted mute) {
       return hash(15, mute.user(), mute.other(), mute.untilMs());
     }
+    if (element instanceof Change.SeatStands seat) {
+      return hash(17, seat.user(), seat.talk(), seat.readIndex());
+    }
     if (element instanceof Change.TextRemoved text) {
       return hash(11, text.index(), 0, 0);
     }

@@ -56,8 +56,8 @@ public final class StateMachine {
 
   /**
    * Restores one stored change. All of them come before any further slot, in this order: users by
-   * id; their accounts, then their follows and mutes; entries in force by index; current producers,
-   * then their outcomes; writers and reactions by index.
+   * id; their accounts, then their follows, mutes and seats; entries in force by index; current
+   * producers, then their outcomes; writers and reactions by index.
    */
   public void restore(Change stored) {
     stored.passTo(maker);
@@ -167,10 +167,12 @@ public final class StateMachine {
         graph.addPosts(graph.id(remove.author()), -1);
       } else if (command instanceof Command.React react && !react.isEnd()) {
         reactions.take(graph.id(react.name()), react.key(), slot.nextIndex());
+      } else if (command instanceof Command.TalkMessage message && message.key().writer() != 0) {
+        writers.take(graph.id(message.author()), message.key(), slot.nextIndex());
       }
     }
     digest = Hash64.mix(digest ^ EntryHash.hashOf(entry));
-    slot.effective(PostingKeys.of(entry, graph::idEver));
+    slot.effective(PostingKeys.of(slot.nextIndex(), entry, graph::idEver));
   }
 
   private void takePost(String author, Command.PostKey key, long index) {
@@ -297,6 +299,21 @@ public final class StateMachine {
     @Override
     public void on(Change.ForceEnded ended) {
       graph.community().make(ended);
+    }
+
+    @Override
+    public void on(Change.SeatStands seat) {
+      graph.talks().make(seat);
+    }
+
+    @Override
+    public void on(Change.SeatEnded seat) {
+      graph.talks().make(seat);
+    }
+
+    @Override
+    public void on(Change.PostEdited edited) {
+      // Only storage keeps texts.
     }
 
     @Override

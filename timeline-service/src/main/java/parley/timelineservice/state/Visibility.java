@@ -122,16 +122,25 @@ public final class Visibility {
   }
 
   /** Returns whether the caller may read what this user, or a removed one, has done. */
-  private boolean mayRead(String user) {
+  public boolean mayRead(String user) {
     return !blocked.contains(user) && !blockers.contains(user);
   }
 
   /**
    * Returns whether the caller may read an entry. The acting user decides, and for another user's
-   * reaction also the author of the post.
+   * reaction also the author of the post. A command of a talk needs a seat of the caller.
    */
-  public boolean mayRead(Entry entry) {
+  public boolean mayRead(long index, Entry entry) {
     Command command = entry.command();
+    if (command instanceof Command.EditPost || command instanceof Command.SetPush) {
+      // Readers find the new text at the post's own index, and a subscription in the account.
+      return false;
+    }
+    if (command instanceof Command.InTalk inTalk && !entry.isAdministration()) {
+      return Deed.isHost(caller)
+          || graph.talks().hasSeat(graph.id(caller), inTalk.talkAt(index))
+              && mayRead(command.user());
+    }
     if (command instanceof Command.Report report && report.about().equals(caller)) {
       // Not even an administrator learns who has reported them.
       return false;
@@ -165,8 +174,8 @@ public final class Visibility {
   }
 
   /** Returns whether the caller may read an entry, and the viewer has not muted its user. */
-  public boolean shows(Entry entry) {
-    return mayRead(entry)
+  public boolean shows(long index, Entry entry) {
+    return mayRead(index, entry)
         && (isWhole()
             || isForAdministrators(entry)
             || !isMuted(graph.idEver(entry.command().user())));

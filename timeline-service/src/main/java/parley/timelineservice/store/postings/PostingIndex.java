@@ -383,12 +383,12 @@ public final class PostingIndex implements AutoCloseable {
   private MemoryPostings read(long firstIndex, long lastIndex) {
     MemoryPostings postings = new MemoryPostings(firstIndex);
     while (postings.lastIndex() < lastIndex) {
-      postings.add(
-          commands
-              .from(postings.lastIndex() + 1)
-              .limit(lastIndex - postings.lastIndex())
-              .map(entry -> PostingKeys.of(entry, timeline.graph()::idEver))
-              .toList());
+      long first = postings.lastIndex() + 1;
+      List<long[]> keys = new ArrayList<>();
+      for (Entry entry : commands.from(first).limit(lastIndex - postings.lastIndex()).toList()) {
+        keys.add(PostingKeys.of(first + keys.size(), entry, timeline.graph()::idEver));
+      }
+      postings.add(keys);
     }
     return postings;
   }

@@ -106,6 +106,11 @@ final class Schema {
     """
     CREATE TABLE IF NOT EXISTS community(idx BIGINT PRIMARY KEY)
     """,
+    // Who has a seat in each talk, and has read it up to which index.
+    """
+    CREATE TABLE IF NOT EXISTS seats(id INT, talk BIGINT, read_idx BIGINT NOT NULL,
+      PRIMARY KEY(id, talk))
+    """,
     // Belongs to table accounts.
     """
     CREATE TABLE IF NOT EXISTS notifications(id INT PRIMARY KEY, read_idx BIGINT NOT NULL,

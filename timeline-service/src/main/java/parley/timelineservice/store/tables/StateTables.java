@@ -17,9 +17,9 @@ import parley.timelineservice.state.Change;
 import parley.timelineservice.state.StateMachine;
 
 /**
- * The tables that follow from applied slots (R9): users, accounts, follows, mutes, the community,
- * producers, outcomes, writers, keys of reactions, and slots. A row that changes several times in
- * one transaction is written once.
+ * The tables that follow from applied slots (R9): users, accounts, follows, mutes, seats, the
+ * community, producers, outcomes, writers, keys of reactions, and slots. A row that changes several
+ * times in one transaction is written once.
  */
 final class StateTables {
 
@@ -28,10 +28,14 @@ final class StateTables {
 
   private record Writer(int author, long id) {}
 
+  private record Seat(int user, long talk) {}
+
   private final PreparedStatement putUser;
   private final AccountsTable accounts;
   private final FolloweesTable followees;
   private final MutesTable mutes;
+  private final PreparedStatement putSeat;
+  private final PreparedStatement deleteSeat;
   private final PreparedStatement putInForce;
   private final PreparedStatement deleteInForce;
   private final PreparedStatement putProducer;
@@ -51,6 +55,8 @@ final class StateTables {
     accounts = new AccountsTable(connection);
     followees = new FolloweesTable(connection);
     mutes = new MutesTable(connection);
+    putSeat = connection.prepareStatement("MERGE INTO seats KEY(id, talk) VALUES(?, ?, ?)");
+    deleteSeat = connection.prepareStatement("DELETE FROM seats WHERE id = ? AND talk = ?");
     putInForce = connection.prepareStatement("INSERT INTO community VALUES(?)");
     deleteInForce = connection.prepareStatement("DELETE FROM community WHERE idx = ?");
     putProducer =
@@ -99,6 +105,10 @@ final class StateTables {
       return new Writer(writer.author(), writer.writer());
     } else if (change instanceof Change.WriterForgotten writer) {
       return new Writer(writer.author(), writer.writer());
+    } else if (change instanceof Change.SeatStands seat) {
+      return new Seat(seat.user(), seat.talk());
+    } else if (change instanceof Change.SeatEnded seat) {
+      return new Seat(seat.user(), seat.talk());
     }
     return null;
   }
@@ -119,7 +129,8 @@ final class StateTables {
   /**
    * Writes the collected changes. Deletions come after insertions, since they may delete what was
    * just inserted. No deleted row comes back: an outcome does not return under its sequence, nor a
-   * reaction or an entry in force under its index. A writer is either inserted or deleted.
+   * reaction or an entry in force under its index. A writer or a seat is either inserted or
+   * deleted.
    */
   private void flush() throws SQLException {
     putSlot.executeBatch();
@@ -127,6 +138,8 @@ final class StateTables {
     accounts.flush();
     followees.flush();
     mutes.flush();
+    putSeat.executeBatch();
+    deleteSeat.executeBatch();
     putInForce.executeBatch();
     deleteInForce.executeBatch();
     putProducer.executeBatch();
@@ -161,6 +174,11 @@ final class StateTables {
       byUsers(others, users, (c, first) -> FolloweesTable.read(c, first, timeline))
           .forEach(done -> {});
       MutesTable.read(connection, timeline);
+      try (ResultSet rows = statement.executeQuery("SELECT * FROM seats")) {
+        while (rows.next()) {
+          timeline.restore(new Change.SeatStands(rows.getInt(1), rows.getLong(2), rows.getLong(3)));
+        }
+      }
       readCommunity(connection, entries, timeline);
       try (ResultSet rows = statement.executeQuery("SELECT * FROM clients")) {
         while (rows.next()) {
@@ -288,6 +306,26 @@ final class StateTables {
     public void on(Change.ForceEnded ended) throws SQLException {
       deleteInForce.setLong(1, ended.index());
       deleteInForce.addBatch();
+    }
+
+    @Override
+    public void on(Change.SeatStands seat) throws SQLException {
+      putSeat.setInt(1, seat.user());
+      putSeat.setLong(2, seat.talk());
+      putSeat.setLong(3, seat.readIndex());
+      putSeat.addBatch();
+    }
+
+    @Override
+    public void on(Change.SeatEnded seat) throws SQLException {
+      deleteSeat.setInt(1, seat.user());
+      deleteSeat.setLong(2, seat.talk());
+      deleteSeat.addBatch();
+    }
+
+    @Override
+    public void on(Change.PostEdited edited) {
+      // The eraser stores it.
     }
 
     @Override
