@@ -18,6 +18,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.PostingKeys;
 import parley.log.PostingKind;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
@@ -47,7 +48,12 @@ public final class MemoryTimeline {
   private final List<Entry> entries = new ArrayList<>();
 
   private final NavigableSet<Long> slotEnds = new TreeSet<>();
-  private final Map<Long, List<Long>> postings = new HashMap<>();
+  private final Map<Long, SortedSet<Long>> postings = new HashMap<>();
+
+  /** By the index of each edited post: the index of its newest edit. */
+  private final Map<Long, Long> newestEdits = new HashMap<>();
+
+  private long edits;
   private int lookedAtMax = Integer.MAX_VALUE;
   private long strangeWriters;
 
@@ -63,11 +69,37 @@ public final class MemoryTimeline {
     for (int i = 0; i < effective.size(); i++) {
       entries.add(effective.get(i));
       for (long key : slot.keys().get(i)) {
-        postings.computeIfAbsent(key, unused -> new ArrayList<>()).add(slot.firstIndex() + i);
+        postings.computeIfAbsent(key, unused -> new TreeSet<>()).add(slot.firstIndex() + i);
+      }
+    }
+    for (Change change : slot.changes()) {
+      if (change instanceof Change.PostEdited edited) {
+        edit(edited.edit().index(), edited.index());
       }
     }
     slotEnds.add(slot.lastIndex());
     return slot;
+  }
+
+  /** Moves a post into the lists of tags and notifications that its new text belongs to. */
+  private void edit(long post, long edit) {
+    edits++;
+    newestEdits.put(post, edit);
+    postings.forEach(
+        (key, list) -> {
+          if (followsText(key)) {
+            list.remove(post);
+          }
+        });
+    for (long key : PostingKeys.of(post, entry(post), state.graph()::idEver)) {
+      if (followsText(key)) {
+        postings.computeIfAbsent(key, unused -> new TreeSet<>()).add(post);
+      }
+    }
+  }
+
+  private static boolean followsText(long key) {
+    return PostingKind.TAG.has(key) || PostingKind.NOTICES.has(key);
   }
 
   /** Applies commands of signed-in users as the next slot, by a producer of its own. */
@@ -98,13 +130,29 @@ public final class MemoryTimeline {
     return entries.get((int) index - 1).command();
   }
 
-  /** Returns the entry at an index without its removed texts. */
+  /** Returns the entry at an index without its removed texts, and a post with its newest text. */
   public synchronized Entry entry(long index) {
     Entry entry = entries.get((int) index - 1);
     boolean isRemoved =
         state.removals().hasText(index)
             || state.graph().id(entry.command().user()) == SocialGraph.UNKNOWN;
-    return isRemoved ? withoutTexts(entry) : entry;
+    if (isRemoved || entry.command() instanceof Command.EditPost edit && !counts(index, edit)) {
+      return withoutTexts(entry);
+    }
+    return newestEdits.containsKey(index)
+            && entry.command() instanceof Command.Post post
+            && command(newestEdits.get(index)) instanceof Command.EditPost edit
+        ? new Entry(
+            entry.producerId(),
+            entry.sequence(),
+            entry.authenticated(),
+            entry.deed(),
+            post.after(edit))
+        : entry;
+  }
+
+  private boolean counts(long index, Command.EditPost edit) {
+    return newestEdits.getOrDefault(edit.index(), 0L) == index && !isRemovedAlone(edit.index());
   }
 
   /** Returns what is left of an entry after its removal. */
@@ -221,7 +269,7 @@ public final class MemoryTimeline {
   }
 
   private synchronized List<Long> list(long key, TimelineReads.Lists wanted) {
-    List<Long> all = new ArrayList<>(postings.getOrDefault(key, List.of()));
+    List<Long> all = new ArrayList<>(postings.getOrDefault(key, new TreeSet<>()));
     if (!wanted.oldest()) {
       Collections.reverse(all);
     }
@@ -236,7 +284,7 @@ public final class MemoryTimeline {
   private synchronized int length(long key, long upToIndex) {
     boolean areReplies = PostingKind.REPLIES.has(key);
     return (int)
-        postings.getOrDefault(key, List.of()).stream()
+        postings.getOrDefault(key, new TreeSet<>()).stream()
             .filter(index -> index <= upToIndex && (!areReplies || lasts(index)))
             .limit(areReplies ? TimelineReads.REPLIES_COUNTED_MAX : Long.MAX_VALUE)
             .count();
@@ -279,7 +327,9 @@ public final class MemoryTimeline {
 
     @Override
     public long removals() {
-      return state.removals().count();
+      synchronized (MemoryTimeline.this) {
+        return state.removals().count() + edits;
+      }
     }
 
     @Override
