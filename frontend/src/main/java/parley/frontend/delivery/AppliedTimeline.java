@@ -23,8 +23,8 @@ public final class AppliedTimeline {
   private final Fanout fanout;
   private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
   private final List<AccessListener> access = new ArrayList<>();
+  private final List<NoticeListener> notices = new ArrayList<>();
   private IntConsumer onPosted = author -> {};
-  private Optional<NoticeListener> notices = Optional.empty();
   private Optional<CommunitySettings> settings = Optional.empty();
   private long settingsIndex;
   private boolean started;
@@ -55,9 +55,9 @@ public final class AppliedTimeline {
     onPosted = listener;
   }
 
-  /** Sets the listener for changed notifications. */
+  /** Adds a listener for notifications, talks, announcements and push subscriptions. */
   public void onNotices(NoticeListener listener) {
-    notices = Optional.of(listener);
+    notices.add(listener);
   }
 
   /** Returns whether {@link #start} was called. */
@@ -144,7 +144,7 @@ public final class AppliedTimeline {
     for (TimelineEvent event : run.events()) {
       apply(event);
     }
-    notices.ifPresent(listener -> run.noticed().forEach(listener::onNoticed));
+    notices.forEach(run.news()::tell);
     runWaiting();
   }
 
@@ -164,7 +164,7 @@ public final class AppliedTimeline {
       posts++;
       onPosted.accept(post.author());
     } else if (event instanceof TimelineEvent.Removed removed) {
-      notices.ifPresent(listener -> listener.onRemoved(removed.name(), removed.post()));
+      notices.forEach(listener -> listener.onRemoved(removed.name(), removed.post()));
       if (removed.withAuthor()) {
         changedUsers++;
         access.forEach(listener -> listener.onUserRemoved(removed.name()));
@@ -178,7 +178,7 @@ public final class AppliedTimeline {
     } else if (event instanceof TimelineEvent.SettingsChanged changed) {
       learn(changed.settings(), appliedIndex());
     } else if (event instanceof TimelineEvent.ReportClosed closed) {
-      notices.ifPresent(listener -> listener.onRemoved("", closed.report()));
+      notices.forEach(listener -> listener.onRemoved("", closed.report()));
     }
   }
 

@@ -1,15 +1,33 @@
 package parley.frontend.delivery;
 
-/** Learns whose notifications may have changed, after the change is applied. Called on the loop. */
+/**
+ * Learns for whom something may be new, after the change is applied. A listener reads the news from
+ * a replica, which knows about mutes, blocks and seats. Called on the loop.
+ */
 public interface NoticeListener {
 
   /** This user has new notifications, has lost some, or has read some. */
   void onNoticed(String user);
 
   /**
-   * A post was removed or a report was closed, and with it the notifications about it.
+   * A post was removed or edited, or a report was closed. Notifications about it may have ended.
    *
    * @param post the index of the post or report; 0 if the author was removed with everything
    */
   void onRemoved(String author, long post);
+
+  /**
+   * In a talk of this user, somebody has written, deleted a message or left. That may be the user.
+   * Or the user has marked a talk as read. Mutes and blocks come to {@link #onNoticed}.
+   */
+  default void onTalkChanged(String user) {}
+
+  /** The post at this index is an announcement, and so is new for everybody. */
+  default void onAnnounced(long index) {}
+
+  /**
+   * A token of this user has a new push subscription, or has lost its one. A subscription also ends
+   * with its token, see {@link AccessListener}.
+   */
+  default void onPushChanged(String user) {}
 }

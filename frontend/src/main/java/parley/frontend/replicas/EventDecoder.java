@@ -1,17 +1,16 @@
 package parley.frontend.replicas;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.Set;
 import parley.frontend.delivery.AppliedRun;
+import parley.frontend.delivery.News;
 import parley.frontend.delivery.TimelineEvent;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
-import parley.log.PostingKeys;
 import parley.proto.store.Applied;
 
 /**
@@ -57,11 +56,11 @@ public final class EventDecoder {
     List<Entry> entries = EntryCodec.decode(applied.getEntries().toByteArray());
     Iterator<Integer> users = applied.getUsersList().iterator();
     List<TimelineEvent> events = new ArrayList<>(entries.size());
-    Set<String> noticed = new HashSet<>();
+    News news = new News();
     try {
       for (Entry entry : entries) {
+        news.add(applied.getFirstIndex() + events.size(), entry);
         events.add(event(entry.command(), users));
-        addNoticed(entry, noticed);
       }
     } catch (NoSuchElementException e) {
       throw new IllegalArgumentException("a run names too few users", e);
@@ -71,24 +70,7 @@ public final class EventDecoder {
           "the run at index %d has %d entries, not %d, or names too many users"
               .formatted(applied.getFirstIndex(), events.size(), applied.getCount()));
     }
-    return new AppliedRun(applied.getFirstIndex(), events, noticed);
-  }
-
-  private static void addNoticed(Entry entry, Set<String> noticed) {
-    Command command = entry.command();
-    noticed.addAll(PostingKeys.noticed(entry));
-    if (command instanceof Command.React react && react.isEnd()) {
-      noticed.add(react.author());
-    } else if (command instanceof Command.Unfollow unfollow) {
-      noticed.add(unfollow.followee());
-    } else if (command instanceof Command.RemovePost remove) {
-      // The removal also ends the author's notifications about likes and boosts of the post.
-      noticed.add(remove.author());
-    } else if (command instanceof Command.MarkRead || command instanceof Command.Mute) {
-      noticed.add(command.user());
-    } else if (command instanceof Command.Block) {
-      noticed.addAll(command.users());
-    }
+    return new AppliedRun(applied.getFirstIndex(), events, news);
   }
 
   /** Encodes a boosted post. It has no user ids, because nothing reads them. */
@@ -101,10 +83,10 @@ public final class EventDecoder {
   }
 
   private TimelineEvent event(Command command, Iterator<Integer> users) {
-    // A command names two users at most, and those of the community name none.
-    int named = command.users().size();
-    int user = named > 0 ? users.next() : TimelineEvent.NOBODY;
-    int other = named > 1 ? users.next() : TimelineEvent.NOBODY;
+    int[] ids = new int[command.users().size()];
+    Arrays.setAll(ids, any -> users.next());
+    int user = ids.length > 0 ? ids[0] : TimelineEvent.NOBODY;
+    int other = ids.length > 1 ? ids[1] : TimelineEvent.NOBODY;
     if (command instanceof Command.Post post) {
       return new TimelineEvent.Posted(user, post.timeMs(), posts.encode(post), more(post, other));
     } else if (command instanceof Command.React react) {

@@ -1,0 +1,61 @@
+package parley.frontend.delivery;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import parley.log.Command;
+import parley.log.Entry;
+import parley.log.More;
+import parley.log.PostingKeys;
+
+/**
+ * Collects what one run means for {@link NoticeListener}s, so that they hear of each user once. One
+ * thread fills it, and then hands it to the loop.
+ */
+public final class News {
+  private final Set<String> noticed = new HashSet<>();
+  private final Set<String> inTalks = new HashSet<>();
+  private final Set<String> withPush = new HashSet<>();
+  private final List<Long> announcements = new ArrayList<>();
+
+  /** Adds the entry at this index of the run. */
+  public void add(long index, Entry entry) {
+    noticed.addAll(PostingKeys.noticed(entry));
+    addNoticed(entry.command());
+    if (entry.command() instanceof Command.InTalk inTalk) {
+      inTalks.addAll(inTalk.users());
+    } else if (entry.command() instanceof Command.MarkRead read && read.talk() != 0) {
+      inTalks.add(read.name());
+    } else if (entry.command() instanceof Command.SetPush set) {
+      withPush.add(set.name());
+    } else if (entry.isAnnouncement()) {
+      announcements.add(index);
+    }
+  }
+
+  /** Adds the users whose notifications change, although the command is none of these. */
+  private void addNoticed(Command command) {
+    if (command instanceof Command.React react && react.isEnd()) {
+      noticed.add(react.author());
+    } else if (command instanceof Command.Unfollow unfollow) {
+      noticed.add(unfollow.followee());
+    } else if (command instanceof Command.RemovePost remove) {
+      // The removal also ends the author's notifications about likes and boosts of the post.
+      noticed.add(remove.author());
+    } else if (command instanceof Command.EditPost edit) {
+      noticed.addAll(More.decode(edit.more()).mentions());
+    } else if (command instanceof Command.MarkRead || command instanceof Command.Mute) {
+      noticed.add(command.user());
+    } else if (command instanceof Command.Block) {
+      noticed.addAll(command.users());
+    }
+  }
+
+  void tell(NoticeListener listener) {
+    noticed.forEach(listener::onNoticed);
+    inTalks.forEach(listener::onTalkChanged);
+    withPush.forEach(listener::onPushChanged);
+    announcements.forEach(listener::onAnnounced);
+  }
+}
