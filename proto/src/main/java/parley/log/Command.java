@@ -1043,6 +1043,16 @@ public sealed interface Command {
       return new SetPush(name, token, ByteString.EMPTY, "", replaces, 0);
     }
 
+    /** Returns the token's digest as the state keeps it. */
+    public TokenDigest tokenId() {
+      return new TokenDigest(token);
+    }
+
+    /** Returns the length of the subscription and the access token together. */
+    public int bytes() {
+      return subscription.size() + accessToken.length();
+    }
+
     /** Tells whether the command ends a subscription. */
     public boolean isEnd() {
       return subscription.isEmpty();
@@ -1109,7 +1119,12 @@ public sealed interface Command {
    * @param createdMs as {@link Post#timeMs}
    * @param expiresMs by the same clock
    */
-  record Token(ByteString digest, String device, long createdMs, long expiresMs) {}
+  record Token(ByteString digest, String device, long createdMs, long expiresMs) {
+    /** Returns the digest as the state keeps it. */
+    public TokenDigest id() {
+      return new TokenDigest(digest);
+    }
+  }
 
   /**
    * Identifies a post among all posts of its author, so that a client may send it again through

@@ -12,6 +12,7 @@ import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.LinkDigest;
 import parley.log.Standing;
+import parley.log.TokenDigest;
 import parley.log.WordMatcher;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
@@ -207,7 +208,7 @@ final class TimelineQueries {
       Phones phones = reads.graph().community().phones();
       for (AccountReply.Token.Builder token : reply.getTokensBuilderList()) {
         phones
-            .of(request.getName(), token.getDigest())
+            .of(request.getName(), new TokenDigest(token.getDigest()))
             .ifPresent(
                 push ->
                     token.setPush(EntryCodec.message(push.command())).setPushIndex(push.index()));

@@ -1,12 +1,12 @@
 package parley.timelineservice.state;
 
-import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import parley.log.Command;
 import parley.log.Picture;
+import parley.log.TokenDigest;
 
 /**
  * The part of a user that only some users have: a profile, a password, tokens, and how far it has
@@ -61,8 +61,8 @@ public record Account(
     return !password.isEmpty();
   }
 
-  boolean hasToken(ByteString digest) {
-    return tokens.stream().anyMatch(given -> given.token().digest().equals(digest));
+  boolean hasToken(TokenDigest digest) {
+    return tokens.stream().anyMatch(given -> given.token().id().equals(digest));
   }
 
   Account withProfile(Command.Profile told, long index) {

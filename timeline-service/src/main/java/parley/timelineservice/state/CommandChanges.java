@@ -1,6 +1,5 @@
 package parley.timelineservice.state;
 
-import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Entry;
 import parley.log.Standing;
+import parley.log.TokenDigest;
 import parley.timelineservice.state.Invitations.Invitation;
 
 /**
@@ -210,11 +210,11 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.SetPush set) {
     return join(
-        set.isEnd() ? List.of() : List.of(inForce()), unsubscribed(set.name(), set.token()));
+        set.isEnd() ? List.of() : List.of(inForce()), unsubscribed(set.name(), set.tokenId()));
   }
 
   /** Returns the end of a token's subscription, if it has one. The log loses its texts. */
-  private List<Change> unsubscribed(String user, ByteString token) {
+  private List<Change> unsubscribed(String user, TokenDigest token) {
     return community
         .phones()
         .of(user, token)
@@ -338,7 +338,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
       changes.add(new Change.PicturesHidden(before.profileIndex()));
     }
     before.tokens().stream()
-        .map(given -> given.token().digest())
+        .map(given -> given.token().id())
         .distinct()
         .filter(token -> !after.hasToken(token))
         .forEach(token -> changes.addAll(unsubscribed(graph.name(user), token)));

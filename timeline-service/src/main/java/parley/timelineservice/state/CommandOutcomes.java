@@ -387,8 +387,8 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
       return Outcome.INVALID_USER;
     }
     long present =
-        community.phones().of(set.name(), set.token()).map(Phones.InForce::index).orElse(0L);
-    if (!graph.account(graph.id(set.name())).hasToken(set.token())
+        community.phones().of(set.name(), set.tokenId()).map(Phones.InForce::index).orElse(0L);
+    if (!graph.account(graph.id(set.name())).hasToken(set.tokenId())
         || set.replaces() != 0 && set.replaces() != present) {
       return Outcome.NO_SUCH_TOKEN;
     }

@@ -187,7 +187,7 @@ public final class Community {
 
   private static int contentBytes(Command command) {
     if (command instanceof Command.SetPush set) {
-      return SUBSCRIPTION_BYTES + set.subscription().size() + set.accessToken().length();
+      return SUBSCRIPTION_BYTES + set.bytes();
     }
     return command instanceof Command.AddLinks add ? add.digests().size() * LINK_BYTES : 0;
   }

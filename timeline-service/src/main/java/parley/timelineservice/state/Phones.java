@@ -1,10 +1,10 @@
 package parley.timelineservice.state;
 
-import com.google.protobuf.ByteString;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import parley.log.Command;
+import parley.log.TokenDigest;
 
 /**
  * All that a frontend needs to let phones ring: the subscriptions, the cluster's key, and the mark
@@ -16,7 +16,7 @@ public final class Phones {
   public record InForce<C extends Command>(long index, C command) {}
 
   /** By user, and then by the digest of the token. */
-  private final Map<String, Map<ByteString, InForce<Command.SetPush>>> subscriptions =
+  private final Map<String, Map<TokenDigest, InForce<Command.SetPush>>> subscriptions =
       new LinkedHashMap<>();
 
   private Optional<InForce<Command.SetPushKey>> key = Optional.empty();
@@ -25,7 +25,7 @@ public final class Phones {
   Phones() {}
 
   /** Returns the subscription of a token. */
-  public synchronized Optional<InForce<Command.SetPush>> of(String user, ByteString token) {
+  public synchronized Optional<InForce<Command.SetPush>> of(String user, TokenDigest token) {
     return Optional.ofNullable(subscriptions.getOrDefault(user, Map.of()).get(token));
   }
 
@@ -54,12 +54,12 @@ public final class Phones {
   synchronized void add(long index, Command.SetPush set) {
     subscriptions
         .computeIfAbsent(set.name(), first -> new LinkedHashMap<>(2))
-        .put(set.token(), new InForce<>(index, set));
+        .put(set.tokenId(), new InForce<>(index, set));
   }
 
   /** Ends the subscription at an index, unless a newer one has replaced it. */
   synchronized void remove(long index, Command.SetPush set) {
-    subscriptions.get(set.name()).remove(set.token(), new InForce<>(index, set));
+    subscriptions.get(set.name()).remove(set.tokenId(), new InForce<>(index, set));
     subscriptions.remove(set.name(), Map.of());
   }
 

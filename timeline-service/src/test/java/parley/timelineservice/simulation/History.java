@@ -12,6 +12,7 @@ import parley.log.Outcome;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Graphs;
 import parley.timelineservice.state.Result;
+import parley.timelineservice.state.SeatModel;
 
 /**
  * What users may believe, judged by a second and plain reading of R11 to R14: each command takes
@@ -41,6 +42,8 @@ final class History {
   private final Set<Long> removed = new HashSet<>();
 
   private final Set<List<String>> follows = new HashSet<>();
+  private final SeatModel seats =
+      new SeatModel(users::contains, SimulatedFrontend::hasPassword, (one, other) -> false);
 
   /** By user and key. */
   private final Set<List<Object>> reactions = new HashSet<>();
@@ -125,13 +128,21 @@ final class History {
       if (removedUsers.contains(create.name())) {
         return Outcome.USER_REMOVED;
       }
-      return users.add(create.name()) ? Outcome.DONE : Outcome.USER_EXISTS;
+      if (!users.add(create.name())) {
+        return Outcome.USER_EXISTS;
+      }
+      if (!create.password().isEmpty()) {
+        // The account needs this command, so nobody can remove it.
+        removed.add(effective.size() + 1L);
+      }
+      return Outcome.DONE;
     }
     if (command instanceof Command.RemoveUser remove) {
       if (removedUsers.contains(remove.name())) {
         return Outcome.USER_REMOVED;
       }
       follows.removeIf(pair -> pair.contains(remove.name()));
+      seats.remove(remove.name());
       return users.remove(remove.name()) && removedUsers.add(remove.name())
           ? Outcome.DONE
           : Outcome.INVALID_USER;
@@ -147,6 +158,9 @@ final class History {
         return Outcome.INVALID_USER;
       }
       return add.again() == 0 || isThere(add.again()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
+    }
+    if (command instanceof Command.EditPost || command instanceof Command.InTalk) {
+      return users.contains(command.user()) ? editOrTalk(command) : Outcome.INVALID_USER;
     }
     if (command instanceof Command.React react) {
       return react.ends() == 0 ? begin(react) : remove(react.name(), react.ends());
@@ -182,6 +196,20 @@ final class History {
     }
     written.put(writer, post.key().sequence());
     return Outcome.DONE;
+  }
+
+  private Outcome editOrTalk(Command command) {
+    if (command instanceof Command.EditPost edit) {
+      return isThere(edit.index()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
+    }
+    return command instanceof Command.TalkMessage message
+        ? seats.send(message, effective.size() + 1L)
+        : seats.leave((Command.LeaveTalk) command);
+  }
+
+  /** Returns the seats after all chosen slots. */
+  SeatModel seats() {
+    return seats;
   }
 
   private Outcome begin(Command.React react) {

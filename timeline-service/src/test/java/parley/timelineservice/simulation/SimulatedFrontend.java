@@ -253,7 +253,8 @@ final class SimulatedFrontend {
       return new Command.RemoveUser(NAMES.get(0));
     }
     return switch (random.nextInt(12)) {
-      case 0 -> new Command.CreateUser(one);
+      case 0 ->
+          new Command.CreateUser(one, Command.Profile.EMPTY, hasPassword(one) ? "hash" : "", 0);
       case 1, 2 -> new Command.Follow(one, other);
       case 3 -> new Command.Unfollow(one, other);
       case 4, 5, 6 -> writers.get(random.nextInt(writers.size())).next(this);
@@ -263,14 +264,33 @@ final class SimulatedFrontend {
           new Command.Post(one, "answer", 0, 0, false)
               .with(
                   new More(seenIndex(), other, List.of(), "").withPictures(List.of(picture(one))));
+      case 10 -> editOrTalk(one, other, random.nextInt(1_000));
       default -> postOrPicture(one, random.nextInt(1_000));
     };
+  }
+
+  /** All users but one have a password. */
+  static boolean hasPassword(String name) {
+    return !name.equals(NAMES.get(0));
   }
 
   private static Command removal(String name, int index) {
     return index % 4 == 0
         ? new Command.RemovePicture(name, index)
         : new Command.RemovePost(name, index, index % 3 == 0);
+  }
+
+  /** Names the people that a talk has now. They may be others when the command is applied. */
+  private Command editOrTalk(String name, String other, int number) {
+    List<Long> own = List.copyOf(history.seats().seatsOf(name).keySet());
+    if (number % 3 == 0 || own.isEmpty() && name.equals(other)) {
+      return new Command.EditPost(name, number % (1 + history.seenIndex()), "" + number, More.NONE);
+    }
+    long talk = own.isEmpty() ? 0 : own.get(number % own.size());
+    List<String> others = talk == 0 ? List.of(other) : history.seats().others(name, talk);
+    return talk != 0 && number % 4 == 0
+        ? new Command.LeaveTalk(name, talk, others, 0)
+        : new Command.TalkMessage(name, talk, others, "" + number, More.NONE, Command.PostKey.NONE);
   }
 
   private Command postOrPicture(String name, int number) {
@@ -321,7 +341,7 @@ final class SimulatedFrontend {
   private FromFrontend.Submit encoded(Submission submission) {
     List<Entry> entries = new ArrayList<>(submission.commands.size());
     for (Command command : submission.commands) {
-      entries.add(new Entry(incarnation, submission.firstSequence + entries.size(), command));
+      entries.add(new Entry(incarnation, submission.firstSequence + entries.size(), true, command));
     }
     return new FromFrontend.Submit(
         incarnation, submission.firstSequence, entries.size(), EntryCodec.encode(entries), 0);

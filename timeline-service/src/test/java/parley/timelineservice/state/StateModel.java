@@ -19,6 +19,8 @@ public final class StateModel {
       if (!(change instanceof Change.Unfollowed
           || change instanceof Change.Unmuted
           || change instanceof Change.ForceEnded
+          || change instanceof Change.SeatEnded
+          || change instanceof Change.PostEdited
           || change instanceof Change.AccountStands a && a.account().equals(Account.NONE)
           || change instanceof Change.OutcomeForgotten
           || change instanceof Change.WriterForgotten
@@ -38,6 +40,12 @@ public final class StateModel {
     }
     if (change instanceof Change.ForceEnded c && element instanceof Change.CameIntoForce e) {
       return c.index() == e.index();
+    }
+    if (change instanceof Change.SeatStands c && element instanceof Change.SeatStands e) {
+      return c.user() == e.user() && c.talk() == e.talk();
+    }
+    if (change instanceof Change.SeatEnded c && element instanceof Change.SeatStands e) {
+      return c.user() == e.user() && c.talk() == e.talk();
     }
     if (change instanceof Change.ReactionForgotten c && element instanceof Change.ReactionBegun e) {
       return c.index() == e.index();
