@@ -122,6 +122,12 @@ public record More(parley.proto.store.More message) {
     return new More(message.toBuilder().setReplyTo(post).setReplyToAuthor(author).build());
   }
 
+  /** Returns the same additions with what no edit changes: the answered post, and who finds it. */
+  public More withPlaceOf(More other) {
+    return new More(message.toBuilder().setUnlisted(other.unlisted()).build())
+        .withReplyTo(other.replyTo(), other.replyToAuthor());
+  }
+
   /** Returns the same additions with other mentions. */
   public More withMentions(List<String> others) {
     return new More(message.toBuilder().clearMentions().addAllMentions(others).build());

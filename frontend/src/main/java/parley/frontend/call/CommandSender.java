@@ -9,8 +9,10 @@ import parley.log.Deed;
  *
  * @param host the id of this host
  * @param rule the reason for deeds, see {@link Deed}
+ * @param announces whether the commands are announcements: posts that are deeds of their author
  */
-record CommandSender(AccessControl access, Principal principal, int host, int rule)
+record CommandSender(
+    AccessControl access, Principal principal, int host, int rule, boolean announces)
     implements CommandLane.Sender {
 
   /**
@@ -19,7 +21,7 @@ record CommandSender(AccessControl access, Principal principal, int host, int ru
    */
   @Override
   public boolean isRefused(Command command) {
-    if (Deed.isNeededFor(command)) {
+    if (announces || Deed.isNeededFor(command)) {
       return deed(command).isNone();
     }
     boolean hasOwnProof =
@@ -35,6 +37,10 @@ record CommandSender(AccessControl access, Principal principal, int host, int ru
 
   @Override
   public Deed deed(Command command) {
+    if (announces) {
+      boolean isOwn = principal.administers() && principal.mayActAs(command.user());
+      return isOwn ? new Deed(command.user(), rule) : Deed.NONE;
+    }
     if (!principal.administers()
         || !Deed.isPossibleFor(command)
         || !access.hasCommunity()

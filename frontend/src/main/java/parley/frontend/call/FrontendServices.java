@@ -126,8 +126,17 @@ public record FrontendServices(
     return producer.commands(references.of(host), sender(principal, 0), listener);
   }
 
+  /**
+   * Creates such a lane for announcements, which need {@link EntryCodec#TALK_FORMAT}. A post gets
+   * {@link Outcome#NOT_PROVEN} unless its author is an administrator.
+   */
+  public CommandLane announcements(Principal principal, String host, OutcomeListener listener) {
+    CommandSender sender = new CommandSender(access, principal, thisHost.id(), 0, true);
+    return producer.commands(references.of(host), sender, listener);
+  }
+
   private CommandSender sender(Principal principal, int rule) {
-    return new CommandSender(access, principal, thisHost.id(), rule);
+    return new CommandSender(access, principal, thisHost.id(), rule, false);
   }
 
   /**

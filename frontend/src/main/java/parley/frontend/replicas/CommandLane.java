@@ -53,8 +53,8 @@ public final class CommandLane {
     /**
      * Looks up the references. Answers on the loop, unless nobody waits any more.
      *
-     * @param commands at most {@link PostReferences#POSTS_MAX}; commands other than posts stay
-     *     unchanged
+     * @param commands at most {@link PostReferences#POSTS_MAX}; commands other than posts and edits
+     *     stay unchanged
      */
     void find(List<Command> commands, BooleanSupplier isWanted, Consumer<Found> then);
   }

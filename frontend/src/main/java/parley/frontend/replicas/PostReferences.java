@@ -12,6 +12,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.More;
@@ -19,9 +20,9 @@ import parley.log.Outcome;
 import parley.log.TextLinks;
 
 /**
- * Looks up the references of posts before the posts enter the log. These are the users whom a text
- * mentions, and the author of the post that a reply answers. It knows everything that was committed
- * before. Owned by the loop.
+ * Looks up the references of posts and edits before they enter the log. These are the users whom a
+ * text mentions, and the author of the post that a reply answers. It knows everything that was
+ * committed before. Owned by the loop.
  */
 public final class PostReferences {
   /** The mentions of this many posts fit into one question. */
@@ -55,8 +56,16 @@ public final class PostReferences {
 
   /** Returns whether a command has references. Few posts do. */
   static boolean areIn(Command command) {
-    return command instanceof Command.Post post
-        && (More.decode(post.more()).isReply() || !TextLinks.names(post.text()).isEmpty());
+    return command instanceof Command.Post post && More.decode(post.more()).isReply()
+        || !names(command).isEmpty();
+  }
+
+  /** Returns the names that may be mentions. In a message they are only text. */
+  private static List<String> names(Command command) {
+    if (command instanceof Command.Post post) {
+      return TextLinks.names(post.text());
+    }
+    return command instanceof Command.EditPost edit ? TextLinks.names(edit.text()) : List.of();
   }
 
   /**
@@ -123,8 +132,8 @@ public final class PostReferences {
 
     void findUsers() {
       List<String> names =
-          posts()
-              .flatMap(post -> TextLinks.names(post.text()).stream())
+          commands.stream()
+              .flatMap(command -> names(command).stream())
               .flatMap(name -> TextLinks.local(name, host).stream())
               .distinct()
               .toList();
@@ -174,7 +183,7 @@ public final class PostReferences {
       List<Command> complete = new ArrayList<>();
       for (Command command : commands) {
         if (!(command instanceof Command.Post post)) {
-          complete.add(command);
+          complete.add(command instanceof Command.EditPost edit ? withMentions(edit) : command);
           continue;
         }
         More more = More.decode(post.more());
@@ -184,16 +193,24 @@ public final class PostReferences {
               post, outcome -> then.accept(new CommandLane.Found(complete, Optional.of(outcome))));
           return;
         }
-        List<String> mentions =
-            TextLinks.mentions(
-                post.text(),
-                name ->
-                    TextLinks.local(name, host)
-                        .flatMap(local -> Optional.ofNullable(users.get(local))));
-        complete.add(
-            fitting(post, more.withReplyTo(place.index(), place.author()).withMentions(mentions)));
+        More placed = more.withReplyTo(place.index(), place.author());
+        complete.add(fitting(post, placed.withMentions(mentions(post.text()))));
       }
       then.accept(new CommandLane.Found(complete, Optional.empty()));
+    }
+
+    private List<String> mentions(String text) {
+      return TextLinks.mentions(
+          text,
+          name ->
+              TextLinks.local(name, host).flatMap(local -> Optional.ofNullable(users.get(local))));
+    }
+
+    /** An edit names the answered post already, even if that was removed since. */
+    private Command withMentions(Command.EditPost edit) {
+      More more = More.decode(edit.more()).withMentions(mentions(edit.text()));
+      Command complete = new Command.EditPost(edit.author(), edit.index(), edit.text(), more);
+      return fits(complete) ? complete : edit;
     }
 
     /**
@@ -254,8 +271,9 @@ public final class PostReferences {
         .orElseGet(() -> post.with(more.withReplyTo(more.replyTo(), "").withMentions(List.of())));
   }
 
-  private boolean fits(Command.Post post) {
-    Entry largest = new Entry(-1, Long.MAX_VALUE, true, post);
+  /** Leaves room for the deed of an announcement. */
+  private boolean fits(Command command) {
+    Entry largest = new Entry(-1, Long.MAX_VALUE, true, new Deed(command.user(), 0), command);
     return EntryCodec.encode(List.of(largest)).length <= submissionBytesMax;
   }
 }

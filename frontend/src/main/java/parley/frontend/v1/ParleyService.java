@@ -80,7 +80,11 @@ public final class ParleyService {
     SignInMethods signInMethods = new SignInMethods(services, readings, passwords, community);
     FollowMethods followMethods = new FollowMethods(services, relations, pages, profiles);
     MuteMethods mutes = new MuteMethods(services, readings, pages, relations);
-    PostMethods posts = new PostMethods(services, readings, uploadedPictures, resentPostLookup);
+    PostSender postSender = new PostSender(services);
+    PostMethods posts =
+        new PostMethods(services, readings, uploadedPictures, resentPostLookup, postSender);
+    EditMethod edits = new EditMethod(services, readings, uploadedPictures, details, postSender);
+    AnnouncementsMethod announcements = new AnnouncementsMethod(services, readings, details);
     TimelineMethods timelineMethods = new TimelineMethods(services, readings, pages);
     SearchMethods searchMethods = new SearchMethods(services, pages);
     UnreadCount unreadCount = new UnreadCount(services);
@@ -118,6 +122,8 @@ public final class ParleyService {
         .unary(ParleyGrpc.getListFollowersMethod(), refusing(followMethods::listFollowers))
         .unary(ParleyGrpc.getCreatePostMethod(), refusing(posts::create))
         .unary(ParleyGrpc.getDeletePostMethod(), refusing(posts::delete))
+        .unary(ParleyGrpc.getUpdatePostMethod(), refusing(edits::update))
+        .unary(ParleyGrpc.getListAnnouncementsMethod(), refusing(announcements::list))
         .unary(ParleyGrpc.getGetPictureMethod(), refusing(pictureMethods::get))
         .unary(ParleyGrpc.getUpdatePictureMethod(), refusing(pictureMethods::update))
         .unary(ParleyGrpc.getDeletePictureMethod(), refusing(pictureMethods::delete))

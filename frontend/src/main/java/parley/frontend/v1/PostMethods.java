@@ -1,8 +1,6 @@
 package parley.frontend.v1;
 
 import com.google.common.collect.Streams;
-import io.grpc.Metadata;
-import io.grpc.StatusRuntimeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -13,11 +11,10 @@ import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.OpenCalls;
 import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostMapping;
@@ -26,6 +23,7 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
@@ -43,24 +41,23 @@ final class PostMethods {
   private static final int REQUEST_ID_BYTES_MAX = 64;
   private static final long SEQUENCE = 1;
 
-  /** The limit for posts under way, including those whose clients have given up. */
-  static final int UNDER_WAY_MAX = 10_000;
-
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final UploadedPictures pictures;
   private final ResentPostLookup resentPostLookup;
-  private int underWay;
+  private final PostSender sender;
 
   PostMethods(
       FrontendServices services,
       ReadBarrier readings,
       UploadedPictures pictures,
-      ResentPostLookup resentPostLookup) {
+      ResentPostLookup resentPostLookup,
+      PostSender sender) {
     this.readings = readings;
     this.services = services;
     this.pictures = pictures;
     this.resentPostLookup = resentPostLookup;
+    this.sender = sender;
   }
 
   void create(UnaryCall<?, Post> call, CreatePostRequest request) throws InvalidInput {
@@ -70,23 +67,30 @@ final class PostMethods {
     More more = PostMapping.readMore("", request);
     Command.Post post =
         PostMapping.command(
-                request.getAuthor(),
-                request.getText(),
-                "author_time",
-                request.getAuthorTime(),
-                request.hasAuthorTime(),
-                writer(request.getRequestId()),
-                SEQUENCE)
-            .with(more);
-    if (request.getPicturesCount() > 0) {
-      findPictures(call, request.getPicturesList(), post);
-    } else {
-      submit(call, post, more);
+            request.getAuthor(),
+            request.getText(),
+            "author_time",
+            request.getAuthorTime(),
+            request.hasAuthorTime(),
+            writer(request.getRequestId()),
+            SEQUENCE);
+    List<ShownPicture> shown = request.getPicturesList();
+    checkPictures(shown);
+    Consumer<More> submit = complete -> submit(call, post, complete, request.getAnnounce());
+    if (shown.isEmpty()) {
+      submit.accept(more);
+      return;
     }
+    pictures.findUsable(
+        call,
+        new NamedUser("author", post.author()),
+        "pictures.id",
+        shown.stream().map(ShownPicture::getId).toList(),
+        found -> submit.accept(more.withPictures(describe(found, shown))));
   }
 
-  private void findPictures(UnaryCall<?, Post> call, List<ShownPicture> shown, Command.Post post)
-      throws InvalidInput {
+  /** Refuses pictures that no post can show. */
+  static void checkPictures(List<ShownPicture> shown) throws InvalidInput {
     if (shown.size() > Picture.EACH_MAX) {
       throw new InvalidInput(
           "pictures",
@@ -97,15 +101,10 @@ final class PostMethods {
       InputRules.checkIndex("pictures.id", picture.getId());
       InputRules.checkDescription("pictures.description", picture.getDescription());
     }
-    pictures.findUsable(
-        call,
-        new NamedUser("author", post.author()),
-        "pictures.id",
-        shown.stream().map(ShownPicture::getId).toList(),
-        found -> submit(call, post, More.decode(post.more()).withPictures(describe(found, shown))));
   }
 
-  private static List<Picture> describe(List<Picture> pictures, List<ShownPicture> shown) {
+  /** Gives pictures the descriptions that a request has for them. */
+  static List<Picture> describe(List<Picture> pictures, List<ShownPicture> shown) {
     return Streams.zip(
             pictures.stream(),
             shown.stream(),
@@ -191,36 +190,30 @@ final class PostMethods {
     }
   }
 
-  private void submit(UnaryCall<?, Post> call, Command.Post post, More more) {
-    readings.whenKnown(call, more.format(), () -> submit(call, post.with(more)));
+  private void submit(UnaryCall<?, Post> call, Command.Post bare, More more, boolean announces) {
+    Command.Post post = bare.with(more);
+    if (announces) {
+      readings.whenCurrent(call, EntryCodec.TALK_FORMAT, () -> announce(call, post));
+    } else {
+      OutcomeListener answer = (sent, outcome, index) -> onOutcome(call, sent, outcome, index);
+      readings.whenKnown(call, more.format(), () -> sender.send(call, post, answer));
+    }
   }
 
-  private void submit(UnaryCall<?, Post> call, Command.Post post) {
-    if (underWay == UNDER_WAY_MAX) {
-      call.fail(OpenCalls.TOO_MANY, new Metadata());
-      return;
-    }
-    long waitMs = services.fairRateLimit().postWaitMs(post.author(), call.address());
-    if (waitMs > 0) {
-      StatusRuntimeException refusal = services.fairRateLimit().postRefusal(waitMs);
-      call.fail(refusal.getStatus(), refusal.getTrailers());
-      return;
-    }
-    services.fairRateLimit().takePost(post.author(), call.address());
-    underWay++;
-    CommandLane commands =
-        services.commands(
-            call.caller(),
-            call.host(),
-            (command, outcome, index) -> {
-              underWay--;
-              onOutcome(call, new IndexedPost(index, (Command.Post) command), outcome);
-            });
-    commands.add(post);
-    call.onGone(() -> underWay -= commands.withdraw());
+  private void announce(UnaryCall<?, Post> call, Command.Post post) {
+    OutcomeListener answer =
+        (sent, outcome, index) -> {
+          if (outcome == Outcome.NOT_PROVEN) {
+            CallError.mayNotAnnounce(call.caller(), post.author()).end(call);
+          } else {
+            onOutcome(call, sent, outcome, index);
+          }
+        };
+    sender.announce(call, post, answer);
   }
 
-  private void onOutcome(UnaryCall<?, Post> call, IndexedPost post, Outcome outcome) {
+  private void onOutcome(UnaryCall<?, Post> call, Command sent, Outcome outcome, long index) {
+    IndexedPost post = new IndexedPost(index, (Command.Post) sent);
     if (outcome == Outcome.INVALID_USER) {
       CallError.noUser(new NamedUser("author", post.post().author())).end(call);
     } else if (outcome == Outcome.NOT_PROVEN) {

@@ -54,6 +54,8 @@ final class ParleyRoutes {
           new Route("DELETE /v1/pictures/{name}", ParleyGrpc.getDeletePictureMethod()),
           new Route("GET /v1/users/{author}/posts", ParleyGrpc.getListPostsMethod()),
           new Route("DELETE /v1/users/{author}/posts/{index}", ParleyGrpc.getDeletePostMethod()),
+          new Route("PUT /v1/users/{author}/posts/{index}", ParleyGrpc.getUpdatePostMethod()),
+          new Route("GET /v1/announcements", ParleyGrpc.getListAnnouncementsMethod()),
           new Route(
               "PUT /v1/users/{user}/reactions/{reaction}/{index}",
               ParleyGrpc.getAddReactionMethod()),

@@ -95,7 +95,7 @@ class PostMethodsTest {
   void postsBeyondTheBoundAreRefusedAndAllOthersAreMade() throws Exception {
     store.hold();
     List<ListenableFuture<Post>> calls = new ArrayList<>();
-    for (int i = 0; i < PostMethods.UNDER_WAY_MAX + 3; i++) {
+    for (int i = 0; i < PostSender.UNDER_WAY_MAX + 3; i++) {
       calls.add(client.beginPost("ann", "p" + i, "id" + i));
     }
     await().until(() -> calls.stream().filter(Future::isDone).count() == 3);
@@ -106,9 +106,9 @@ class PostMethodsTest {
     }
     assertThat(outcomes)
         .containsOnly(
-            entry(Status.Code.OK, (long) PostMethods.UNDER_WAY_MAX),
+            entry(Status.Code.OK, (long) PostSender.UNDER_WAY_MAX),
             entry(Status.Code.RESOURCE_EXHAUSTED, 3L));
-    assertThat(store.posts("ann")).hasSize(PostMethods.UNDER_WAY_MAX);
+    assertThat(store.posts("ann")).hasSize(PostSender.UNDER_WAY_MAX);
   }
 
   private static Status.Code outcome(ListenableFuture<Post> call) throws InterruptedException {

@@ -94,6 +94,8 @@ class GateTest {
       403 401 403 403 404 DELETE /v1/pictures/{name}
       200 401 403 200 200 GET /v1/users/{author}/posts
       401 401 403 200 200 DELETE /v1/users/{author}/posts/{index}
+      401 401 403 200 200 PUT /v1/users/{author}/posts/{index} {"text":"x"}
+      200 401 403 200 200 GET /v1/announcements
       401 401 403 200 200 PUT /v1/users/{user}/reactions/{reaction}/{index}
       401 401 403 200 200 DELETE /v1/users/{user}/reactions/{reaction}/{index}
       200 401 403 200 200 GET /v1/users/{user}/reactions/{reaction}
@@ -284,6 +286,7 @@ class GateTest {
           """
           List Join Leave Chat GetUser BatchGetUsers UpdateUser ListTokens ListUsers FollowUser
           UnfollowUser ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
+          UpdatePost ListAnnouncements
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser

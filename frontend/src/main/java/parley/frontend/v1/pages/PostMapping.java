@@ -87,13 +87,16 @@ public final class PostMapping {
   /** Returns the fields that most posts lack: those beside the text. */
   public static Post more(Command.Post post) {
     List<String> tags = TextLinks.tags(post.text());
-    if (post.more().isEmpty() && tags.isEmpty()) {
+    if (post.more().isEmpty() && tags.isEmpty() && post.editedMs() == 0) {
       return Post.getDefaultInstance();
     }
     More more = More.decode(post.more());
     Post.Builder encoded = Post.newBuilder().addAllTags(tags);
     more.copyPlainFieldsTo(encoded);
     more.pictures().forEach(picture -> encoded.addPictures(PictureMethods.encode(picture)));
+    if (post.editedMs() != 0) {
+      encoded.setEditTime(time(post.editedMs()));
+    }
     return encoded.build();
   }
 

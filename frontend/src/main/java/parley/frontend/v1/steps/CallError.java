@@ -171,6 +171,15 @@ public record CallError(Status status, Metadata details) {
     return new CallError(Refusals.notAdministrator(principal), new Metadata());
   }
 
+  /** The author of an announcement is no administrator, or the caller is not this author. */
+  public static CallError mayNotAnnounce(Principal principal, String author) {
+    if (!principal.mayActAs(author)) {
+      return principal.administers() ? mayNotActAs(principal, author) : notAdministrator(principal);
+    }
+    String text = "only administrators can post announcements, and %s is none";
+    return of(Code.PERMISSION_DENIED, text.formatted(InputRules.shown(author)));
+  }
+
   /** The log has answered with an outcome that this release does not expect for the command. */
   public static CallError unexpected(Outcome outcome) {
     return of(

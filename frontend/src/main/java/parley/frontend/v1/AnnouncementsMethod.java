@@ -1,0 +1,79 @@
+package parley.frontend.v1;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.UnaryCall;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.PostDetails;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostingPage.Posting;
+import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.log.EntryCodec;
+import parley.log.PostingKind;
+import parley.proto.v1.ListAnnouncementsRequest;
+import parley.proto.v1.ListAnnouncementsResponse;
+import parley.proto.v1.Post;
+
+/** Answers ListAnnouncements. Mutes hide none of them, and blocks do. Owned by the loop. */
+final class AnnouncementsMethod {
+  private static final long SHOWN_MS = TimeUnit.DAYS.toMillis(7);
+  private static final int LISTED_MAX = 100;
+
+  private final FrontendServices services;
+  private final ReadBarrier readings;
+  private final PostDetails details;
+
+  AnnouncementsMethod(FrontendServices services, ReadBarrier readings, PostDetails details) {
+    this.services = services;
+    this.readings = readings;
+    this.details = details;
+  }
+
+  void list(UnaryCall<?, ListAnnouncementsResponse> call, ListAnnouncementsRequest request)
+      throws InvalidInput {
+    Viewer.check(services.rules(), request.getViewer());
+    readings.whenCurrent(call, () -> read(call, request.getViewer()));
+  }
+
+  private void read(UnaryCall<?, ListAnnouncementsResponse> call, String viewer) {
+    if (!services.knows(EntryCodec.TALK_FORMAT)) {
+      call.reply(ListAnnouncementsResponse.getDefaultInstance());
+      return;
+    }
+    // A page that left out the old ones would read on through all of them.
+    PostingPage.Selection newest =
+        new PostingPage.Selection(
+            List.of(PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY)),
+            call.reader(),
+            posting -> true,
+            LISTED_MAX,
+            PageSize.BYTES_MAX);
+    PostingPage.Receiver found =
+        (postings, next) ->
+            Viewer.find(services, call, viewer, known -> reply(call, known, recent(postings)));
+    new PostingPage(services, call::isPending, newest, found)
+        .read(0, services.timeline().appliedIndex(), false);
+  }
+
+  private List<Post> recent(List<Posting> postings) {
+    long sinceMs = services.time().nowMs() - SHOWN_MS;
+    return PostingPage.posts(
+        postings.stream().filter(posting -> posting.command().timeMs() > sinceMs).toList());
+  }
+
+  private void reply(
+      UnaryCall<?, ListAnnouncementsResponse> call, Viewer viewer, List<Post> posts) {
+    details.read(
+        call,
+        viewer,
+        posts,
+        detailed ->
+            call.reply(
+                ListAnnouncementsResponse.newBuilder()
+                    .addAllPosts(posts.stream().map(detailed).toList())
+                    .build()));
+  }
+}

@@ -1,0 +1,160 @@
+package parley.frontend.v1;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.v1.pages.PostDetails;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.pictures.UploadedPictures;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.More;
+import parley.log.Outcome;
+import parley.log.Picture;
+import parley.proto.v1.CreatePostRequest.ShownPicture;
+import parley.proto.v1.Post;
+import parley.proto.v1.UpdatePostRequest;
+
+/**
+ * Answers UpdatePost. It reads the post first, because the state machine knows neither its author
+ * nor what it answers. Owned by the loop.
+ */
+final class EditMethod {
+  private final FrontendServices services;
+  private final ReadBarrier readings;
+  private final UploadedPictures pictures;
+  private final PostDetails details;
+  private final PostSender sender;
+
+  EditMethod(
+      FrontendServices services,
+      ReadBarrier readings,
+      UploadedPictures pictures,
+      PostDetails details,
+      PostSender sender) {
+    this.services = services;
+    this.readings = readings;
+    this.pictures = pictures;
+    this.details = details;
+    this.sender = sender;
+  }
+
+  void update(UnaryCall<?, Post> call, UpdatePostRequest request) throws InvalidInput {
+    NamedUser author = NamedUser.checked(services.rules(), "author", request.getAuthor());
+    InputRules.checkIndex("index", request.getIndex());
+    services.rules().checkPost("", request.getText(), request.getWarning());
+    PostMethods.checkPictures(request.getPicturesList());
+    More wanted = PostMapping.readMore("", request);
+    Runnable admit =
+        () ->
+            readings.whenAdmitted(
+                call,
+                author,
+                account ->
+                    new Edit(call, request, author, new Viewer(author.name(), account.id(), true))
+                        .readPost(wanted));
+    readings.whenCurrent(call, EntryCodec.TALK_FORMAT, admit);
+  }
+
+  /** One call whose caller may act as the author. */
+  private final class Edit {
+    private final UnaryCall<?, Post> call;
+    private final UpdatePostRequest request;
+    private final NamedUser author;
+    private final Viewer viewer;
+
+    Edit(UnaryCall<?, Post> call, UpdatePostRequest request, NamedUser author, Viewer viewer) {
+      this.call = call;
+      this.request = request;
+      this.author = author;
+      this.viewer = viewer;
+    }
+
+    void readPost(More wanted) {
+      Lookup lookup = new Lookup(services.timeline().appliedIndex()).command(request.getIndex());
+      Consumer<Lookup.Found> answer =
+          found -> {
+            if (found.commands().get(request.getIndex()) instanceof Command.Post post
+                && post.author().equals(author.name())) {
+              More before = More.decode(post.more());
+              findPictures(
+                  before.pictures(),
+                  shown -> send(post, wanted.withPictures(shown).withPlaceOf(before)));
+            } else {
+              refuseAsGone();
+            }
+          };
+      services.replicas().as(call.readerAs(author.name())).lookup(lookup, call.callback(answer));
+    }
+
+    /** Finds the request's pictures. Those that the post shows keep their descriptions there. */
+    private void findPictures(List<Picture> present, Consumer<List<Picture>> then) {
+      Map<Long, Picture> byId = new HashMap<>();
+      present.forEach(picture -> byId.put(picture.upload(), picture));
+      List<Long> ids = request.getPicturesList().stream().map(ShownPicture::getId).toList();
+      Consumer<List<Picture>> complete =
+          found -> {
+            found.forEach(picture -> byId.put(picture.upload(), picture));
+            List<Picture> all = ids.stream().map(byId::get).toList();
+            then.accept(PostMethods.describe(all, request.getPicturesList()));
+          };
+      List<Long> added = ids.stream().filter(id -> !byId.containsKey(id)).toList();
+      if (added.isEmpty()) {
+        complete.accept(List.of());
+      } else {
+        pictures.findUsable(call, author, "pictures.id", added, complete);
+      }
+    }
+
+    /**
+     * @param more without mentions, which the command's lane finds
+     */
+    private void send(Command.Post post, More more) {
+      if (post.text().equals(request.getText())
+          && More.decode(post.more()).withMentions(List.of()).equals(more)) {
+        reply(post);
+        return;
+      }
+      Command edit =
+          new Command.EditPost(post.author(), request.getIndex(), request.getText(), more);
+      try {
+        services.checkFits("text", call.caller(), edit);
+        sender.send(
+            call,
+            edit,
+            (sent, outcome, index) -> onOutcome(post, (Command.EditPost) sent, outcome));
+      } catch (InvalidInput e) {
+        CallError.invalid(e).end(call);
+      }
+    }
+
+    private void onOutcome(Command.Post post, Command.EditPost edit, Outcome outcome) {
+      switch (outcome) {
+        case DONE -> reply(post.after(edit));
+        case NO_SUCH_POST, INVALID_USER -> refuseAsGone();
+        case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), author.name()).end(call);
+        default -> CallError.unexpected(outcome).end(call);
+      }
+    }
+
+    private void reply(Command.Post post) {
+      Post encoded = PostMapping.encode(new IndexedPost(request.getIndex(), post));
+      details.read(call, viewer, List.of(encoded), detailed -> call.reply(detailed.apply(encoded)));
+    }
+
+    private void refuseAsGone() {
+      CallError.noPost("index", author.name(), request.getIndex()).end(call);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package parley.frontend.v1;
+
+import io.grpc.Metadata;
+import io.grpc.StatusRuntimeException;
+import java.util.function.Function;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.OpenCalls;
+import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.OutcomeListener;
+import parley.log.Command;
+
+/**
+ * Sends the single commands that carry a text, so that all of them count as posts in their author's
+ * share. Owned by the loop.
+ */
+final class PostSender {
+  /** The limit for commands under way, including those whose clients have given up. */
+  static final int UNDER_WAY_MAX = 10_000;
+
+  private final FrontendServices services;
+  private int underWay;
+
+  PostSender(FrontendServices services) {
+    this.services = services;
+  }
+
+  /** Sends a command in the caller's name. Ends the call instead if a limit is reached. */
+  void send(UnaryCall<?, ?> call, Command command, OutcomeListener listener) {
+    send(
+        call, command, counted -> services.commands(call.caller(), call.host(), counted), listener);
+  }
+
+  /** Does the same for a post that is an announcement. */
+  void announce(UnaryCall<?, ?> call, Command.Post post, OutcomeListener listener) {
+    send(
+        call,
+        post,
+        counted -> services.announcements(call.caller(), call.host(), counted),
+        listener);
+  }
+
+  private void send(
+      UnaryCall<?, ?> call,
+      Command command,
+      Function<OutcomeListener, CommandLane> lanes,
+      OutcomeListener listener) {
+    if (underWay == UNDER_WAY_MAX) {
+      call.fail(OpenCalls.TOO_MANY, new Metadata());
+      return;
+    }
+    long waitMs = services.fairRateLimit().postWaitMs(command.user(), call.address());
+    if (waitMs > 0) {
+      StatusRuntimeException refusal = services.fairRateLimit().postRefusal(waitMs);
+      call.fail(refusal.getStatus(), refusal.getTrailers());
+      return;
+    }
+    services.fairRateLimit().takePost(command.user(), call.address());
+    underWay++;
+    CommandLane lane =
+        lanes.apply(
+            (sent, outcome, index) -> {
+              underWay--;
+              listener.onOutcome(sent, outcome, index);
+            });
+    lane.add(command);
+    call.onGone(() -> underWay -= lane.withdraw());
+  }
+}
