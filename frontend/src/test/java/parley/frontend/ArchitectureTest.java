@@ -1,5 +1,6 @@
 package parley.frontend;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -13,6 +14,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
+import java.util.Set;
 import parley.frontend.replicas.Reader;
 
 /** The packages of the frontend depend only on those that they may know. */
@@ -154,12 +156,28 @@ class ArchitectureTest {
           .that()
           .haveNameNotMatching(
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
+                  + "|TalkReader|DeleteMessageMethod.*|PictureDeletion"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames"
                   + "|Profiles|CommunityReader|ReportMethods)")
           .should()
           .accessField(Reader.class, "HOST")
           .because(
               "a question that users see the answer of needs its reader: PendingCall.reader()");
+
+  /** The last two ask as the host, and show nothing of the answer. */
+  @ArchTest
+  static final ArchRule onlyFewQuestionsAskForMessages =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*\\.(Reader|TalkReader|DeleteMessageMethod.*|PictureDeletion)")
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "a reader gets messages",
+                  access ->
+                      access.getTargetOwner().isEquivalentTo(Reader.class)
+                          && Set.of("withMessages", "<init>").contains(access.getName())))
+          .because("messages need a token of their reader: TalkReader.whenProven");
 
   @ArchTest
   static final ArchRule onlyTheAppKnowsTheProcess =

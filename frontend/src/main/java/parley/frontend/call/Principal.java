@@ -16,6 +16,12 @@ public sealed interface Principal {
   /** Returns whether the caller has authenticated as this user, or may do all that the user may. */
   boolean mayActAs(String user);
 
+  /**
+   * Returns whether the caller has shown a token of this very user. Only this opens the user's
+   * talks. An operator's key does not, although it may act in any name.
+   */
+  boolean proves(String user);
+
   /** Returns whether the caller may read in a closed community. */
   boolean isMember();
 
@@ -40,6 +46,11 @@ public sealed interface Principal {
   record Anybody(String why) implements Principal {
     @Override
     public boolean mayActAs(String user) {
+      return false;
+    }
+
+    @Override
+    public boolean proves(String user) {
       return false;
     }
 
@@ -69,6 +80,11 @@ public sealed interface Principal {
     @Override
     public boolean mayActAs(String user) {
       return true;
+    }
+
+    @Override
+    public boolean proves(String user) {
+      return false;
     }
 
     @Override
@@ -112,6 +128,11 @@ public sealed interface Principal {
 
     @Override
     public boolean mayActAs(String user) {
+      return name.equals(user);
+    }
+
+    @Override
+    public boolean proves(String user) {
       return name.equals(user);
     }
 

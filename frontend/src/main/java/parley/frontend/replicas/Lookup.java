@@ -110,8 +110,42 @@ public final class Lookup {
     return this;
   }
 
+  /** Asks for the reader's talks. The {@link #part} selects among them by their last messages. */
+  public Lookup talks() {
+    request.getTalksBuilder();
+    return this;
+  }
+
+  /** Asks only how many of the reader's talks are unread. */
+  public Lookup unreadTalks() {
+    return talks().part(0, 0, false, 0);
+  }
+
+  /** Asks for the reader's talks by their news, and leaves out talks without news. */
+  public Lookup talksWithNews() {
+    request.getTalksBuilder().setByNews(true);
+    return this;
+  }
+
+  /** Asks for the reader's talk with this id, which is at least 1. */
+  public Lookup talk(long id) {
+    request.getTalksBuilder().setTalk(id);
+    return this;
+  }
+
+  /** Asks for the reader's newest talk with exactly these others, who are at least one. */
+  public Lookup talkWith(List<String> others) {
+    request.getTalksBuilder().addAllOthers(others);
+    return this;
+  }
+
   LookupRequest request(Reader reader, long nowMs) {
-    return request.setCaller(reader.caller()).setViewer(reader.muting()).setNowMs(nowMs).build();
+    return request
+        .setCaller(reader.caller())
+        .setViewer(reader.muting())
+        .setWithMessages(reader.readsMessages())
+        .setNowMs(nowMs)
+        .build();
   }
 
   Found found(LookupReply reply) {

@@ -8,10 +8,11 @@ import parley.log.Deed;
  *
  * @param caller the user who has signed in for this; empty for a stranger
  * @param muting the user whose mutes apply; empty for nobody
+ * @param readsMessages whether answers of the posting index include the caller's talks
  * @param onRefused runs on the loop in place of the answer if the community is closed, and the
  *     caller is no member. It must end whatever waits for the answer
  */
-public record Reader(String caller, String muting, Runnable onRefused) {
+public record Reader(String caller, String muting, boolean readsMessages, Runnable onRefused) {
   /**
    * This frontend, which sees everything. Only for questions whose answers nobody is shown, such as
    * whether a post exists already. A test of the architecture lists who may use it.
@@ -20,6 +21,7 @@ public record Reader(String caller, String muting, Runnable onRefused) {
       new Reader(
           "(host)",
           "",
+          false,
           () -> {
             throw new IllegalStateException("a replica has refused a host as no member");
           });
@@ -30,11 +32,19 @@ public record Reader(String caller, String muting, Runnable onRefused) {
    * @param user empty for a stranger. A request may name anything, so a host's name counts as empty
    */
   public static Reader of(String user, Runnable onRefused) {
-    return new Reader(Deed.isHost(user) ? "" : user, "", onRefused);
+    return new Reader(Deed.isHost(user) ? "" : user, "", false, onRefused);
   }
 
   /** Returns the same reader without what this user has muted; empty for nobody. */
   public Reader withoutMutedBy(String user) {
-    return new Reader(caller, user, onRefused);
+    return new Reader(caller, user, readsMessages, onRefused);
+  }
+
+  /**
+   * Returns the same reader with the messages of the caller's talks; for a host, with all messages.
+   * A test of the architecture lists who may call it.
+   */
+  public Reader withMessages() {
+    return new Reader(caller, muting, true, onRefused);
   }
 }

@@ -86,6 +86,15 @@ public final class ReaderQuestions {
             callback.onUnknownUser()));
   }
 
+  /** Asks for talks. A reader without messages has none. */
+  public void talks(Lookup lookup, ReplicaCallback<FoundTalks> callback) {
+    lookup(
+        lookup.request(reader, replicas.nowMs()),
+        new ReplicaCallback<>(
+            callback.isWanted(),
+            reply -> callback.onAnswer().accept(FoundTalks.of(reply, lookup.found(reply)))));
+  }
+
   private void lookup(LookupRequest request, ReplicaCallback<LookupReply> callback) {
     replicas.<LookupRequest, LookupReply>ask(
         replicas.reads,

@@ -16,6 +16,7 @@ import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.PostSender;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.EntryCodec;
@@ -54,7 +55,7 @@ final class EditMethod {
     NamedUser author = NamedUser.checked(services.rules(), "author", request.getAuthor());
     InputRules.checkIndex("index", request.getIndex());
     services.rules().checkPost("", request.getText(), request.getWarning());
-    PostMethods.checkPictures(request.getPicturesList());
+    UploadedPictures.checkShown(request.getPicturesList());
     More wanted = PostMapping.readMore("", request);
     Runnable admit =
         () ->
@@ -107,7 +108,7 @@ final class EditMethod {
           found -> {
             found.forEach(picture -> byId.put(picture.upload(), picture));
             List<Picture> all = ids.stream().map(byId::get).toList();
-            then.accept(PostMethods.describe(all, request.getPicturesList()));
+            then.accept(UploadedPictures.describe(all, request.getPicturesList()));
           };
       List<Long> added = ids.stream().filter(id -> !byId.containsKey(id)).toList();
       if (added.isEmpty()) {

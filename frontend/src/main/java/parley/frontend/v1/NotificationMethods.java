@@ -1,6 +1,7 @@
 package parley.frontend.v1;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
@@ -17,6 +18,7 @@ import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.talks.TalkNews;
 import parley.log.Command;
 import parley.log.Command.React;
 import parley.log.PostingKind;
@@ -33,18 +35,21 @@ final class NotificationMethods {
   private final Pages pages;
   private final PostDetails details;
   private final UnreadCount unreadCount;
+  private final TalkNews talkNews;
 
   NotificationMethods(
       FrontendServices services,
       ReadBarrier readings,
       Pages pages,
       PostDetails details,
-      UnreadCount unreadCount) {
+      UnreadCount unreadCount,
+      TalkNews talkNews) {
     this.services = services;
     this.readings = readings;
     this.pages = pages;
     this.details = details;
     this.unreadCount = unreadCount;
+    this.talkNews = talkNews;
   }
 
   void list(UnaryCall<?, ListNotificationsResponse> call, ListNotificationsRequest request)
@@ -55,8 +60,8 @@ final class NotificationMethods {
     if (kinds.contains(Kind.KIND_UNSPECIFIED) || kinds.contains(Kind.UNRECOGNIZED)) {
       throw new InvalidInput(
           "kinds",
-          "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED and"
-              + " MODERATED");
+          "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED, MODERATED"
+              + " and MESSAGE");
     }
     pages.whenHere(
         call,
@@ -65,7 +70,23 @@ final class NotificationMethods {
         request.getRange(),
         stretch ->
             readings.whenAdmitted(
-                call, user, account -> read(call, request, account, stretch, size)));
+                call, user, account -> readNews(call, request, account, stretch, size)));
+  }
+
+  private void readNews(
+      UnaryCall<?, ListNotificationsResponse> call,
+      ListNotificationsRequest request,
+      PrivateAccount account,
+      Stretch stretch,
+      int size) {
+    Stretch uncleared = stretch.after(account.clearedIndex());
+    Consumer<TalkNews.Page> read = news -> read(call, request, account, uncleared, news);
+    if (request.getWithMessages()) {
+      NamedUser user = new NamedUser("user", request.getUser());
+      talkNews.read(call, user, account, uncleared, size, read);
+    } else {
+      read.accept(TalkNews.Page.empty(size));
+    }
   }
 
   private void read(
@@ -73,7 +94,7 @@ final class NotificationMethods {
       ListNotificationsRequest request,
       PrivateAccount account,
       Stretch stretch,
-      int size) {
+      TalkNews.Page news) {
     String user = request.getUser();
     List<Kind> kinds = request.getKindsList();
     Viewer viewer = new Viewer(user, account.id(), true);
@@ -82,13 +103,12 @@ final class NotificationMethods {
             List.of(PostingKind.NOTICES.key(account.id())),
             viewer.reader(call),
             posting -> kinds.isEmpty() || kinds.contains(kind(posting, user)),
-            size,
+            news.size(),
             PageSize.BYTES_MAX);
     ListNotificationsResponse.Builder page = ListNotificationsResponse.newBuilder();
     PostingPage.Receiver found =
         (postings, next) ->
-            reply(call, viewer, postings, page.setNextPageToken(stretch.token(next)));
-    long behind = Math.max(stretch.behind(), account.clearedIndex());
+            reply(call, viewer, postings, news, page.setNextPageToken(stretch.token(next)));
     unreadCount.read(
         call.readerAs(user),
         account,
@@ -96,7 +116,8 @@ final class NotificationMethods {
         unread -> {
           page.setUnread(unread.count()).setReadIndex(unread.readIndex());
           new PostingPage(services, call::isPending, selection, found)
-              .read(behind, stretch.upTo(), stretch.oldest());
+              .with(news.commands())
+              .read(stretch);
         });
   }
 
@@ -104,6 +125,7 @@ final class NotificationMethods {
       UnaryCall<?, ListNotificationsResponse> call,
       Viewer viewer,
       List<Posting> postings,
+      TalkNews.Page news,
       ListNotificationsResponse.Builder page) {
     details.read(
         call,
@@ -111,12 +133,13 @@ final class NotificationMethods {
         PostingPage.posts(postings),
         detailed -> {
           postings.forEach(
-              posting -> page.addNotifications(encode(posting, viewer.name(), detailed)));
+              posting -> page.addNotifications(encode(posting, viewer.name(), detailed, news)));
           call.reply(page.build());
         });
   }
 
-  private static Notification encode(Posting posting, String user, UnaryOperator<Post> detailed) {
+  private static Notification encode(
+      Posting posting, String user, UnaryOperator<Post> detailed, TalkNews.Page news) {
     Notification.Builder notification =
         Notification.newBuilder().setIndex(posting.index()).setKind(kind(posting, user));
     if (notification.getKind() == Kind.MODERATED) {
@@ -126,6 +149,9 @@ final class NotificationMethods {
     }
     if (posting.command() instanceof Command.Report report) {
       notification.setAbout(report.about());
+    }
+    if (notification.getKind() == Kind.MESSAGE) {
+      notification.setMessage(news.messages().get(posting.index()));
     }
     long timeMs = posting.deed().isNone() ? posting.command().timeMs() : posting.deed().timeMs();
     if (timeMs != 0) {
@@ -144,6 +170,8 @@ final class NotificationMethods {
       return Kind.REPORTED;
     } else if (posting.command() instanceof Command.RemovePost) {
       return Kind.MODERATED;
+    } else if (posting.command() instanceof Command.TalkMessage) {
+      return Kind.MESSAGE;
     }
     return posting
         .post()

@@ -25,9 +25,15 @@ import parley.frontend.v1.pictures.PictureMethods;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.PostSender;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Relations;
 import parley.frontend.v1.steps.UserNames;
+import parley.frontend.v1.talks.DeleteMessageMethod;
+import parley.frontend.v1.talks.SendMessageMethod;
+import parley.frontend.v1.talks.TalkMethods;
+import parley.frontend.v1.talks.TalkNews;
+import parley.frontend.v1.talks.TalkReader;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.UpdateUserRequest;
 
@@ -85,11 +91,13 @@ public final class ParleyService {
         new PostMethods(services, readings, uploadedPictures, resentPostLookup, postSender);
     EditMethod edits = new EditMethod(services, readings, uploadedPictures, details, postSender);
     AnnouncementsMethod announcements = new AnnouncementsMethod(services, readings, details);
-    TimelineMethods timelineMethods = new TimelineMethods(services, readings, pages);
+    TalkReader talks = new TalkReader(services, readings);
+    TalkNews talkNews = new TalkNews(talks);
+    TimelineMethods timelineMethods = new TimelineMethods(services, readings, pages, talks);
     SearchMethods searchMethods = new SearchMethods(services, pages);
     UnreadCount unreadCount = new UnreadCount(services);
     NotificationMethods notificationMethods =
-        new NotificationMethods(services, readings, pages, details, unreadCount);
+        new NotificationMethods(services, readings, pages, details, unreadCount, talkNews);
     Inboxes inboxes = new Inboxes(loop, unreadCount);
     services.timeline().onNotices(inboxes);
     services.timeline().onAccess(inboxes);
@@ -98,7 +106,8 @@ public final class ParleyService {
         new ReactionListMethods(services, readings, pages, profiles);
     ThreadMethods threadMethods = new ThreadMethods(services, readings, pages, details);
     ServiceBuilder service = new ServiceBuilder(ParleyGrpc.getServiceDescriptor(), loop, services);
-    addCommunity(service, community, pages, profiles, relations);
+    addCommunity(service, community, pages, profiles, relations, talks);
+    addTalks(service, talks, pages, uploadedPictures, postSender);
     return service
         .anybody()
         .unary(ParleyGrpc.getCreateUserMethod(), refusing(signUp::create))
@@ -167,11 +176,13 @@ public final class ParleyService {
       CommunityReader community,
       Pages pages,
       Profiles profiles,
-      Relations relations) {
+      Relations relations,
+      TalkReader talks) {
     CommunityMethods settings = new CommunityMethods(services, readings, community, profiles);
     InvitationMethods invitations = new InvitationMethods(services, readings, community, pages);
     BlockMethods blocks = new BlockMethods(services, readings, pages, relations);
-    ReportMethods reports = new ReportMethods(services, readings, community, pages, relations);
+    ReportMethods reports =
+        new ReportMethods(services, readings, community, pages, relations, talks);
     DeedsMethod deeds = new DeedsMethod(services, pages);
     service
         .anybody()
@@ -196,6 +207,23 @@ public final class ParleyService {
         .unary(ParleyGrpc.getCloseReportMethod(), refusing(reports::close))
         .administrators()
         .unary(ParleyGrpc.getListDeedsMethod(), refusing(deeds::list));
+  }
+
+  private void addTalks(
+      ServiceBuilder service,
+      TalkReader reader,
+      Pages pages,
+      UploadedPictures pictures,
+      PostSender sender) {
+    SendMessageMethod sending = new SendMessageMethod(services, readings, reader, pictures, sender);
+    TalkMethods talks = new TalkMethods(services, readings, reader, pages);
+    DeleteMessageMethod deleting = new DeleteMessageMethod(services, readings, reader);
+    service
+        .unary(ParleyGrpc.getSendMessageMethod(), refusing(sending::send))
+        .unary(ParleyGrpc.getListTalksMethod(), refusing(talks::list))
+        .unary(ParleyGrpc.getListMessagesMethod(), refusing(talks::listMessages))
+        .unary(ParleyGrpc.getLeaveTalkMethod(), refusing(talks::leave))
+        .unary(ParleyGrpc.getDeleteMessageMethod(), refusing(deleting::delete));
   }
 
   /** Answers a request, or throws the reason why it is wrong. */

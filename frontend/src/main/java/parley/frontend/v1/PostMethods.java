@@ -1,10 +1,5 @@
 package parley.frontend.v1;
 
-import com.google.common.collect.Streams;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,14 +16,15 @@ import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.PostSender;
 import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.RequestIds;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
 import parley.proto.v1.CreatePostRequest;
-import parley.proto.v1.CreatePostRequest.ShownPicture;
 import parley.proto.v1.DeletePostRequest;
 import parley.proto.v1.DeletePostResponse;
 import parley.proto.v1.Post;
@@ -38,7 +34,6 @@ import parley.proto.v1.Post;
  * Owned by the loop.
  */
 final class PostMethods {
-  private static final int REQUEST_ID_BYTES_MAX = 64;
   private static final long SEQUENCE = 1;
 
   private final FrontendServices services;
@@ -63,7 +58,7 @@ final class PostMethods {
   void create(UnaryCall<?, Post> call, CreatePostRequest request) throws InvalidInput {
     services.rules().checkAsked("author", request.getAuthor());
     services.rules().checkPost("", request.getText(), request.getWarning());
-    checkRequestId(request.getRequestId());
+    RequestIds.check(request.getRequestId());
     More more = PostMapping.readMore("", request);
     Command.Post post =
         PostMapping.command(
@@ -72,45 +67,14 @@ final class PostMethods {
             "author_time",
             request.getAuthorTime(),
             request.hasAuthorTime(),
-            writer(request.getRequestId()),
+            RequestIds.writer(request.getRequestId()),
             SEQUENCE);
-    List<ShownPicture> shown = request.getPicturesList();
-    checkPictures(shown);
-    Consumer<More> submit = complete -> submit(call, post, complete, request.getAnnounce());
-    if (shown.isEmpty()) {
-      submit.accept(more);
-      return;
-    }
-    pictures.findUsable(
+    UploadedPictures.checkShown(request.getPicturesList());
+    pictures.findShown(
         call,
         new NamedUser("author", post.author()),
-        "pictures.id",
-        shown.stream().map(ShownPicture::getId).toList(),
-        found -> submit.accept(more.withPictures(describe(found, shown))));
-  }
-
-  /** Refuses pictures that no post can show. */
-  static void checkPictures(List<ShownPicture> shown) throws InvalidInput {
-    if (shown.size() > Picture.EACH_MAX) {
-      throw new InvalidInput(
-          "pictures",
-          "%d pictures are too many: the limit is %d for a post"
-              .formatted(shown.size(), Picture.EACH_MAX));
-    }
-    for (ShownPicture picture : shown) {
-      InputRules.checkIndex("pictures.id", picture.getId());
-      InputRules.checkDescription("pictures.description", picture.getDescription());
-    }
-  }
-
-  /** Gives pictures the descriptions that a request has for them. */
-  static List<Picture> describe(List<Picture> pictures, List<ShownPicture> shown) {
-    return Streams.zip(
-            pictures.stream(),
-            shown.stream(),
-            (picture, wanted) ->
-                wanted.hasDescription() ? picture.withAbout(wanted.getDescription()) : picture)
-        .toList();
+        request.getPicturesList(),
+        shown -> submit(call, post, more.withPictures(shown), request.getAnnounce()));
   }
 
   /** Reads the post before it removes it, because the state machine does not know who wrote it. */
@@ -178,18 +142,6 @@ final class PostMethods {
         });
   }
 
-  /** Returns the writer for a request_id; never 0, which stands for none. */
-  static long writer(String requestId) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(requestId.getBytes(StandardCharsets.UTF_8));
-      long writer = ByteBuffer.wrap(digest).getLong();
-      return writer == 0 ? 1 : writer;
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
-  }
-
   private void submit(UnaryCall<?, Post> call, Command.Post bare, More more, boolean announces) {
     Command.Post post = bare.with(more);
     if (announces) {
@@ -240,19 +192,5 @@ final class PostMethods {
         post.key().writer(),
         () -> Long.MAX_VALUE,
         found -> call.reply(PostMapping.encode(found.getOrDefault(SEQUENCE, unplaced))));
-  }
-
-  private static void checkRequestId(String id) throws InvalidInput {
-    int bytes = id.getBytes(StandardCharsets.UTF_8).length;
-    if (bytes == 0) {
-      throw new InvalidInput(
-          "request_id", "the request_id is empty; without one the call cannot be repeated safely");
-    }
-    if (bytes > REQUEST_ID_BYTES_MAX) {
-      throw new InvalidInput(
-          "request_id",
-          "the request_id %s is too long: it has %d bytes, and the limit is %d"
-              .formatted(InputRules.shown(id), bytes, REQUEST_ID_BYTES_MAX));
-    }
   }
 }

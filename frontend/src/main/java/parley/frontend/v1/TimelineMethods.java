@@ -17,7 +17,9 @@ import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.talks.TalkReader;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.proto.v1.ListHomeTimelineRequest;
 import parley.proto.v1.ListHomeTimelineResponse;
 import parley.proto.v1.ListPostsRequest;
@@ -38,11 +40,13 @@ final class TimelineMethods {
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final Pages pages;
+  private final TalkReader talks;
 
-  TimelineMethods(FrontendServices services, ReadBarrier readings, Pages pages) {
+  TimelineMethods(FrontendServices services, ReadBarrier readings, Pages pages, TalkReader talks) {
     this.services = services;
     this.readings = readings;
     this.pages = pages;
+    this.talks = talks;
   }
 
   void listPosts(UnaryCall<?, ListPostsResponse> call, ListPostsRequest request)
@@ -115,10 +119,19 @@ final class TimelineMethods {
 
   void markRead(UnaryCall<?, MarkReadResponse> call, MarkReadRequest request) throws InvalidInput {
     NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
-    Command.MarkRead read = read(user.name(), request);
+    checkIndexes(request);
+    if (request.getTalk() == 0) {
+      submit(call, user, request);
+    } else {
+      talks.whenProven(call, user, reader -> submit(call, user, request));
+    }
+  }
+
+  private void submit(
+      UnaryCall<?, MarkReadResponse> call, NamedUser user, MarkReadRequest request) {
     services.submit(
         call,
-        List.of(read),
+        List.of(read(user.name(), request)),
         (command, outcome, index) -> {
           switch (outcome) {
             case INVALID_USER -> CallError.noUser(user).end(call);
@@ -128,17 +141,31 @@ final class TimelineMethods {
         });
   }
 
-  private Command.MarkRead read(String user, MarkReadRequest request) throws InvalidInput {
+  private static void checkIndexes(MarkReadRequest request) throws InvalidInput {
     InputRules.checkIndexIfAny("notifications_index", request.getNotificationsIndex());
     InputRules.checkIndexIfAny("cleared_index", request.getClearedIndex());
-    if (request.getNotificationsIndex() == 0 && request.getClearedIndex() == 0) {
+    InputRules.checkIndexIfAny("talk_index", request.getTalkIndex());
+    if (request.getTalk() != 0 || request.getTalkIndex() != 0) {
+      InputRules.checkIndex("talk", request.getTalk());
+    } else if (request.getNotificationsIndex() == 0 && request.getClearedIndex() == 0) {
       InputRules.checkIndex("index", request.getIndex());
     }
     InputRules.checkIndexIfAny("index", request.getIndex());
-    return services.hasConversations()
-        ? new Command.MarkRead(
-            user, request.getIndex(), request.getNotificationsIndex(), request.getClearedIndex())
-        : new Command.MarkRead(user, request.getIndex());
+  }
+
+  /** Leaves out what not all hosts know yet. Nobody can have read such a thing. */
+  private Command.MarkRead read(String user, MarkReadRequest request) {
+    if (!services.hasConversations()) {
+      return new Command.MarkRead(user, request.getIndex());
+    }
+    boolean hasTalks = services.knows(EntryCodec.TALK_FORMAT);
+    return new Command.MarkRead(
+        user,
+        request.getIndex(),
+        request.getNotificationsIndex(),
+        request.getClearedIndex(),
+        hasTalks ? request.getTalk() : 0,
+        hasTalks ? request.getTalkIndex() : 0);
   }
 
   void listPublicTimeline(

@@ -5,8 +5,9 @@
  * questions to replicas, or live home timelines. Begin with {@link
  * parley.frontend.v1.ParleyService}, which names the class behind each method. {@link
  * parley.frontend.v1.PostStream} and {@link parley.frontend.v1.HomeTimelineWatch} carry most of the
- * load. The methods for pictures are in {@code pictures}, and those of a community in {@code
- * community}. All methods share {@code steps}, and read with {@code pages}.
+ * load. The methods for pictures are in {@code pictures}, those for messages in {@code talks}, and
+ * those of a community in {@code community}. All methods share {@code steps}, and read with {@code
+ * pages}.
  *
  * <p>A step that waits takes the call, and the next step as its last argument {@code then}. It runs
  * {@code then} on the loop, or ends the call with an error. Questions to replicas are dropped when

@@ -18,7 +18,9 @@ import parley.proto.v1.WatchHomeTimelineResponse;
  * the query and the JSON body. The answer is the response in JSON.
  */
 final class ParleyRoutes {
-  /** The header that names a post for all attempts to send it, like {@code request_id}. */
+  /**
+   * The header that names a post or a message for all attempts to send it, like {@code request_id}.
+   */
   private static final String POST_KEY = "idempotency-key";
 
   /**
@@ -77,6 +79,12 @@ final class ParleyRoutes {
           new Route("GET /v1/users/{user}/home", ParleyGrpc.getListHomeTimelineMethod()),
           new Route("PUT /v1/users/{user}/home/read", ParleyGrpc.getMarkReadMethod()),
           new Route("GET /v1/users/{user}/home/events", ParleyGrpc.getWatchHomeTimelineMethod()),
+          new Route("POST /v1/users/{author}/messages", ParleyGrpc.getSendMessageMethod()),
+          new Route(
+              "DELETE /v1/users/{author}/messages/{index}", ParleyGrpc.getDeleteMessageMethod()),
+          new Route("GET /v1/users/{user}/talks", ParleyGrpc.getListTalksMethod()),
+          new Route("GET /v1/users/{user}/talks/{talk}", ParleyGrpc.getListMessagesMethod()),
+          new Route("DELETE /v1/users/{user}/talks/{talk}", ParleyGrpc.getLeaveTalkMethod()),
           new Route("GET /v1/community", ParleyGrpc.getGetCommunityMethod()),
           new Route("PATCH /v1/community", ParleyGrpc.getUpdateCommunityMethod()),
           new Route("GET /v1/community/deeds", ParleyGrpc.getListDeedsMethod()),
@@ -177,7 +185,7 @@ final class ParleyRoutes {
       JsonMessages.read(body, question);
     }
     setFields(question, request);
-    if (call == ParleyGrpc.getCreatePostMethod()) {
+    if (call == ParleyGrpc.getCreatePostMethod() || call == ParleyGrpc.getSendMessageMethod()) {
       request
           .header(POST_KEY)
           .ifPresent(key -> JsonMessages.set(question, "requestId", List.of(key)));

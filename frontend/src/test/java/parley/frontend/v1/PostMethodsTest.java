@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.v1.steps.PostSender;
+import parley.frontend.v1.steps.RequestIds;
 import parley.log.Command;
 import parley.proto.v1.ListPostsResponse;
 import parley.proto.v1.ParleyGrpc;
@@ -213,7 +215,7 @@ class PostMethodsTest {
   @Test
   void theWriterOfARequestIdIsFixed() {
     // Clients repeat calls across releases: the numbers must not change.
-    assertThat(PostMethods.writer("")).isEqualTo(0xe3b0c44298fc1c14L);
-    assertThat(PostMethods.writer("abc")).isEqualTo(0xba7816bf8f01cfeaL);
+    assertThat(RequestIds.writer("")).isEqualTo(0xe3b0c44298fc1c14L);
+    assertThat(RequestIds.writer("abc")).isEqualTo(0xba7816bf8f01cfeaL);
   }
 }

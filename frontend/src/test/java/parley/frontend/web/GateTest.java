@@ -111,6 +111,11 @@ class GateTest {
       401 401 403 200 200 GET /v1/users/{user}/home
       401 401 403 200 200 PUT /v1/users/{user}/home/read {"index":1}
       401 401 403 200 200 GET /v1/users/{user}/home/events
+      401 401 403 200 200 GET /v1/users/{user}/talks
+      401 401 403 404 404 GET /v1/users/{user}/talks/{talk}
+      401 401 403 404 404 DELETE /v1/users/{user}/talks/{talk}
+      401 401 403 404 404 POST /v1/users/{author}/messages {"talk":1,"requestId":"1"}
+      401 401 403 404 404 DELETE /v1/users/{author}/messages/{index}
       200 200 200 200 200 GET /v1/cluster
       200 200 200 200 200 GET /v1/community ?invitation=x
       401 401 403 403 200 PATCH /v1/community {"about":"Tea"}
@@ -290,6 +295,7 @@ class GateTest {
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
+          SendMessage ListTalks ListMessages LeaveTalk DeleteMessage
           ListBlocked AddReport DeletePicture\
           """,
           Caller.ADMINISTRATOR,
@@ -650,7 +656,7 @@ class GateTest {
     String[] words =
         door.route()
             .replace("/accounts/{id}", "/accounts/1")
-            .replaceAll("\\{(id|index)}", Long.toString(visitor.post()))
+            .replaceAll("\\{(id|index|talk)}", Long.toString(visitor.post()))
             .replace("/pictures/{name}", "/pictures/" + FILE)
             .replace("{name}/standing", "bob/standing")
             .replaceAll("\\{(name|user|author|follower)}", visitor.name())

@@ -92,6 +92,8 @@ public final class DeedsMethod {
       return "closed report " + close.index();
     } else if (command instanceof Command.RemovePost) {
       return "deleted a post by " + user;
+    } else if (command instanceof Command.RemoveMessage) {
+      return "deleted a message by " + user;
     } else if (command instanceof Command.RemovePicture) {
       return "deleted a picture by " + user;
     } else if (command instanceof Command.RemoveUser) {

@@ -28,6 +28,7 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Relations;
 import parley.frontend.v1.steps.Submissions;
+import parley.frontend.v1.talks.TalkReader;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.proto.v1.AddReportRequest;
@@ -52,18 +53,21 @@ public final class ReportMethods {
   private final CommunityReader community;
   private final Pages pages;
   private final Relations relations;
+  private final TalkReader talks;
 
   public ReportMethods(
       FrontendServices services,
       ReadBarrier readings,
       CommunityReader community,
       Pages pages,
-      Relations relations) {
+      Relations relations,
+      TalkReader talks) {
     this.services = services;
     this.readings = readings;
     this.community = community;
     this.pages = pages;
     this.relations = relations;
+    this.talks = talks;
   }
 
   /** Answers AddReport. */
@@ -86,7 +90,10 @@ public final class ReportMethods {
       return;
     }
     Consumer<ByteString> copied = copy -> addTold(call, request, posts, copy);
-    Consumer<PrivateAccount> admitted = account -> copy(call, request.getAbout(), posts, copied);
+    Consumer<Map<Long, Command.TalkMessage>> read =
+        messages -> copy(call, request.getAbout(), posts, messages, copied);
+    Consumer<PrivateAccount> admitted =
+        account -> talks.readIfProven(call, user, account, posts, read);
     readings.whenCurrent(
         call, EntryCodec.COMMUNITY_FORMAT, () -> readings.whenAdmitted(call, user, admitted));
   }
@@ -94,9 +101,15 @@ public final class ReportMethods {
   /**
    * Copies posts of an author. It reads as the host, because a block between the two users must not
    * prevent a report. So the reporting user must not see the copy.
+   *
+   * @param messages those messages at these indexes that the reporting user may read
    */
   private void copy(
-      PendingCall call, String author, List<Long> indexes, Consumer<ByteString> then) {
+      PendingCall call,
+      String author,
+      List<Long> indexes,
+      Map<Long, Command.TalkMessage> messages,
+      Consumer<ByteString> then) {
     lookUp(
         call,
         Reader.HOST,
@@ -104,13 +117,16 @@ public final class ReportMethods {
         found -> {
           List<Command.Post> posts = new ArrayList<>();
           for (long index : indexes) {
-            if (!(found.get(index) instanceof Command.Post post && post.author().equals(author))) {
+            Command named =
+                messages.containsKey(index) ? messages.get(index).asPost() : found.get(index);
+            if (!(named instanceof Command.Post post && post.author().equals(author))) {
               CallError.noPost("posts", author, index).end(call);
               return;
             }
             posts.add(post);
           }
-          ByteString copy = Command.Report.copyOf(posts);
+          ByteString copy =
+              Command.Report.copyOf(posts, indexes.stream().filter(messages::containsKey).toList());
           if (copy.size() > Command.Report.COPY_BYTES_MAX) {
             String text = "the posts are too long for one report: name fewer, or describe them";
             CallError.invalid(new InvalidInput("posts", text)).end(call);
@@ -237,7 +253,8 @@ public final class ReportMethods {
             .setIndex(index)
             .setUser(report.name())
             .setAbout(report.about())
-            .setText(report.text());
+            .setText(report.text())
+            .addAllMessages(report.copiedMessages());
     return report.timeMs() == 0
         ? encoded
         : encoded.setCreateTime(PostMapping.time(report.timeMs()));

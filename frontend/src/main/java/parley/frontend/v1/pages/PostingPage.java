@@ -1,9 +1,12 @@
 package parley.frontend.v1.pages;
 
+import com.google.common.base.Utf8;
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -39,6 +42,12 @@ public final class PostingPage {
     public String user() {
       return command.user();
     }
+
+    private int bytes() {
+      return command instanceof Command.TalkMessage message
+          ? Utf8.encodedLength(message.text()) + message.more().size()
+          : post.map(Post::getSerializedSize).orElse(0);
+    }
   }
 
   /**
@@ -69,6 +78,9 @@ public final class PostingPage {
   /** In the order of the search. */
   private final List<Posting> postings = new ArrayList<>();
 
+  /** Entries that no list has, by index. */
+  private final Map<Long, Command> others = new HashMap<>();
+
   private boolean oldest;
   private int bytes;
   private int answers;
@@ -84,6 +96,15 @@ public final class PostingPage {
   /** Returns the posts of these entries. */
   public static List<Post> posts(List<Posting> postings) {
     return postings.stream().map(Posting::post).flatMap(Optional::stream).toList();
+  }
+
+  /**
+   * Adds entries from elsewhere, as if they were a further list. They must reach beyond the page,
+   * unless there are no more.
+   */
+  public PostingPage with(Map<Long, ? extends Command> commands) {
+    others.putAll(commands);
+    return this;
   }
 
   /** Reads the page at the beginning of this part of the list. */
@@ -111,7 +132,9 @@ public final class PostingPage {
   }
 
   private void onFound(Lookup.Found found, long behind, long upTo, int limit) {
-    List<Long> indexes = joined(found.lists(), limit);
+    List<List<Long>> lists = new ArrayList<>(found.lists());
+    lists.add(others.keySet().stream().filter(index -> index > behind && index <= upTo).toList());
+    List<Long> indexes = joined(lists, limit);
     long last = add(indexes, found);
     if (last != 0) {
       end(last);
@@ -137,7 +160,7 @@ public final class PostingPage {
    */
   private long add(List<Long> indexes, Lookup.Found found) {
     for (long index : indexes) {
-      Command command = found.commands().get(index);
+      Command command = others.getOrDefault(index, found.commands().get(index));
       if (command != null) {
         Deed deed = found.deeds().getOrDefault(index, Deed.NONE);
         Posting posting = new Posting(index, deed, command, post(index, command, found));
@@ -146,7 +169,7 @@ public final class PostingPage {
             return postings.get(postings.size() - 1).index();
           }
           postings.add(posting);
-          bytes += posting.post().map(Post::getSerializedSize).orElse(0);
+          bytes += posting.bytes();
         }
       }
     }

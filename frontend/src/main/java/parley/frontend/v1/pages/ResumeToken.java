@@ -44,6 +44,10 @@ public enum ResumeToken {
   REPORTS("o1", 1, true),
   /** For ListDeeds: see {@link #INVITATIONS}. */
   DEEDS("g1", 1, true),
+  /** For ListTalks: the next page has talks whose last messages are before this index. */
+  TALKS("v1", 1, true),
+  /** For ListMessages: see {@link #POSTS}. */
+  MESSAGES("w1", 1, true),
   /** For GetThread: the next page has replies to the post behind this index. */
   THREAD("d1", 1),
   /** For live home timelines: they continue behind this index. */

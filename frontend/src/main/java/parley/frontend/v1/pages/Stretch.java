@@ -18,7 +18,12 @@ public record Stretch(
 
   /** Returns the same part, but at most this many indexes back from the first page. */
   public Stretch newest(long indexes) {
-    return new Stretch(kind, cluster, Math.max(behind, asOf - indexes), upTo, oldest, asOf);
+    return after(asOf - indexes);
+  }
+
+  /** Returns as much of this part as comes after an index. */
+  public Stretch after(long index) {
+    return new Stretch(kind, cluster, Math.max(behind, index), upTo, oldest, asOf);
   }
 
   /**

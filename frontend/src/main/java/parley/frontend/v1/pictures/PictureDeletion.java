@@ -6,6 +6,7 @@ import java.util.List;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
@@ -15,9 +16,9 @@ import parley.log.PostingKind;
 import parley.proto.v1.DeletePictureResponse;
 
 /**
- * Answers one DeletePicture. It removes all posts that show the picture, and closes all reports
- * that have a copy of one. Then it removes the picture from its user's profile, and last the
- * upload. Hosts delete the file as soon as nothing shows it. Use it once, on the loop.
+ * Answers one DeletePicture. It removes all posts and messages that show the picture, and closes
+ * all reports that have a copy of one. Then it removes the picture from its user's profile, and
+ * last the upload. Hosts delete the file as soon as nothing shows it. Use it once, on the loop.
  */
 final class PictureDeletion {
   /** This many posts of any length fit into one answer of a replica. */
@@ -36,7 +37,9 @@ final class PictureDeletion {
   private long id;
 
   private int posts;
-  private int reports;
+
+  /** Counts reports and messages. The caller does not learn their number. */
+  private int others;
 
   PictureDeletion(
       FrontendServices services,
@@ -61,7 +64,7 @@ final class PictureDeletion {
         new Lookup(services.timeline().appliedIndex())
             .list(PostingKind.picture(file))
             .part(0, upTo, false, AT_ONCE);
-    pictures.lookup(call, uses, this::onUses);
+    services.replicas().as(Reader.HOST.withMessages()).lookup(uses, call.callback(this::onUses));
   }
 
   private void onUses(Lookup.Found found) {
@@ -85,7 +88,13 @@ final class PictureDeletion {
           && report.copied().stream().anyMatch(copy -> UploadedPictures.isPostWith(copy, file))) {
         owner = report.about();
         removals.add(new Command.CloseReport(index));
-        reports++;
+        others++;
+      } else if (use instanceof Command.TalkMessage message
+          && UploadedPictures.isPostWith(message.asPost(), file)) {
+        owner = message.author();
+        removals.add(
+            new Command.RemoveMessage(owner, index, message.talkAt(index), message.others()));
+        others++;
       } else if (use instanceof Command.AddPicture add
           && add.picture().file().equals(file)
           && !add.removed()) {
@@ -118,7 +127,7 @@ final class PictureDeletion {
           if (id != 0) {
             removals.add(new Command.RemovePicture(owner, id));
           }
-          if (posts + reports == 0 && removals.isEmpty()) {
+          if (posts + others == 0 && removals.isEmpty()) {
             CallError.noPicture(Picture.name(file)).end(call);
           } else {
             submit(

@@ -1,5 +1,6 @@
 package parley.frontend.v1.pictures;
 
+import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PublicProfile;
@@ -21,6 +24,7 @@ import parley.log.Command.AddPicture;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostingKind;
+import parley.proto.v1.CreatePostRequest.ShownPicture;
 
 /**
  * Finds a user's pictures by their ids, and decides whether posts and profiles may show them. Owned
@@ -103,6 +107,44 @@ public final class UploadedPictures {
                 then.accept(pictures);
               });
         });
+  }
+
+  /** Refuses a request's field {@code pictures} if no post or message can have it. */
+  public static void checkShown(List<ShownPicture> shown) throws InvalidInput {
+    if (shown.size() > Picture.EACH_MAX) {
+      throw new InvalidInput(
+          "pictures",
+          "%d pictures are too many: the limit is %d for a post"
+              .formatted(shown.size(), Picture.EACH_MAX));
+    }
+    for (ShownPicture picture : shown) {
+      InputRules.checkIndex("pictures.id", picture.getId());
+      InputRules.checkDescription("pictures.description", picture.getDescription());
+    }
+  }
+
+  /**
+   * Continues with the usable pictures of such a field, described as it wants. Continues at once if
+   * it has none.
+   */
+  public void findShown(
+      PendingCall call, NamedUser user, List<ShownPicture> shown, Consumer<List<Picture>> then) {
+    if (shown.isEmpty()) {
+      then.accept(List.of());
+      return;
+    }
+    List<Long> ids = shown.stream().map(ShownPicture::getId).toList();
+    findUsable(call, user, "pictures.id", ids, found -> then.accept(describe(found, shown)));
+  }
+
+  /** Gives pictures the descriptions that a request has for them. */
+  public static List<Picture> describe(List<Picture> pictures, List<ShownPicture> shown) {
+    return Streams.zip(
+            pictures.stream(),
+            shown.stream(),
+            (picture, wanted) ->
+                wanted.hasDescription() ? picture.withAbout(wanted.getDescription()) : picture)
+        .toList();
   }
 
   /**
@@ -219,7 +261,7 @@ public final class UploadedPictures {
   }
 
   /** Asks the posting index for uses of pictures, also those that the caller may not read. */
-  void lookup(PendingCall call, Lookup lookup, Consumer<Lookup.Found> then) {
+  private void lookup(PendingCall call, Lookup lookup, Consumer<Lookup.Found> then) {
     services.replicas().as(Reader.HOST).lookup(lookup, call.callback(then));
   }
 }

@@ -87,6 +87,35 @@ public record CallError(Status status, Metadata details) {
     return of(Code.NOT_FOUND, text, field(field, text));
   }
 
+  /** The caller has no seat in such a talk. The words do not tell whether it exists. */
+  public static CallError noTalk(long index) {
+    String text = "you have no conversation at index %d".formatted(index);
+    return of(Code.NOT_FOUND, text, field("talk", text));
+  }
+
+  /** No post that the caller may read is at the index that a message refers to. */
+  public static CallError noPostToReferTo(long index) {
+    return noPostAt("reply_to", index);
+  }
+
+  /** A user cannot get messages, because anybody can act in a name without a password. */
+  public static CallError noPasswordToRead(NamedUser user) {
+    return unmet(
+        USER_TYPE,
+        user.field(),
+        "%s has no password, so anybody could read this. Ask an administrator for a link that sets one."
+            .formatted(user.name()));
+  }
+
+  /** The caller asks for messages in a name without a password. */
+  public static CallError noPasswordForMessages(NamedUser user) {
+    return unmet(
+        USER_TYPE,
+        user.field(),
+        "Messages need a password, because anybody can use the name %s now."
+            .formatted(user.name()));
+  }
+
   /** The user has uploaded no picture with this id, or it was removed. */
   public static CallError noPicture(String field, String user, long id) {
     String text = "%s has no picture with the id %d".formatted(InputRules.shown(user), id);

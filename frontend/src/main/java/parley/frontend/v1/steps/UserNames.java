@@ -48,6 +48,7 @@ public final class UserNames {
           "followee",
           "muted",
           "blocked",
+          "people",
           "for_user");
 
   /** In other requests, a field of this name is a text. */

@@ -1,4 +1,4 @@
-package parley.frontend.v1;
+package parley.frontend.v1.steps;
 
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
@@ -14,25 +14,25 @@ import parley.log.Command;
  * Sends the single commands that carry a text, so that all of them count as posts in their author's
  * share. Owned by the loop.
  */
-final class PostSender {
+public final class PostSender {
   /** The limit for commands under way, including those whose clients have given up. */
-  static final int UNDER_WAY_MAX = 10_000;
+  public static final int UNDER_WAY_MAX = 10_000;
 
   private final FrontendServices services;
   private int underWay;
 
-  PostSender(FrontendServices services) {
+  public PostSender(FrontendServices services) {
     this.services = services;
   }
 
   /** Sends a command in the caller's name. Ends the call instead if a limit is reached. */
-  void send(UnaryCall<?, ?> call, Command command, OutcomeListener listener) {
+  public void send(UnaryCall<?, ?> call, Command command, OutcomeListener listener) {
     send(
         call, command, counted -> services.commands(call.caller(), call.host(), counted), listener);
   }
 
   /** Does the same for a post that is an announcement. */
-  void announce(UnaryCall<?, ?> call, Command.Post post, OutcomeListener listener) {
+  public void announce(UnaryCall<?, ?> call, Command.Post post, OutcomeListener listener) {
     send(
         call,
         post,

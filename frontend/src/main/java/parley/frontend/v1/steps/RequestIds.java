@@ -1,0 +1,45 @@
+package parley.frontend.v1.steps;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+
+/**
+ * Makes keys of the log from the request_id of a post or a message. Each request_id stands for a
+ * writer that writes only once.
+ */
+public final class RequestIds {
+  private static final int BYTES_MAX = 64;
+
+  private RequestIds() {}
+
+  /** Refuses a request_id that is empty or too long. */
+  public static void check(String id) throws InvalidInput {
+    int bytes = id.getBytes(StandardCharsets.UTF_8).length;
+    if (bytes == 0) {
+      throw new InvalidInput(
+          "request_id", "the request_id is empty; without one the call cannot be repeated safely");
+    }
+    if (bytes > BYTES_MAX) {
+      throw new InvalidInput(
+          "request_id",
+          "the request_id %s is too long: it has %d bytes, and the limit is %d"
+              .formatted(InputRules.shown(id), bytes, BYTES_MAX));
+    }
+  }
+
+  /** Returns the writer for a request_id; never 0, which stands for none. */
+  public static long writer(String requestId) {
+    try {
+      byte[] digest =
+          MessageDigest.getInstance("SHA-256").digest(requestId.getBytes(StandardCharsets.UTF_8));
+      long writer = ByteBuffer.wrap(digest).getLong();
+      return writer == 0 ? 1 : writer;
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package parley.frontend.v1.talks;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import parley.frontend.replicas.FoundTalks;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pictures.PictureMethods;
+import parley.log.Command;
+import parley.log.More;
+import parley.proto.v1.Talk;
+import parley.proto.v1.TalkMessage;
+
+/** Converts talks and their commands for {@code parley.v1}. */
+public final class TalkMapping {
+  private TalkMapping() {}
+
+  /**
+   * Converts a message, a leaving or a deletion. A deletion gets the index of the deleted message.
+   *
+   * @param index the index of the command
+   * @param isHidden whether a block hides this person from the reader
+   */
+  public static TalkMessage encode(long index, Command.InTalk command, Predicate<String> isHidden) {
+    TalkMessage.Builder encoded =
+        TalkMessage.newBuilder()
+            .setAuthor(command.user())
+            .setTalk(command.talkAt(index))
+            .setIndex(index)
+            .addAllPeople(command.others().stream().filter(isHidden.negate()).toList());
+    if (command.timeMs() != 0) {
+      encoded.setCreateTime(PostMapping.time(command.timeMs()));
+    }
+    if (command instanceof Command.TalkMessage message) {
+      More more = More.decode(message.more());
+      more.copyPlainFieldsTo(encoded.setText(message.text()));
+      more.pictures().forEach(picture -> encoded.addPictures(PictureMethods.encode(picture)));
+    } else if (command instanceof Command.RemoveMessage remove) {
+      encoded.setKind(TalkMessage.Kind.DELETED).setIndex(remove.index());
+    } else {
+      encoded.setKind(TalkMessage.Kind.LEFT);
+    }
+    return encoded.build();
+  }
+
+  /**
+   * Converts a talk.
+   *
+   * @param messages by index; the talk takes its last message from here
+   */
+  static Talk encode(FoundTalks.Talk talk, Map<Long, TalkMessage> messages) {
+    Talk.Builder encoded =
+        Talk.newBuilder()
+            .setId(talk.id())
+            .addAllPeople(
+                talk.others().stream().filter(other -> !talk.hidden().contains(other)).toList())
+            .setHiddenPeople(talk.hidden().size())
+            .setUnread(talk.newsIndex() > talk.readIndex())
+            .setReadIndex(talk.readIndex());
+    Optional.ofNullable(messages.get(talk.newestIndex())).ifPresent(encoded::setLastMessage);
+    return encoded.build();
+  }
+}

@@ -1,0 +1,89 @@
+package parley.frontend.v1.talks;
+
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.FoundTalks;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.steps.NamedUser;
+import parley.log.Command;
+import parley.proto.v1.TalkMessage;
+
+/** Finds what is new in a user's talks, for notifications and inboxes. Owned by the loop. */
+public final class TalkNews {
+  private final TalkReader talks;
+
+  /**
+   * The messages for one page of notifications: the newest one by somebody else in each talk.
+   *
+   * @param size the most notifications that the page may have. Either the messages reach beyond so
+   *     many, or there are no more
+   * @param commands the messages by index
+   * @param messages the same for the reader
+   */
+  public record Page(int size, Map<Long, Command> commands, Map<Long, TalkMessage> messages) {
+    /** Returns a page without messages. */
+    public static Page empty(int size) {
+      return new Page(size, Map.of(), Map.of());
+    }
+  }
+
+  public TalkNews(TalkReader talks) {
+    this.talks = talks;
+  }
+
+  /**
+   * Reads the messages for a page of notifications. Ends the call unless the caller has a token of
+   * this user.
+   *
+   * @param account as in {@link TalkReader#ifProven}
+   * @param size the size that the request wants
+   */
+  public void read(
+      PendingCall call,
+      NamedUser user,
+      PrivateAccount account,
+      Stretch stretch,
+      int size,
+      Consumer<Page> then) {
+    talks.ifProven(call, user, account, reader -> read(call, reader, stretch, size, then));
+  }
+
+  private void read(
+      PendingCall call, Reader reader, Stretch stretch, int size, Consumer<Page> then) {
+    int most = Math.min(size, TalkMethods.AT_ONCE);
+    Lookup lookup =
+        talks
+            .lookup()
+            .talksWithNews()
+            .part(stretch.behind(), stretch.upTo(), stretch.oldest(), most + 1);
+    Consumer<FoundTalks> answer =
+        found -> {
+          int room = found.talks().size() > most ? most : size;
+          talks.show(
+              call,
+              reader,
+              found.talks(),
+              found.commands(),
+              shown -> then.accept(new Page(room, found.commands(), shown.messages())));
+        };
+    talks.ask(reader, lookup, call.callback(answer));
+  }
+
+  /**
+   * Counts a user's unread talks, up to 100. Only streams that have proved this user may get the
+   * number. Never answers if the user is out: all streams in this name end then.
+   */
+  public void countUnread(String user, BooleanSupplier isWanted, IntConsumer then) {
+    talks.ask(
+        TalkReader.withMessages(Reader.of(user, () -> {})),
+        talks.lookup().unreadTalks(),
+        new ReplicaCallback<>(isWanted, found -> then.accept(found.unread())));
+  }
+}

@@ -1,0 +1,113 @@
+package parley.frontend.v1.talks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
+import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
+
+import io.grpc.Status.Code;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeStore;
+import parley.log.Command;
+import parley.log.More;
+import parley.proto.v1.ListNotificationsResponse;
+import parley.proto.v1.Notification;
+import parley.proto.v1.TalkMessage;
+
+/** Notifications and inboxes tell a user of new messages, if the user asks for that. */
+class TalkNewsTest {
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
+  private final FakeStore store = cluster.store();
+  private final Person alice = Person.signUp(cluster, "alice", 1);
+  private final Person bob = Person.signUp(cluster, "bob", 1);
+
+  private ListNotificationsResponse notifications(String request) {
+    return bob.call(getListNotificationsMethod(), "with_messages: true " + request);
+  }
+
+  private List<Long> indexes(String request) {
+    return indexes(notifications(request));
+  }
+
+  private static List<Long> indexes(ListNotificationsResponse page) {
+    return page.getNotificationsList().stream().map(Notification::getIndex).toList();
+  }
+
+  private long mention() {
+    return store.reply("alice", "@bob", 0, "bob");
+  }
+
+  /** Lets a new user begin a talk with Bob. */
+  private long newTalk() {
+    String name = "user" + store.index();
+    store.signUp(name);
+    return store.commit(
+        new Command.TalkMessage(name, 0, List.of("bob"), "Hi", More.NONE, Command.PostKey.NONE));
+  }
+
+  @Test
+  void eachTalkHasOneNotificationWithItsNewestMessageBySomebodyElse() {
+    alice.write("1", "bob");
+    long mention = mention();
+    TalkMessage newest = alice.write("2", "bob");
+    bob.write("3", "alice");
+    ListNotificationsResponse page = notifications("");
+    assertThat(indexes(page)).containsExactly(newest.getIndex(), mention);
+    assertThat(page.getNotifications(0))
+        .extracting(Notification::getKind, Notification::getUser, Notification::getMessage)
+        .containsExactly(Notification.Kind.MESSAGE, "alice", newest);
+    assertThat(page.getUnread()).isEqualTo(1);
+    assertThat(indexes("kinds: MESSAGE")).containsExactly(newest.getIndex());
+    assertThat(indexes("kinds: MENTION")).containsExactly(mention);
+    assertThat(indexes(bob.call(getListNotificationsMethod(), ""))).containsExactly(mention);
+
+    store.commit(new Command.Mute("bob", "alice", false));
+    assertThat(indexes("")).isEmpty();
+    store.commit(new Command.Mute("bob", "alice", true));
+    bob.call(getMarkReadMethod(), "cleared_index: " + newest.getIndex());
+    assertThat(indexes("")).isEmpty();
+  }
+
+  @Test
+  void messagesAndOtherNotificationsSharePagesAndRanges() {
+    List<Long> all = new ArrayList<>();
+    for (int i = 0; i < 130; i++) {
+      all.add(0, i % 7 < 6 ? newTalk() : mention());
+    }
+    for (int size : List.of(9, 1_000)) {
+      List<Long> paged = new ArrayList<>();
+      String token = "";
+      do {
+        ListNotificationsResponse page =
+            notifications("page_size: %d page_token: '%s'".formatted(size, token));
+        paged.addAll(indexes(page));
+        token = page.getNextPageToken();
+      } while (!token.isEmpty());
+      assertThat(paged).isEqualTo(all);
+    }
+    String range = "range { before: %d after: %d oldest: %s } page_size: 8";
+    assertThat(indexes(range.formatted(all.get(10), all.get(30), false)))
+        .isEqualTo(all.subList(11, 19));
+    assertThat(indexes(range.formatted(all.get(10), all.get(30), true)))
+        .isEqualTo(all.subList(22, 30));
+  }
+
+  @Test
+  void anOperatorNeitherGetsMessagesNorMarksThem() {
+    TalkMessage message = alice.write("Hi", "bob");
+    Person operator = new Person("bob", cluster.operator(1));
+    assertRefused(
+        Code.PERMISSION_DENIED,
+        "opens no messages",
+        () -> operator.call(getListNotificationsMethod(), "with_messages: true"));
+    assertRefused(Code.PERMISSION_DENIED, "opens no messages", () -> operator.markRead(message));
+    assertRefused(
+        Code.INVALID_ARGUMENT,
+        "the talk is 0",
+        () -> bob.call(getMarkReadMethod(), "talk_index: 1"));
+  }
+}
