@@ -37,6 +37,7 @@ import parley.frontend.mastodon.MastodonApi;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.presence.LocalPresence;
+import parley.frontend.push.PushSettings;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.replicas.CommandProducer;
@@ -232,7 +233,8 @@ public final class Frontend implements AutoCloseable {
                 services,
                 transcoder,
                 new PictureSender(loop, replicas),
-                (long) settings.picturesDayMb() << 20));
+                (long) settings.picturesDayMb() << 20),
+            new PushSettings(settings.push(), settings.pushLocal()));
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -41,7 +42,6 @@ public final class AccessControl implements AccessListener {
   public static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-  private static final String BEARER = "Bearer ";
   private static final String OPERATOR = "Operator ";
   private static final long TOKEN_MS = TimeUnit.DAYS.toMillis(90);
   private static final int REMEMBERED_MAX = 10_000;
@@ -215,10 +215,11 @@ public final class AccessControl implements AccessListener {
    * @param authorization the header of this name; null if there is none
    */
   void identify(String authorization, BooleanSupplier isWanted, Consumer<Principal> then) {
+    Optional<AccessToken> token = AccessToken.in(authorization);
     if (authorization == null) {
       then.accept(Principal.ANYBODY);
-    } else if (authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-      identify(new AccessToken(authorization.substring(BEARER.length()).strip()), isWanted, then);
+    } else if (token.isPresent()) {
+      identify(token.get(), isWanted, then);
     } else if (authorization.regionMatches(true, 0, OPERATOR, 0, OPERATOR.length())) {
       byte[] key =
           authorization.substring(OPERATOR.length()).strip().getBytes(StandardCharsets.UTF_8);

@@ -6,12 +6,14 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.Optional;
 
 /**
  * The secret that a user sends with each call: {@code NAME.SECRET}. The cluster keeps only its
  * digest.
  */
 public record AccessToken(String text) {
+  private static final String BEARER = "Bearer ";
   private static final int SECRET_BYTES = 32;
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
@@ -21,6 +23,17 @@ public record AccessToken(String text) {
     byte[] secret = new byte[SECRET_BYTES];
     RANDOM.nextBytes(secret);
     return new AccessToken(user + "." + BASE64.encodeToString(secret));
+  }
+
+  /**
+   * Returns the token in a header of authorization, which proves nothing yet.
+   *
+   * @param authorization null if there is none
+   */
+  static Optional<AccessToken> in(String authorization) {
+    return Optional.ofNullable(authorization)
+        .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+        .map(header -> new AccessToken(header.substring(BEARER.length()).strip()));
   }
 
   /** Returns the user whom the token names, which proves nothing; empty if it names none. */

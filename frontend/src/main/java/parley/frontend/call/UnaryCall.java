@@ -6,6 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import parley.frontend.loop.FrontendLoop;
@@ -119,6 +120,11 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
    */
   public String host() {
     return host;
+  }
+
+  /** Returns the token that the client has sent. Only {@link #caller} tells whether it is valid. */
+  public Optional<AccessToken> token() {
+    return AccessToken.in(authorization);
   }
 
   /** Returns the id of the call's connection. */

@@ -2,6 +2,7 @@ package parley.frontend.replicas;
 
 import java.util.List;
 import java.util.Optional;
+import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.proto.store.CommunityReply;
 
@@ -16,6 +17,8 @@ import parley.proto.store.CommunityReply;
  * @param reports the indexes of the open reports, newest first; at most 10,000
  * @param waiting how many users wait
  * @param suspended how many users are suspended
+ * @param pushKey only hosts get its private part
+ * @param pushedIndex phones have got all news up to here; only for hosts
  */
 public record CommunityView(
     CommunitySettings settings,
@@ -25,7 +28,9 @@ public record CommunityView(
     List<Invitation> invitations,
     List<Long> reports,
     int waiting,
-    int suspended) {
+    int suspended,
+    Optional<Command.SetPushKey> pushKey,
+    long pushedIndex) {
 
   /** The community of a log whose format has none. */
   static final CommunityView OPEN = of(CommunityReply.getDefaultInstance());
@@ -59,7 +64,11 @@ public record CommunityView(
         reply.getInvitationsList().stream().map(CommunityView::invitation).toList(),
         reply.getReportsList(),
         reply.getWaiting(),
-        reply.getSuspended());
+        reply.getSuspended(),
+        Optional.of(reply.getPushKey())
+            .filter(key -> reply.hasPushKey())
+            .map(key -> new Command.SetPushKey(key.getPrivateKey(), key.getPublicKey())),
+        reply.getPushedIndex());
   }
 
   private static Invitation invitation(CommunityReply.Invitation told) {

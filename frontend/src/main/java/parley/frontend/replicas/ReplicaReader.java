@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,8 +75,30 @@ public final class ReplicaReader {
 
   /** Reads a user's account. */
   public void account(String name, long asOfIndex, ReplicaCallback<PrivateAccount> callback) {
-    AccountRequest request =
-        AccountRequest.newBuilder().setAppliedIndex(asOfIndex).setName(name).build();
+    account(AccountRequest.newBuilder().setName(name), asOfIndex, callback, ReplicaReader::account);
+  }
+
+  /** Reads a user's account with its push subscriptions. */
+  public void pushAccount(String name, long asOfIndex, ReplicaCallback<PushAccount> callback) {
+    account(
+        AccountRequest.newBuilder().setName(name).setWithPush(true),
+        asOfIndex,
+        callback,
+        reply ->
+            new PushAccount(
+                account(reply),
+                reply.getTokensList().stream()
+                    .filter(AccountReply.Token::hasPush)
+                    .map(ReplicaReader::subscribed)
+                    .toList()));
+  }
+
+  private <T> void account(
+      AccountRequest.Builder which,
+      long asOfIndex,
+      ReplicaCallback<T> callback,
+      Function<AccountReply, T> decode) {
+    AccountRequest request = which.setAppliedIndex(asOfIndex).build();
     this.<AccountRequest, AccountReply>ask(
         reads,
         Reader.HOST,
@@ -83,19 +106,26 @@ public final class ReplicaReader {
         1,
         (replica, call) -> replica.account(request, call),
         AccountReply::getUnknownUser,
-        reply ->
-            callback
-                .onAnswer()
-                .accept(
-                    new PrivateAccount(
-                        reply.getUser(),
-                        reply.getPassword(),
-                        reply.getTokensList().stream().map(ReplicaReader::token).toList(),
-                        reply.getReadIndex(),
-                        reply.getNotificationsIndex(),
-                        reply.getClearedIndex(),
-                        Standing.of(reply.getStandingValue()),
-                        reply.getRule())));
+        reply -> callback.onAnswer().accept(decode.apply(reply)));
+  }
+
+  private static PrivateAccount account(AccountReply reply) {
+    return new PrivateAccount(
+        reply.getUser(),
+        reply.getPassword(),
+        reply.getTokensList().stream().map(ReplicaReader::token).toList(),
+        reply.getReadIndex(),
+        reply.getNotificationsIndex(),
+        reply.getClearedIndex(),
+        Standing.of(reply.getStandingValue()),
+        reply.getRule());
+  }
+
+  private static PushAccount.Subscribed subscribed(AccountReply.Token token) {
+    // Backups have zeros in place of the token.
+    String text = token.getPush().getAccessToken().replace("\0", "");
+    return new PushAccount.Subscribed(
+        token(token), token.getPushIndex(), token.getPush().getSubscription(), text);
   }
 
   private static Command.Token token(AccountReply.Token token) {

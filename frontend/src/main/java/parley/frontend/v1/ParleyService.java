@@ -12,6 +12,7 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.ServiceBuilder;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.push.PushSettings;
 import parley.frontend.v1.community.BlockMethods;
 import parley.frontend.v1.community.CommunityMethods;
 import parley.frontend.v1.community.CommunityReader;
@@ -24,6 +25,8 @@ import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.pictures.UploadedPictures;
+import parley.frontend.v1.push.PushKeys;
+import parley.frontend.v1.push.PushMethods;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.PostSender;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -45,7 +48,9 @@ public final class ParleyService {
   private final FrontendServices services;
   private final ClusterMethods cluster;
   private final PictureUploads uploads;
+  private final PushSettings pushSettings;
   private final ReadBarrier readings;
+  private final PushKeys pushKeys;
   private final UserNames userNames;
   private final Set<HomeTimelineWatch> openWatches = new LinkedHashSet<>();
 
@@ -54,12 +59,15 @@ public final class ParleyService {
       FrontendLoop loop,
       FrontendServices services,
       ClusterMethods cluster,
-      PictureUploads uploads) {
+      PictureUploads uploads,
+      PushSettings pushSettings) {
     this.loop = loop;
     this.services = services;
     this.cluster = cluster;
     this.uploads = uploads;
+    this.pushSettings = pushSettings;
     this.readings = new ReadBarrier(services);
+    this.pushKeys = new PushKeys(services, readings, pushSettings);
     this.userNames = new UserNames(services, readings);
   }
 
@@ -108,6 +116,7 @@ public final class ParleyService {
     ServiceBuilder service = new ServiceBuilder(ParleyGrpc.getServiceDescriptor(), loop, services);
     addCommunity(service, community, pages, profiles, relations, talks);
     addTalks(service, talks, pages, uploadedPictures, postSender);
+    addPush(service);
     return service
         .anybody()
         .unary(ParleyGrpc.getCreateUserMethod(), refusing(signUp::create))
@@ -171,6 +180,14 @@ public final class ParleyService {
         .build();
   }
 
+  private void addPush(ServiceBuilder service) {
+    PushMethods push = new PushMethods(services, readings, pushKeys, pushSettings);
+    service
+        .unary(ParleyGrpc.getSetPushMethod(), refusing(push::set))
+        .unary(ParleyGrpc.getGetPushMethod(), refusing(push::get))
+        .unary(ParleyGrpc.getDeletePushMethod(), refusing(push::delete));
+  }
+
   private void addCommunity(
       ServiceBuilder service,
       CommunityReader community,
@@ -178,7 +195,8 @@ public final class ParleyService {
       Profiles profiles,
       Relations relations,
       TalkReader talks) {
-    CommunityMethods settings = new CommunityMethods(services, readings, community, profiles);
+    CommunityMethods settings =
+        new CommunityMethods(services, readings, community, profiles, pushKeys);
     InvitationMethods invitations = new InvitationMethods(services, readings, community, pages);
     BlockMethods blocks = new BlockMethods(services, readings, pages, relations);
     ReportMethods reports =

@@ -40,6 +40,9 @@ final class ParleyRoutes {
           new Route("GET /v1/users/{name}/tokens", ParleyGrpc.getListTokensMethod()),
           new Route("DELETE /v1/users/{name}/tokens", ParleyGrpc.getSignOutMethod()),
           new Route("DELETE /v1/users/{name}/tokens/{tokenId}", ParleyGrpc.getSignOutMethod()),
+          new Route("PUT /v1/users/{user}/push", ParleyGrpc.getSetPushMethod()),
+          new Route("GET /v1/users/{user}/push", ParleyGrpc.getGetPushMethod()),
+          new Route("DELETE /v1/users/{user}/push", ParleyGrpc.getDeletePushMethod()),
           new Route("PUT /v1/users/{name}/password", ParleyGrpc.getSetPasswordMethod()),
           new Route(
               "PUT /v1/users/{follower}/followees/{followee}", ParleyGrpc.getFollowUserMethod()),

@@ -68,14 +68,23 @@ public final class FakeCluster implements AutoCloseable {
     return new FakeCluster(settings(setting, value));
   }
 
+  /** Does the same for several settings. */
+  public static FakeCluster with(Map<String, Object> settings) {
+    return new FakeCluster(settings(settings));
+  }
+
   /** The default settings but for one, by the name of its component. */
   public static Settings settings(String setting, Object value) {
     return settings(Map.of(setting, value));
   }
 
-  /** The default settings but for some, by the names of their components. */
+  /**
+   * The default settings but for some, by the names of their components. Push is off, so that no
+   * test calls a push service by mistake: see {@link FakePushService#cluster}.
+   */
   public static Settings settings(Map<String, Object> own) {
-    Map<String, Object> changed = new HashMap<>(Map.of("clientAnswerMs", CLIENT_ANSWER_MS));
+    Map<String, Object> changed =
+        new HashMap<>(Map.of("clientAnswerMs", CLIENT_ANSWER_MS, "push", false));
     changed.putAll(own);
     RecordComponent[] components = Settings.class.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];

@@ -81,6 +81,9 @@ class GateTest {
       401 401 403 200 200 GET /v1/users/{name}/tokens
       401 401 200 200 200 DELETE /v1/users/{name}/tokens
       401 401 404 404 404 DELETE /v1/users/{name}/tokens/{tokenId}
+      401 401 403 412 412 PUT /v1/users/{user}/push
+      401 401 403 404 404 GET /v1/users/{user}/push
+      401 401 403 200 200 DELETE /v1/users/{user}/push
       401 401 401 401 401 PUT /v1/users/{name}/password {"oldPassword":"wrong","newPassword":"12345678"}
       401 401 403 200 200 PUT /v1/users/{follower}/followees/{followee}
       401 401 403 200 200 DELETE /v1/users/{follower}/followees/{followee}
@@ -290,6 +293,7 @@ class GateTest {
           Caller.MEMBER,
           """
           List Join Leave Chat GetUser BatchGetUsers UpdateUser ListTokens ListUsers FollowUser
+          SetPush GetPush DeletePush
           UnfollowUser ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
           UpdatePost ListAnnouncements
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline

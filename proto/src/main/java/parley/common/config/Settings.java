@@ -35,6 +35,9 @@ import java.util.stream.Stream;
  * @param tlsCertificate tls.certificate: the file with the certificate for clients, relative to the
  *     configuration folder, or empty
  * @param tlsKey tls.key: the file with its key, or empty
+ * @param push push: whether phones and browsers may subscribe to notifications
+ * @param pushLocal push.local: push services that need no public address, each like {@code
+ *     https://ntfy.school.lan:443}
  * @param nameBytesMax name.bytes.max: longest user name, in bytes of UTF-8
  * @param textBytesMax text.bytes.max: longest text of a post, in bytes of UTF-8
  * @param picturesDayMb pictures.day.mb: megabytes that a user's pictures of one day may take on a
@@ -85,6 +88,8 @@ public record Settings(
     int tlsPort,
     String tlsCertificate,
     String tlsKey,
+    boolean push,
+    Set<String> pushLocal,
     int nameBytesMax,
     int textBytesMax,
     int picturesDayMb,
@@ -131,6 +136,10 @@ public record Settings(
       Pattern.compile(
           "(.*\\.)?(test|example|invalid|localhost|local|internal|arpa|example\\.(com|net|org))");
 
+  /** Matches a service with a port. It speaks HTTPS unless its scheme says otherwise. */
+  private static final Pattern SERVICE =
+      Pattern.compile("(https?://)?([a-z\\d.-]+|\\[[\\da-f:.]+]):[1-9]\\d{0,4}");
+
   /** Returns the settings of an empty {@code parley.conf}. */
   public static Settings defaults() {
     try {
@@ -159,6 +168,8 @@ public record Settings(
             keys.number("tls.port", 3_057, 1, 65_535),
             keys.text("tls.certificate"),
             keys.text("tls.key"),
+            keys.word("push", "yes", "no").equals("yes"),
+            keys.services("push.local"),
             keys.number("name.bytes.max", 64, 1, 1_024),
             keys.number("text.bytes.max", 4_096, 1, 65_536),
             keys.number("pictures.day.mb", 100, 1, 1 << 20),
@@ -384,6 +395,23 @@ public record Settings(
         }
       }
       return Collections.unmodifiableSet(addresses);
+    }
+
+    /** Returns services, which commas separate, each with its scheme and its port. */
+    Set<String> services(String key) throws ConfigException {
+      Set<String> services = new LinkedHashSet<>();
+      for (String each : text(key).split(",")) {
+        String service = each.strip().toLowerCase(Locale.ROOT);
+        if (SERVICE.matcher(service).matches()) {
+          services.add(service.contains("://") ? service : "https://" + service);
+        } else if (!service.isEmpty()) {
+          throw file.wrong(
+              key,
+              "names '%s', which is no host with a port; give ntfy.school.lan:443,…"
+                  .formatted(each.strip()));
+        }
+      }
+      return Collections.unmodifiableSet(services);
     }
 
     void refuseOthers() throws ConfigException {

@@ -12,6 +12,7 @@ import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.Standings;
+import parley.frontend.v1.push.PushKeys;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -38,22 +39,35 @@ public final class CommunityMethods {
   private final ReadBarrier readings;
   private final CommunityReader community;
   private final Profiles profiles;
+  private final PushKeys pushKeys;
 
   public CommunityMethods(
       FrontendServices services,
       ReadBarrier readings,
       CommunityReader community,
-      Profiles profiles) {
+      Profiles profiles,
+      PushKeys pushKeys) {
     this.services = services;
     this.readings = readings;
     this.community = community;
     this.profiles = profiles;
+    this.pushKeys = pushKeys;
   }
 
   /** Answers GetCommunity. Until all hosts know communities, it shows an open one. */
   public void get(UnaryCall<?, Community> call, GetCommunityRequest request) throws InvalidInput {
     CommunityReader.checkCode(request.getInvitation());
-    reply(call, request.getInvitation());
+    String code = request.getInvitation();
+    read(
+        call,
+        code,
+        view -> {
+          if (pushKeys.isMissing(view)) {
+            pushKeys.make(call, () -> reply(call, code));
+          } else {
+            call.reply(encode(view, call.caller()));
+          }
+        });
   }
 
   private void reply(UnaryCall<?, Community> call, String code) {
@@ -80,6 +94,7 @@ public final class CommunityMethods {
             .addAllRules(settings.rules())
             .setContact(settings.contact())
             .addAllAdministrators(view.administrators())
+            .setPushKey(pushKeys.shown(view))
             .setWaiting(view.waiting())
             .setOpenReports(view.reports().size());
     view.ofLink().map(InvitationMethods::encodeForInvited).ifPresent(encoded::setInvitation);

@@ -1,0 +1,117 @@
+package parley.frontend.v1.push;
+
+import com.google.protobuf.ByteString;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.push.PushSettings;
+import parley.frontend.push.Subscription;
+import parley.log.Command;
+import parley.proto.v1.SetPushRequest;
+
+/** Checks the fields of a SetPushRequest. Together, its limits keep a command small enough. */
+final class PushRequests {
+  private static final int ALERTS_MAX = 20;
+  private static final Pattern ALERT = Pattern.compile("[\\w.-]{1,40}");
+  private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
+  private static final Pattern ORIGIN =
+      Pattern.compile("https?://([\\w.-]{1,253}|\\[[\\da-fA-F:.]{2,45}])(:\\d{1,5})?");
+
+  private PushRequests() {}
+
+  /**
+   * Reads a whole subscription.
+   *
+   * @param page the origin for a request that names none
+   */
+  static Subscription subscription(SetPushRequest request, PushSettings settings, String page)
+      throws InvalidInput {
+    return new Subscription(
+        endpoint(request.getEndpoint(), settings),
+        key(request.getP256Dh()),
+        auth(request.getAuth()),
+        request.getStandard(),
+        alerts(request),
+        policy(request),
+        origin(request.getOrigin().isEmpty() ? page : request.getOrigin()),
+        request.getRing());
+  }
+
+  static List<String> alerts(SetPushRequest request) throws InvalidInput {
+    List<String> alerts = request.getAlertsList().stream().distinct().toList();
+    if (alerts.size() > ALERTS_MAX || !alerts.stream().allMatch(ALERT.asMatchPredicate())) {
+      throw new InvalidInput(
+          "alerts",
+          "the alerts must be at most %d names, such as mention, favourite, reblog and follow"
+              .formatted(ALERTS_MAX));
+    }
+    return alerts;
+  }
+
+  static String policy(SetPushRequest request) throws InvalidInput {
+    String policy = request.getPolicy().isEmpty() ? "all" : request.getPolicy();
+    if (!List.of("all", "followed", "follower", "none").contains(policy)) {
+      throw new InvalidInput(
+          "policy",
+          "the policy is %s; use all, followed, follower or none"
+              .formatted(InputRules.shown(policy)));
+    }
+    return policy;
+  }
+
+  private static String endpoint(String text, PushSettings settings) throws InvalidInput {
+    if (text.length() > Command.SetPush.ENDPOINT_CHARS_MAX) {
+      throw new InvalidInput(
+          "endpoint",
+          "the endpoint has %d characters; at most %d are allowed"
+              .formatted(text.length(), Command.SetPush.ENDPOINT_CHARS_MAX));
+    } else if (!PRINTABLE.matcher(text).matches() || settings.endpoint(text).isEmpty()) {
+      throw new InvalidInput(
+          "endpoint",
+          "the endpoint must be a public address with https at port 443; an operator can allow"
+              + " another push service with push.local in parley.conf");
+    }
+    return text;
+  }
+
+  private static ByteString key(String text) throws InvalidInput {
+    ByteString key = bytes("p256dh", text);
+    if (!Subscription.isKey(key)) {
+      throw new InvalidInput(
+          "p256dh", "the p256dh must be a public key of P-256, as an uncompressed point");
+    }
+    return key;
+  }
+
+  private static ByteString auth(String text) throws InvalidInput {
+    ByteString auth = bytes("auth", text);
+    if (auth.size() != Subscription.AUTH_BYTES) {
+      throw new InvalidInput(
+          "auth",
+          "the auth has %d bytes; it must have %d".formatted(auth.size(), Subscription.AUTH_BYTES));
+    }
+    return auth;
+  }
+
+  /** Takes both alphabets of base64, and the line breaks that Android's encoder adds. */
+  private static ByteString bytes(String field, String text) throws InvalidInput {
+    try {
+      String plain = text.replaceAll("[\r\n=]", "").replace('+', '-').replace('/', '_');
+      return ByteString.copyFrom(Base64.getUrlDecoder().decode(plain));
+    } catch (IllegalArgumentException e) {
+      throw new InvalidInput(field, "the %s must be in base64url or base64".formatted(field));
+    }
+  }
+
+  private static String origin(String text) throws InvalidInput {
+    if (!ORIGIN.matcher(text).matches()) {
+      throw new InvalidInput(
+          "origin",
+          "the origin is %s; write it like https://talk.example.org, without a path"
+              .formatted(InputRules.shown(text)));
+    }
+    return text;
+  }
+}
