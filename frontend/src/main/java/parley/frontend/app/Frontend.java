@@ -154,9 +154,7 @@ public final class Frontend implements AutoCloseable {
             List.copyOf(Maps.filterKeys(channels.byHost(), id -> id != host).values()));
     long producerId = newProducerId();
     int silentMs = settings.primarySilentMs();
-    EventDecoder decoder =
-        new EventDecoder(
-            new OutgoingMessages(), HomeTimelineMessages::more, HomeTimelineMessages::removal);
+    EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
     Replicas replicas = new Replicas(loop, host, channels.byHost(), silentMs);
     clusterTime = replicas.time();
     timeline = new AppliedTimeline(new TailBacklog(loop, replicas, decoder));

@@ -80,11 +80,32 @@ public final class AccessControl implements AccessListener {
     private final String user;
     private final Principal principal;
     private final Consumer<Status> end;
+    private boolean needsToken;
+    private boolean isInDoubt;
+    private Runnable onConfirmed = () -> {};
 
     private UserStream(String user, Principal principal, Consumer<Status> end) {
       this.user = user;
       this.principal = principal;
       this.end = end;
+    }
+
+    /**
+     * Lets the stream end with its token, even if anybody may act in the name afterwards.
+     *
+     * @param whenConfirmed runs whenever a doubt ends, and the stream goes on
+     */
+    public void needToken(Runnable whenConfirmed) {
+      needsToken = true;
+      onConfirmed = whenConfirmed;
+    }
+
+    /**
+     * Returns whether the token that the stream needs may have ended. That is so from the index of
+     * a change of the account until a replica has told its tokens.
+     */
+    public boolean isInDoubt() {
+      return isInDoubt;
     }
   }
 
@@ -339,6 +360,7 @@ public final class AccessControl implements AccessListener {
       presence.endLogins(user);
     }
     if (present.containsKey(user)) {
+      present.get(user).forEach(stream -> stream.isInDoubt = stream.needsToken);
       read(
           user,
           () -> present.containsKey(user),
@@ -349,8 +371,12 @@ public final class AccessControl implements AccessListener {
 
   private void endOthers(String user, PrivateAccount privateAccount) {
     for (UserStream stream : List.copyOf(present.getOrDefault(user, List.of()))) {
-      if (!admits(stream.principal, user, privateAccount)) {
+      if (!admits(stream.principal, user, privateAccount)
+          || stream.needsToken && !privateAccount.hasPassword()) {
         end(stream, "the token is no longer valid, or the password has changed");
+      } else if (stream.isInDoubt) {
+        stream.isInDoubt = false;
+        stream.onConfirmed.run();
       }
     }
   }

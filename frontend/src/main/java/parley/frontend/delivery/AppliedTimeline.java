@@ -50,7 +50,7 @@ public final class AppliedTimeline {
     access.add(listener);
   }
 
-  /** Sets the listener for posts. It learns the id of each author. */
+  /** Sets the listener for posts, edits and messages. It learns the id of each author. */
   public void onPosted(IntConsumer listener) {
     onPosted = listener;
   }
@@ -169,6 +169,12 @@ public final class AppliedTimeline {
         changedUsers++;
         access.forEach(listener -> listener.onUserRemoved(removed.name()));
       }
+    } else if (event instanceof TimelineEvent.Edited edited) {
+      onPosted.accept(edited.author());
+      notices.forEach(listener -> listener.onRemoved(edited.name(), edited.post()));
+    } else if (event instanceof TimelineEvent.Messaged message
+        && message.kind() == TimelineEvent.Messaged.Kind.TEXT) {
+      onPosted.accept(message.author());
     } else if (event instanceof TimelineEvent.AccountChanged account) {
       access.forEach(
           listener -> listener.onAccountChanged(account.user(), account.hasNewPassword()));

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Finds the posts that users boost, because a boost has only the post's index. It takes a post from
@@ -32,9 +33,11 @@ final class BoostedPosts {
   /** The posts to fetch, each with the subscriptions that wait for it. */
   private final Map<Long, Set<Subscription>> missing = new LinkedHashMap<>();
 
+  /** The posts of the question under way, each with its newest edit since the question. */
+  private final Map<Long, UnaryOperator<TimelineEvent.Posted>> asked = new LinkedHashMap<>();
+
   private PostSource source = (indexes, then) -> {};
   private long fetchedBytes;
-  private boolean fetching;
 
   /**
    * @param onHere takes each subscription whose post has arrived
@@ -83,22 +86,40 @@ final class BoostedPosts {
         : Optional.empty();
   }
 
+  /**
+   * Gives a post its new text, also in an answer that is on its way. If that answer were dropped
+   * instead, an author who never stops editing could hold up subscriptions.
+   */
+  void correct(long post, UnaryOperator<TimelineEvent.Posted> correction) {
+    asked.replace(post, correction);
+    if (fetched.containsKey(post)) {
+      Optional<TimelineEvent.Posted> before = fetched.remove(post);
+      fetchedBytes -= size(before);
+      keep(post, before.map(correction));
+    }
+  }
+
   private void fetch() {
-    if (fetching || missing.isEmpty()) {
+    if (!asked.isEmpty() || missing.isEmpty()) {
       return;
     }
-    fetching = true;
     List<Long> wanted = missing.keySet().stream().limit(FETCHED_AT_ONCE).toList();
+    wanted.forEach(post -> asked.put(post, UnaryOperator.identity()));
     source.read(
         wanted,
         found -> {
-          fetching = false;
           found.forEach(this::add);
+          asked.clear();
           fetch();
         });
   }
 
   private void add(long index, Optional<TimelineEvent.Posted> post) {
+    keep(index, post.map(asked.get(index)));
+    missing.remove(index).forEach(onHere);
+  }
+
+  private void keep(long index, Optional<TimelineEvent.Posted> post) {
     fetched.put(index, post);
     fetchedBytes += size(post);
     Iterator<Optional<TimelineEvent.Posted>> eldest = fetched.values().iterator();
@@ -106,7 +127,6 @@ final class BoostedPosts {
       fetchedBytes -= size(eldest.next());
       eldest.remove();
     }
-    missing.remove(index).forEach(onHere);
   }
 
   private static int size(Optional<TimelineEvent.Posted> post) {

@@ -16,7 +16,8 @@ import parley.frontend.delivery.Subscription.BacklogRead;
 
 /**
  * Delivers posts to open subscriptions. Each subscription gets the posts of the users whom it
- * follows, each post once, in the order of the timeline.
+ * follows, each post once, in the order of the timeline. The messages of its user's talks come in
+ * the same order, if it asks for them.
  *
  * <p>A <i>live</i> subscription gets an event as soon as it is applied. If its client cannot take
  * the event, the subscription remembers its position instead. So no subscription has a queue.
@@ -78,8 +79,8 @@ public final class Fanout {
   }
 
   /**
-   * Subscriptions with boosts. They learn of every removed post, because anybody may have boosted
-   * it.
+   * Subscriptions with boosts. They learn of every removed or edited post, because anybody may have
+   * boosted it.
    */
   private final Set<Subscription> withBoosts = new LinkedHashSet<>();
 
@@ -240,6 +241,11 @@ public final class Fanout {
   void onApplied(TimelineEvent event) {
     if (event instanceof TimelineEvent.Removed removed) {
       onRemoval(removed);
+    } else if (event instanceof TimelineEvent.Edited edited) {
+      edited.correction().ifPresent(correction -> boosted.correct(edited.post(), correction));
+      onNotice(edited);
+    } else if (event instanceof TimelineEvent.Messaged message) {
+      onMessage(message);
     } else if (event instanceof TimelineEvent.Blocked block) {
       change(block.user(), block);
       change(block.blocked(), block);
@@ -256,14 +262,33 @@ public final class Fanout {
     }
   }
 
-  private void onRemoval(TimelineEvent.Removed removed) {
-    int author = removed.author();
-    deliver(author, removed);
-    for (Subscription subscription : withBoosts) {
-      if (subscription.live && !subscription.follows.contains(author)) {
-        deliver(subscription, removed);
+  private void onMessage(TimelineEvent.Messaged message) {
+    for (int user : message.people()) {
+      SubscribedUser person = readersByUser.get(user);
+      for (int i = 0; person != null && i < person.subscriptions.size(); i++) {
+        Subscription subscription = person.subscriptions.get(i);
+        if (message.isLeavingOf(user)) {
+          subscription.seats.onLeft(message.talk());
+        }
+        if (subscription.live && subscription.wants(message)) {
+          deliver(subscription, message);
+        }
       }
     }
+  }
+
+  private void onNotice(TimelineEvent.Notice notice) {
+    deliver(notice.author(), notice);
+    for (Subscription subscription : withBoosts) {
+      if (subscription.live && !subscription.follows.contains(notice.author())) {
+        deliver(subscription, notice);
+      }
+    }
+  }
+
+  private void onRemoval(TimelineEvent.Removed removed) {
+    int author = removed.author();
+    onNotice(removed);
     if (removed.withAuthor() && readersByUser.containsKey(author)) {
       List.copyOf(readersByUser.get(author).subscriptions)
           .forEach(s -> s.subscriber.onUserRemoved());
@@ -313,18 +338,23 @@ public final class Fanout {
       boosted.get(boost.post()).ifPresent(post -> subscription.deliver(index, boost, post));
       deliveries++;
     } else if (event instanceof TimelineEvent.Unboosted unboosted) {
-      subscription.subscriber.deliverRemoval(index, unboosted.notice());
-    } else if (event instanceof TimelineEvent.Removed removed
-        && !subscription.isBlocked(removed.author())) {
-      subscription.subscriber.deliverRemoval(index, removed.notice());
+      subscription.subscriber.deliverNotice(index, unboosted.notice());
+    } else if (event instanceof TimelineEvent.Notice notice
+        && !subscription.isBlocked(notice.author())) {
+      subscription.subscriber.deliverNotice(index, notice.notice());
+    } else if (event instanceof TimelineEvent.Messaged message) {
+      subscription.deliver(index, message);
     }
   }
 
   /**
-   * Returns whether the event's boosted post is here, if it has one. If not, the subscription waits
-   * for it.
+   * Returns whether the boosted post or the seat is known, if the event needs one. If not, the
+   * subscription waits for it.
    */
   private boolean isHere(TimelineEvent event, Subscription subscription) {
+    if (event instanceof TimelineEvent.Messaged message && subscription.needsSeat(message)) {
+      return subscription.seats.isKnown(message.talk(), () -> onReady(subscription));
+    }
     return !(event instanceof TimelineEvent.Boosted boost)
         || boosted.isHere(boost.post(), subscription);
   }
@@ -407,7 +437,7 @@ public final class Fanout {
     DONE,
     /** The slice has too many posts for one turn. */
     FULL,
-    /** The client can take no more, or a boosted post is not here yet. */
+    /** The client can take no more, or a boosted post or a seat is not known yet. */
     STALLED
   }
 

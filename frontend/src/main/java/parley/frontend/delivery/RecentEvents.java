@@ -6,10 +6,16 @@ import org.roaringbitmap.RoaringBitmap;
  * A ring with the newest events of the timeline, for subscriptions that are a little behind. Its
  * number of events and of bytes is limited.
  *
+ * <p>An edit changes its post here, too, and a deletion takes its message out. So a subscription
+ * finds the same texts here as in the log.
+ *
  * <p>It has exactly the indexes {@code firstIndex() <= i <= lastIndex()}. Owned by the loop.
  */
 final class RecentEvents {
   private static final int OVERHEAD_BYTES = 32;
+
+  /** Memory for each person of a message, beside the letters of the name. */
+  private static final int NAME_BYTES = 48;
 
   private final int mask;
   private final long bytesMax;
@@ -60,13 +66,53 @@ final class RecentEvents {
 
   /** Adds the event at the next index. */
   void add(TimelineEvent event) {
-    if (lastIndex - firstIndex == mask) {
-      dropFirst();
+    revise(event);
+    append(event instanceof TimelineEvent.Edited edited ? edited.withoutText() : event);
+  }
+
+  /** Replaces the earlier events that a new one outdates. */
+  private void revise(TimelineEvent event) {
+    if (event instanceof TimelineEvent.Edited edited
+        && edited.post() >= firstIndex
+        && event(edited.post()) instanceof TimelineEvent.Posted post) {
+      edited.correction().ifPresent(correction -> replace(edited.post(), correction.apply(post)));
+    } else if (event instanceof TimelineEvent.Messaged deletion
+        && deletion.kind() == TimelineEvent.Messaged.Kind.DELETED
+        && deletion.message() >= firstIndex) {
+      replace(deletion.message(), new TimelineEvent.Other());
+    } else if (event instanceof TimelineEvent.Removed removed && removed.withAuthor()) {
+      dropMessagesOf(removed.author());
     }
-    int slot = (int) ++lastIndex & mask;
+  }
+
+  private void dropMessagesOf(int author) {
+    for (long index = firstIndex; index <= lastIndex; index++) {
+      if (subjects[(int) index & mask] == TimelineEvent.EVERYBODY
+          && event(index) instanceof TimelineEvent.Messaged message
+          && message.kind() == TimelineEvent.Messaged.Kind.TEXT
+          && message.author() == author) {
+        replace(index, new TimelineEvent.Other());
+      }
+    }
+  }
+
+  private void replace(long index, TimelineEvent event) {
+    bytes -= size(event(index));
+    put(index, event);
+  }
+
+  private void put(long index, TimelineEvent event) {
+    int slot = (int) index & mask;
     subjects[slot] = event.subject();
     events[slot] = event;
     bytes += size(event);
+  }
+
+  private void append(TimelineEvent event) {
+    if (lastIndex - firstIndex == mask) {
+      dropFirst();
+    }
+    put(++lastIndex, event);
     while (bytes > bytesMax && firstIndex < lastIndex) {
       dropFirst();
     }
@@ -104,8 +150,12 @@ final class RecentEvents {
     int encoded = 0;
     if (event instanceof TimelineEvent.Posted post) {
       encoded = post.bytes();
-    } else if (event instanceof TimelineEvent.Removed removed) {
-      encoded = removed.notice().length;
+    } else if (event instanceof TimelineEvent.Notice notice) {
+      encoded = notice.notice().length;
+    } else if (event instanceof TimelineEvent.Messaged message) {
+      encoded =
+          message.encoded().length
+              + message.names().stream().mapToInt(name -> NAME_BYTES + name.length()).sum();
     }
     return OVERHEAD_BYTES + encoded;
   }

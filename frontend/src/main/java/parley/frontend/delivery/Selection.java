@@ -7,9 +7,15 @@ package parley.frontend.delivery;
  * @param fewerReplies only replies to the reader, to their own author, or to followed users
  * @param withBoosts also posts that followed users boost
  * @param withOwn also the reader's own posts, as if the reader followed themselves
+ * @param withMessages also what happens in the reader's talks. The client must have a token of the
+ *     reader
  */
 public record Selection(
-    boolean withMuted, boolean fewerReplies, boolean withBoosts, boolean withOwn) {
+    boolean withMuted,
+    boolean fewerReplies,
+    boolean withBoosts,
+    boolean withOwn,
+    boolean withMessages) {
   /** All posts of followed users, and nothing else. */
-  public static final Selection POSTS = new Selection(true, false, false, false);
+  public static final Selection POSTS = new Selection(true, false, false, false, false);
 }

@@ -1,5 +1,8 @@
 package parley.frontend.delivery;
 
+import java.util.List;
+import java.util.function.Consumer;
+
 /** Takes the posts of a subscription. Called on the loop only. */
 public interface Subscriber {
 
@@ -24,12 +27,27 @@ public interface Subscriber {
   void deliverBoost(long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post);
 
   /**
-   * Takes the notice that posts or a boost were removed. Ignores it if the client's interface has
-   * none.
+   * Takes the notice that posts or a boost were removed, or that a post was edited. Ignores it if
+   * the client's interface has none.
    *
-   * @param index the index of the removal
+   * @param index the index of the removal or the edit
    */
-  void deliverRemoval(long index, byte[] notice);
+  void deliverNotice(long index, byte[] notice);
+
+  /**
+   * Takes what has happened in a talk. Only subscriptions with messages get it.
+   *
+   * @param others the people beside its author whom the reader may see
+   */
+  void deliverMessage(long index, TimelineEvent.Messaged message, List<String> others);
+
+  /**
+   * Asks a replica whether the user has a seat in a talk. Only subscriptions with messages do this.
+   *
+   * @param then called once, on the loop, unless the subscription has ended. The answer is at least
+   *     as new as this frontend's timeline
+   */
+  void readSeat(long talk, Consumer<Boolean> then);
 
   /** Adds to the memory that is held because of this client; a negative number frees some. */
   void hold(long bytes);

@@ -1,5 +1,7 @@
 package parley.frontend.delivery;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import org.agrona.collections.Long2LongHashMap;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -26,6 +28,7 @@ public final class Subscription {
   final int user;
   final Selection selection;
   final Subscriber subscriber;
+  final Seats seats = new Seats(this);
 
   /** Null once closed, to free the memory although others may still refer to this object. */
   RoaringBitmap follows;
@@ -106,11 +109,14 @@ public final class Subscription {
 
   /** Returns whether the client should receive this event. */
   boolean wants(TimelineEvent event) {
+    if (event instanceof TimelineEvent.Messaged message) {
+      return selection.withMessages() && message.includes(user) && !isHidden(message);
+    }
     int subject = event.subject();
     return subject >= 0
         ? follows.contains(subject) && admits(subject, event)
-        : event instanceof TimelineEvent.Removed removed
-            && (selection.withBoosts() || follows.contains(removed.author()));
+        : event instanceof TimelineEvent.Notice notice
+            && (selection.withBoosts() || follows.contains(notice.author()));
   }
 
   /**
@@ -128,7 +134,7 @@ public final class Subscription {
           && !isHidden(boost.author(), boost.timeMs())
           && !hasLately(boost.post());
     }
-    return selection.withBoosts() || event instanceof TimelineEvent.Removed;
+    return selection.withBoosts() || event instanceof TimelineEvent.Notice;
   }
 
   private void mute(int author, long untilMs) {
@@ -139,6 +145,22 @@ public final class Subscription {
 
   private boolean isHidden(int author, long timeMs) {
     return timeMs < mutedUntilMs.get(author) || isBlocked(author);
+  }
+
+  /** A page that shows a talk has the messages of muted people, so it needs their notices. */
+  private boolean isHidden(TimelineEvent.Messaged message) {
+    return message.kind() == TimelineEvent.Messaged.Kind.TEXT
+        ? isHidden(message.author(), message.timeMs())
+        : isBlocked(message.author());
+  }
+
+  /**
+   * Returns whether only a replica knows if the user may get this. The state machine checks the
+   * people of a message or a leaving as of their index, and never those of a deletion.
+   */
+  boolean needsSeat(TimelineEvent.Messaged message) {
+    return message.kind() == TimelineEvent.Messaged.Kind.DELETED
+        || !live && !message.isLeavingOf(user);
   }
 
   /** Returns whether one of the two blocks the other. */
@@ -172,6 +194,19 @@ public final class Subscription {
   void deliver(long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post) {
     remember(boost.post());
     subscriber.deliverBoost(index, boost, post);
+  }
+
+  /** Delivers unless the user has left the talk. Then only that leaving comes, without names. */
+  void deliver(long index, TimelineEvent.Messaged message) {
+    if (needsSeat(message) && !seats.has(message.talk())) {
+      return;
+    }
+    List<String> others =
+        IntStream.range(1, message.people().length)
+            .filter(i -> !message.isLeavingOf(user) && !isBlocked(message.people()[i]))
+            .mapToObj(message.names()::get)
+            .toList();
+    subscriber.deliverMessage(index, message, others);
   }
 
   private void remember(long post) {

@@ -1,5 +1,9 @@
 package parley.frontend.delivery;
 
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import parley.log.CommunitySettings;
 import parley.log.Standing;
 
@@ -91,22 +95,90 @@ public sealed interface TimelineEvent {
     }
   }
 
+  /** Tells clients that posts which they may show have changed. */
+  sealed interface Notice extends TimelineEvent {
+    /** Returns the author of these posts. */
+    int author();
+
+    /** Returns the message for followers. It is encoded once for all of them, and never changed. */
+    byte[] notice();
+
+    /** Boosts may have shown the post to users who do not follow its author. */
+    @Override
+    default int subject() {
+      return EVERYBODY;
+    }
+  }
+
   /**
    * A post was removed, or a user with all posts. Nobody follows a removed user any longer.
    *
    * @param name the author
    * @param post the index of the post; 0 for the author with all posts
-   * @param notice the message for followers; encoded once for all of them, and never changed
    */
-  record Removed(int author, String name, long post, byte[] notice) implements TimelineEvent {
+  record Removed(int author, String name, long post, byte[] notice) implements Notice {
     boolean withAuthor() {
       return post == 0;
     }
+  }
 
-    /** Boosts may have shown the post to users who do not follow its author. */
+  /**
+   * A post was edited.
+   *
+   * @param name the author
+   * @param post the index of the post
+   * @param correction gives the post its new text. Empty if the log has lost that text, so that a
+   *     later edit or a removal must follow
+   */
+  record Edited(
+      int author, String name, long post, byte[] notice, Optional<UnaryOperator<Posted>> correction)
+      implements Notice {
+    Edited withoutText() {
+      return new Edited(author, name, post, notice, Optional.empty());
+    }
+  }
+
+  /**
+   * Somebody has written in a talk, deleted a message, or left.
+   *
+   * @param message the index of the message that is new or deleted
+   * @param people the ids of the one who acts, and then of the others
+   * @param names the same people by name
+   * @param timeMs see {@link Posted}
+   * @param encoded the message for these people. It names no others, because blocks may hide some
+   */
+  record Messaged(
+      Kind kind,
+      long talk,
+      long message,
+      int[] people,
+      List<String> names,
+      long timeMs,
+      byte[] encoded)
+      implements TimelineEvent {
+    /** What has happened in the talk. */
+    public enum Kind {
+      TEXT,
+      LEFT,
+      DELETED
+    }
+
+    /** A subject names one user at most. Only subscriptions that are behind pay for this. */
     @Override
     public int subject() {
       return EVERYBODY;
+    }
+
+    int author() {
+      return people[0];
+    }
+
+    boolean includes(int user) {
+      return Arrays.stream(people).anyMatch(one -> one == user);
+    }
+
+    boolean isLeavingOf(int user) {
+      return kind == Kind.LEFT && author() == user;
     }
   }
 
@@ -152,7 +224,7 @@ public sealed interface TimelineEvent {
   /**
    * A user has taken back a boost.
    *
-   * @param notice see {@link Removed}
+   * @param notice see {@link Notice#notice}
    */
   record Unboosted(int user, byte[] notice) implements TimelineEvent {
     @Override

@@ -2,7 +2,8 @@
  * Delivers live posts to followers.
  *
  * <p>{@code replicas} hands over runs of the timeline, and the interfaces open subscriptions. Each
- * subscriber gets posts, boosts and removals, in the order of the timeline. Begin with {@link
- * parley.frontend.delivery.AppliedTimeline}, then read {@link parley.frontend.delivery.Fanout}.
+ * subscriber gets posts, boosts, notices and messages, in the order of the timeline. Begin with
+ * {@link parley.frontend.delivery.AppliedTimeline}, then read {@link
+ * parley.frontend.delivery.Fanout}.
  */
 package parley.frontend.delivery;

@@ -2,6 +2,8 @@ package parley.frontend.hw2;
 
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.call.AccessControl;
@@ -153,9 +155,19 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     throw new IllegalStateException("a boost has come, and this interface has none");
   }
 
-  /** Ignores removals, because this interface has no message for them. */
+  /** Ignores removals and edits, because this interface has no message for them. */
   @Override
-  public void deliverRemoval(long index, byte[] notice) {}
+  public void deliverNotice(long index, byte[] notice) {}
+
+  @Override
+  public void deliverMessage(long index, TimelineEvent.Messaged message, List<String> others) {
+    throw new IllegalStateException("a message of a talk has come, and this interface has none");
+  }
+
+  @Override
+  public void readSeat(long talk, Consumer<Boolean> then) {
+    throw new IllegalStateException("a seat is wanted, and this interface has no talks");
+  }
 
   @Override
   public void hold(long bytes) {

@@ -1,5 +1,6 @@
 package parley.frontend.hw2;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
 import java.util.regex.Matcher;
@@ -22,6 +23,15 @@ public final class OutgoingMessages implements EventDecoder.PostEncoder {
           Timestamp.newBuilder().setSeconds(post.seconds()).setNanos(post.nanos()));
     }
     return message.build().toByteArray();
+  }
+
+  @Override
+  public byte[] withText(byte[] post, String text) {
+    try {
+      return Message.newBuilder().mergeFrom(post).setMsg(text).build().toByteArray();
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("the post was not encoded by this class", e);
+    }
   }
 
   /** Encodes a post as one line of text, for the history at the start of a Chat. */

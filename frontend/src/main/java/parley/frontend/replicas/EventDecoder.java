@@ -5,9 +5,12 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import parley.frontend.delivery.AppliedRun;
 import parley.frontend.delivery.News;
 import parley.frontend.delivery.TimelineEvent;
+import parley.frontend.delivery.TimelineEvent.Messaged.Kind;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -19,32 +22,39 @@ import parley.proto.store.Applied;
  */
 public final class EventDecoder {
   private final PostEncoder posts;
-  private final PostEncoder more;
-  private final RemovalEncoder removals;
+  private final WatchEncoder watches;
 
-  /** Encodes a post for followers. Several threads call it. */
+  /** Encodes the parts of a post that all interfaces have. Several threads call it. */
   public interface PostEncoder {
     byte[] encode(Command.Post post);
+
+    /** Returns an encoded post with another text. */
+    byte[] withText(byte[] post, String text);
   }
 
-  /** Encodes the message that a post is removed. Several threads call it. */
-  public interface RemovalEncoder {
+  /** Encodes what {@code hw2} lacks. Several threads call it. */
+  public interface WatchEncoder {
+    /** Encodes the further parts of a post; empty for most posts. */
+    byte[] more(Command.Post post);
+
     /**
+     * Encodes the notice that a post is removed.
+     *
      * @param index the index of the post; 0 for all posts of an author who was removed
      */
-    byte[] encode(String author, long index);
+    byte[] removal(String author, long index);
+
+    /** Encodes the notice that the post at this index is edited. */
+    byte[] edit(String author, long index);
+
+    /** Encodes the command of a talk at this index, without the names of the others. */
+    byte[] message(long index, Command.InTalk command);
   }
 
-  /**
-   * Creates a decoder.
-   *
-   * @param posts encodes a post for {@code hw2}
-   * @param more encodes the parts of a post that {@code hw2} lacks; empty for most posts
-   */
-  public EventDecoder(PostEncoder posts, PostEncoder more, RemovalEncoder removals) {
+  /** Creates a decoder. */
+  public EventDecoder(PostEncoder posts, WatchEncoder watches) {
     this.posts = posts;
-    this.more = more;
-    this.removals = removals;
+    this.watches = watches;
   }
 
   /**
@@ -59,8 +69,9 @@ public final class EventDecoder {
     News news = new News();
     try {
       for (Entry entry : entries) {
-        news.add(applied.getFirstIndex() + events.size(), entry);
-        events.add(event(entry.command(), users));
+        long index = applied.getFirstIndex() + events.size();
+        events.add(event(index, entry.command(), users));
+        news.add(index, entry);
       }
     } catch (NoSuchElementException e) {
       throw new IllegalArgumentException("a run names too few users", e);
@@ -79,10 +90,10 @@ public final class EventDecoder {
         TimelineEvent.NOBODY,
         post.timeMs(),
         posts.encode(post),
-        new TimelineEvent.More(TimelineEvent.NOBODY, more.encode(post)));
+        new TimelineEvent.More(TimelineEvent.NOBODY, watches.more(post)));
   }
 
-  private TimelineEvent event(Command command, Iterator<Integer> users) {
+  private TimelineEvent event(long index, Command command, Iterator<Integer> users) {
     int[] ids = new int[command.users().size()];
     Arrays.setAll(ids, any -> users.next());
     int user = ids.length > 0 ? ids[0] : TimelineEvent.NOBODY;
@@ -91,6 +102,10 @@ public final class EventDecoder {
       return new TimelineEvent.Posted(user, post.timeMs(), posts.encode(post), more(post, other));
     } else if (command instanceof Command.React react) {
       return reaction(react, user, other);
+    } else if (command instanceof Command.EditPost edit) {
+      return edited(edit, user);
+    } else if (command instanceof Command.InTalk inTalk) {
+      return messaged(index, inTalk, ids);
     } else if (command instanceof Command.Mute mute) {
       return new TimelineEvent.Muted(user, other, mute.off(), mute.untilMs());
     } else if (command instanceof Command.Block block) {
@@ -101,9 +116,9 @@ public final class EventDecoder {
       return new TimelineEvent.Unfollowed(user, other);
     } else if (command instanceof Command.RemovePost remove) {
       return new TimelineEvent.Removed(
-          user, remove.author(), remove.index(), removals.encode(remove.author(), remove.index()));
+          user, remove.author(), remove.index(), watches.removal(remove.author(), remove.index()));
     } else if (command instanceof Command.RemoveUser remove) {
-      return new TimelineEvent.Removed(user, remove.name(), 0, removals.encode(remove.name(), 0));
+      return new TimelineEvent.Removed(user, remove.name(), 0, watches.removal(remove.name(), 0));
     } else if (command instanceof Command.SetPassword set) {
       return new TimelineEvent.AccountChanged(set.name(), !set.password().isEmpty());
     } else if (command instanceof Command.AddToken add) {
@@ -121,17 +136,55 @@ public final class EventDecoder {
     return new TimelineEvent.Other();
   }
 
+  private TimelineEvent edited(Command.EditPost edit, int author) {
+    byte[] more = watches.more(new Command.Post(edit.author(), "", 0, 0, false).after(edit));
+    UnaryOperator<TimelineEvent.Posted> correction =
+        before ->
+            new TimelineEvent.Posted(
+                before.author(),
+                before.timeMs(),
+                posts.withText(before.message(), edit.text()),
+                new TimelineEvent.More(before.more().answered(), more));
+    return new TimelineEvent.Edited(
+        author,
+        edit.author(),
+        edit.index(),
+        watches.edit(edit.author(), edit.index()),
+        edit.removed() ? Optional.empty() : Optional.of(correction));
+  }
+
+  private TimelineEvent messaged(long index, Command.InTalk command, int[] people) {
+    if (command instanceof Command.TalkMessage message && message.removed()) {
+      return new TimelineEvent.Other();
+    }
+    return new TimelineEvent.Messaged(
+        kind(command),
+        command.talkAt(index),
+        command instanceof Command.RemoveMessage remove ? remove.index() : index,
+        people,
+        command.users(),
+        command.timeMs(),
+        watches.message(index, command));
+  }
+
+  private static Kind kind(Command.InTalk command) {
+    if (command instanceof Command.TalkMessage) {
+      return Kind.TEXT;
+    }
+    return command instanceof Command.LeaveTalk ? Kind.LEFT : Kind.DELETED;
+  }
+
   private TimelineEvent reaction(Command.React react, int user, int author) {
     if (react.kind() != Command.React.Kind.BOOST) {
       return new TimelineEvent.Other();
     }
     return react.isEnd()
-        ? new TimelineEvent.Unboosted(user, removals.encode(react.name(), react.ends()))
+        ? new TimelineEvent.Unboosted(user, watches.removal(react.name(), react.ends()))
         : new TimelineEvent.Boosted(user, react.name(), author, react.index(), react.timeMs());
   }
 
   private TimelineEvent.More more(Command.Post post, int answered) {
-    byte[] encoded = more.encode(post);
+    byte[] encoded = watches.more(post);
     return answered != TimelineEvent.NOBODY || encoded.length > 0
         ? new TimelineEvent.More(answered, encoded)
         : TimelineEvent.More.NONE;

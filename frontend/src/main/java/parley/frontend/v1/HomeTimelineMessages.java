@@ -5,21 +5,25 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
+import java.util.List;
 import parley.frontend.delivery.TimelineEvent;
+import parley.frontend.replicas.EventDecoder;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.talks.TalkMapping;
 import parley.log.Command;
 import parley.proto.v1.Post;
+import parley.proto.v1.TalkMessage;
 import parley.proto.v1.WatchHomeTimelineResponse;
+import parley.proto.v1.WatchHomeTimelineResponse.Removal;
 
 /**
  * Encodes WatchHomeTimelineResponse. It reuses the bytes that are encoded once for all followers:
- * an hw2.Message, whose fields are the first ones of Post.
+ * an hw2.Message, whose fields are the first ones of Post. It has no state, and any thread may
+ * call.
  */
-public final class HomeTimelineMessages {
+public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
   private static final byte[] NOT_BOOSTED = {};
-
-  private HomeTimelineMessages() {}
 
   /** Encodes a cursor behind this index. */
   static byte[] cursor(long cluster, long index) {
@@ -29,23 +33,52 @@ public final class HomeTimelineMessages {
         .toByteArray();
   }
 
-  /** Encodes the removal of a post, without the index of the removal itself. */
-  public static byte[] removal(String author, long index) {
+  @Override
+  public byte[] removal(String author, long index) {
     return WatchHomeTimelineResponse.newBuilder()
-        .setRemoved(
-            WatchHomeTimelineResponse.Removal.newBuilder().setAuthor(author).setIndex(index))
+        .setRemoved(place(author, index))
+        .build()
+        .toByteArray();
+  }
+
+  @Override
+  public byte[] edit(String author, long index) {
+    return WatchHomeTimelineResponse.newBuilder()
+        .setEdited(place(author, index))
+        .build()
+        .toByteArray();
+  }
+
+  private static Removal place(String author, long index) {
+    return Removal.newBuilder().setAuthor(author).setIndex(index).build();
+  }
+
+  @Override
+  public byte[] message(long index, Command.InTalk command) {
+    return WatchHomeTimelineResponse.newBuilder()
+        .setMessage(TalkMapping.encode(index, command, other -> true))
         .build()
         .toByteArray();
   }
 
   /**
-   * Adds a cursor to a removal. Joining two encoded messages merges them.
+   * Adds a cursor to a notice. Joining two encoded messages merges them.
    *
-   * @param notice see {@link #removal}
-   * @param index the index of the removal
+   * @param notice see {@link #removal} and {@link #edit}
+   * @param index the index of the removal or the edit itself
    */
-  static byte[] removal(long cluster, byte[] notice, long index) {
+  static byte[] notice(long cluster, byte[] notice, long index) {
     return Bytes.concat(notice, cursor(cluster, index));
+  }
+
+  /** Adds a cursor and the people whom one reader sees to a {@link #message}. */
+  static byte[] messageWith(long cluster, byte[] message, long index, List<String> people) {
+    WatchHomeTimelineResponse own =
+        WatchHomeTimelineResponse.newBuilder()
+            .setMessage(TalkMessage.newBuilder().addAllPeople(people))
+            .setCursor(ResumeToken.CURSOR.of(cluster, index))
+            .build();
+    return Bytes.concat(message, own.toByteArray());
   }
 
   static byte[] inbox(UnreadCount.Unread unread) {
@@ -60,7 +93,8 @@ public final class HomeTimelineMessages {
   }
 
   /** Encodes the fields that follow a post's hw2.Message; empty for most posts. */
-  public static byte[] more(Command.Post post) {
+  @Override
+  public byte[] more(Command.Post post) {
     return PostMapping.more(post).toByteArray();
   }
 

@@ -1,6 +1,9 @@
 package parley.frontend.v1;
 
+import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;
@@ -9,12 +12,15 @@ import parley.frontend.delivery.Selection;
 import parley.frontend.delivery.Subscriber;
 import parley.frontend.delivery.Subscription;
 import parley.frontend.delivery.TimelineEvent;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.UserNames;
+import parley.frontend.v1.talks.TalkReader;
 import parley.proto.v1.WatchHomeTimelineRequest;
 
 /**
@@ -27,6 +33,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
   private final ReadBarrier readings;
   private final Set<HomeTimelineWatch> openWatches;
   private final Inboxes inboxes;
+  private final TalkReader talks;
 
   /** The user whom the request names. */
   private NamedUser user;
@@ -41,6 +48,9 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
 
   private boolean withInbox;
 
+  /** The user as a reader of messages; null unless the client has proved to be this user. */
+  private Reader ofTalks;
+
   /** The newest state of the inbox that the client has not got yet; null if there is none. */
   private byte[] inbox;
 
@@ -50,12 +60,14 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
       UserNames userNames,
       Set<HomeTimelineWatch> openWatches,
       Inboxes inboxes,
+      TalkReader talks,
       StreamCall<WatchHomeTimelineRequest, byte[]> client) {
     super(services, readings, userNames, client);
     this.services = services;
     this.readings = readings;
     this.openWatches = openWatches;
     this.inboxes = inboxes;
+    this.talks = talks;
     client.request(1);
   }
 
@@ -64,20 +76,18 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
     user = NamedUser.checked(services.rules(), "user", request.getUser());
     selection =
         new Selection(
-            false, request.getFewerReplies(), request.getWithBoosts(), request.getWithOwn());
+            false,
+            request.getFewerReplies(),
+            request.getWithBoosts(),
+            request.getWithOwn(),
+            request.getWithMessages());
     withInbox = request.getWithInbox();
     if (request.getCursor().isEmpty()) {
-      readings.whenCurrent(
-          this, () -> enter(user, account -> readFollowees(services.timeline().appliedIndex())));
+      readings.whenCurrent(this, () -> admit(services.timeline()::appliedIndex));
     } else {
       ResumeToken.Place cursor = ResumeToken.CURSOR.read("cursor", request.getCursor());
       long index = cursor.numbers()[0];
-      readings.whenReached(
-          this,
-          cursor.field(),
-          cursor.cluster(),
-          index,
-          () -> enter(user, account -> readFollowees(index)));
+      readings.whenReached(this, cursor.field(), cursor.cluster(), index, () -> admit(() -> index));
     }
   }
 
@@ -110,7 +120,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
 
   @Override
   public boolean isReady() {
-    return client().isReady();
+    return client().isReady() && !isInDoubt();
   }
 
   @Override
@@ -126,9 +136,25 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
   }
 
   @Override
-  public void deliverRemoval(long index, byte[] notice) {
-    client().send(HomeTimelineMessages.removal(services.timeline().cluster(), notice, index));
+  public void deliverNotice(long index, byte[] notice) {
+    client().send(HomeTimelineMessages.notice(services.timeline().cluster(), notice, index));
     sentLately = true;
+  }
+
+  @Override
+  public void deliverMessage(long index, TimelineEvent.Messaged message, List<String> others) {
+    long cluster = services.timeline().cluster();
+    client().send(HomeTimelineMessages.messageWith(cluster, message.encoded(), index, others));
+    sentLately = true;
+  }
+
+  @Override
+  public void readSeat(long talk, Consumer<Boolean> then) {
+    Lookup lookup = new Lookup(services.timeline().appliedIndex()).talk(talk);
+    services
+        .replicas()
+        .as(ofTalks)
+        .talks(lookup, callback(found -> then.accept(!found.talks().isEmpty())));
   }
 
   @Override
@@ -167,6 +193,27 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
                   services.timeline().fanout().position(subscription)));
     }
     sentLately = false;
+  }
+
+  /**
+   * @param start returns the index behind which the stream begins
+   */
+  private void admit(LongSupplier start) {
+    Consumer<Reader> proven =
+        reader -> {
+          ofTalks = reader;
+          endWithToken();
+          readFollowees(start.getAsLong());
+        };
+    enter(
+        user,
+        account -> {
+          if (selection.withMessages()) {
+            talks.ifProven(this, user, account, proven);
+          } else {
+            readFollowees(start.getAsLong());
+          }
+        });
   }
 
   private void readFollowees(long index) {

@@ -173,7 +173,8 @@ public final class ParleyService {
             ParleyGrpc.getWatchHomeTimelineMethod(),
             new EncodedMarshaller(),
             call ->
-                new HomeTimelineWatch(services, readings, userNames, openWatches, inboxes, call))
+                new HomeTimelineWatch(
+                    services, readings, userNames, openWatches, inboxes, talks, call))
         .watching()
         .anybody()
         .unary(ParleyGrpc.getGetClusterMethod(), cluster::get)

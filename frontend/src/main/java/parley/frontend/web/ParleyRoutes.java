@@ -156,9 +156,19 @@ final class ParleyRoutes {
       // Send no id. It would replace the client's last cursor.
       return "event: inbox\ndata: %s\n\n".formatted(JsonMessages.print(message));
     }
-    String kind = message.hasPost() ? "post" : message.hasRemoved() ? "removed" : "cursor";
     return "id: %s\nevent: %s\ndata: %s\n\n"
-        .formatted(message.getCursor(), kind, JsonMessages.print(message));
+        .formatted(message.getCursor(), kind(message), JsonMessages.print(message));
+  }
+
+  private static String kind(WatchHomeTimelineResponse message) {
+    if (message.hasPost()) {
+      return "post";
+    } else if (message.hasRemoved()) {
+      return "removed";
+    } else if (message.hasEdited()) {
+      return "edited";
+    }
+    return message.hasMessage() ? "message" : "cursor";
   }
 
   private static <Q extends Message, R extends Message> CompletionStage<Response> answer(

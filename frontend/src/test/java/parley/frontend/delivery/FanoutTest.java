@@ -3,7 +3,9 @@ package parley.frontend.delivery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.primitives.Ints;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,11 +18,15 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.delivery.TimelineEvent.Messaged;
+import parley.frontend.delivery.TimelineEvent.Messaged.Kind;
 
 /** Sessions of all speeds receive their posts once and in order, from the ring and the log. */
 class FanoutTest {
@@ -33,6 +39,12 @@ class FanoutTest {
 
   /** Each block as the user and the blocked one, as of the newest index. */
   private final Set<List<Integer>> blocks = new HashSet<>();
+
+  /** The people who have a seat in each talk, as of the newest index. */
+  private final Map<Long, List<Integer>> talks = new HashMap<>();
+
+  /** Answers about seats that are on their way. */
+  private final List<Runnable> seatAnswers = new ArrayList<>();
 
   /** By their users, those of clients that have one session each. */
   private final Map<Integer, Session> receivers = new HashMap<>();
@@ -130,7 +142,7 @@ class FanoutTest {
       int other = random.nextInt(users);
       int post = posts.isEmpty() ? 0 : posts.get(random.nextInt(posts.size()));
       TimelineEvent event = null;
-      switch (random.nextInt(21)) {
+      switch (random.nextInt(22)) {
         case 0 -> {
           if (sessions.size() < 30) {
             sessions.add(open(one, random, follows, mutes));
@@ -182,6 +194,14 @@ class FanoutTest {
             event = new TimelineEvent.Blocked(one, other, off);
           }
         }
+        case 16 -> {
+          if (post != 0) {
+            int author = ((TimelineEvent.Posted) log.get(post - 1)).author();
+            event =
+                new TimelineEvent.Edited(
+                    author, "", post, bytes("edited " + post), Optional.empty());
+          }
+        }
         default -> {
           posts.add(log.size() + 1);
           int answered = random.nextBoolean() ? TimelineEvent.NOBODY : other;
@@ -210,6 +230,114 @@ class FanoutTest {
     }
     assertThat(backlog.everOpened).isPositive();
     assertThat(olderPosts.read).doesNotHaveDuplicates().isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  void sessionsGetEachMessageOfTheirTalksOnceAndNoneAfterTheirUserHasLeft(long seed) {
+    Random random = new Random(seed);
+    timeline.start(0, 0);
+    List<Session> sessions = new ArrayList<>();
+    for (int step = 0; step < 3_000; step++) {
+      switch (random.nextInt(10)) {
+        case 0 -> {
+          if (random.nextInt(10) == 0) {
+            sessions.add(openWithMessages(random.nextInt(5), random));
+          }
+        }
+        case 1 -> sessions.forEach(Session::maybeTakeMore);
+        case 2 -> backlog.answer(random);
+        case 3 -> answerSeats();
+        case 4, 5 -> timeline.fanout().turn();
+        default -> apply(talk(random));
+      }
+    }
+    for (int round = 0; round < 100; round++) {
+      drain(sessions, 50);
+      answerSeats();
+    }
+    for (Session session : sessions) {
+      List<Long> needed =
+          LongStream.rangeClosed(session.subscription.startIndex() + 1, log.size())
+              .filter(index -> isNeeded((Messaged) log.get((int) index - 1), index, session.user))
+              .boxed()
+              .toList();
+      assertThat(session.messages).isSorted().doesNotHaveDuplicates().containsAll(needed);
+    }
+    assertThat(backlog.everOpened).isPositive();
+  }
+
+  /** A session may lack messages that are deleted, and those of a talk that its user has left. */
+  private boolean isNeeded(Messaged message, long index, int user) {
+    boolean isDeleted =
+        log.stream().anyMatch(e -> e instanceof Messaged m && m != message && m.message() == index);
+    return message.isLeavingOf(user) || talks.get(message.talk()).contains(user) && !isDeleted;
+  }
+
+  private Session openWithMessages(int user, Random random) {
+    Session session = new Session(user, random);
+    session.subscription =
+        timeline
+            .fanout()
+            .subscribeFrom(
+                random.nextInt(log.size() + 1),
+                followees(user, log.size(), log.size()),
+                new Selection(false, false, false, false, true),
+                session);
+    timeline.fanout().start(session.subscription);
+    return session;
+  }
+
+  /** Returns something that happens in a talk. A deletion names the people of its message. */
+  private Messaged talk(Random random) {
+    long index = log.size() + 1;
+    if (log.isEmpty() || random.nextInt(100) == 0) {
+      talks.put(index, new ArrayList<>(List.of(random.nextInt(2), 2, 3 + random.nextInt(2))));
+      return messaged(Kind.TEXT, index, index, talks.get(index));
+    }
+    Messaged earlier = (Messaged) log.get(random.nextInt(log.size()));
+    List<Integer> people = talks.get(earlier.talk());
+    Collections.shuffle(people, random);
+    if (earlier.kind() == Kind.TEXT && random.nextInt(10) == 0) {
+      List<Integer> named = IntStream.of(earlier.people()).boxed().toList();
+      return messaged(Kind.DELETED, earlier.talk(), earlier.message(), named);
+    }
+    boolean leaves = people.size() > 1 && random.nextInt(100) == 0;
+    Messaged next = messaged(leaves ? Kind.LEFT : Kind.TEXT, earlier.talk(), index, people);
+    if (leaves) {
+      people.remove(0);
+    }
+    return next;
+  }
+
+  private static Messaged messaged(Kind kind, long talk, long message, List<Integer> people) {
+    List<String> names = people.stream().map(String::valueOf).toList();
+    return new Messaged(kind, talk, message, Ints.toArray(people), names, 0, new byte[0]);
+  }
+
+  private void answerSeats() {
+    seatAnswers.forEach(Runnable::run);
+    seatAnswers.clear();
+  }
+
+  @Test
+  void aBoostBringsTheNewTextEvenIfTheOldOneIsOnItsWay() {
+    OlderPosts olderPosts = new OlderPosts();
+    timeline.start(0, 0);
+    timeline.fanout().fetchBoostedPostsFrom(olderPosts);
+    apply(new TimelineEvent.Posted(AUTHOR, 0, bytes("first")));
+    IntStream.range(0, RING).forEach(i -> apply(new TimelineEvent.Other()));
+    apply(new TimelineEvent.Followed(READER, AUTHOR));
+    Selection boosts = new Selection(false, false, true, false, false);
+    Session session =
+        open((user, one) -> timeline.fanout().subscribeFrom(log.size(), user, boosts, one));
+    apply(new TimelineEvent.Boosted(AUTHOR, "", AUTHOR, 1, 0));
+    UnaryOperator<TimelineEvent.Posted> correction =
+        before -> new TimelineEvent.Posted(AUTHOR, 0, bytes("second"));
+    apply(new TimelineEvent.Edited(AUTHOR, "", 1, bytes("edited"), Optional.of(correction)));
+    olderPosts.answer(new Random(1));
+    timeline.fanout().turn();
+    assertThat(session.received).containsExactly("second by 0", "edited");
   }
 
   @Test
@@ -313,6 +441,7 @@ class FanoutTest {
         isReceiver
             ? Selection.POSTS
             : new Selection(
+                random.nextBoolean(),
                 random.nextBoolean(),
                 random.nextBoolean(),
                 random.nextBoolean(),
@@ -460,6 +589,8 @@ class FanoutTest {
     final List<String> received = new ArrayList<>();
     final Set<Integer> muted = new HashSet<>();
     final List<Long> shown = new ArrayList<>();
+    final List<Long> messages = new ArrayList<>();
+    final Set<Long> askedTalks = new HashSet<>();
     Selection selection = Selection.POSTS;
     Subscription subscription;
     int begunAt;
@@ -502,10 +633,10 @@ class FanoutTest {
           && selection.withBoosts()
           && follows.contains(unboosted.user())) {
         expected.add(new String(unboosted.notice(), UTF_8));
-      } else if (event instanceof TimelineEvent.Removed removed
-          && !isBlocked(user, removed.author())
-          && (selection.withBoosts() || follows.contains(removed.author()))) {
-        expected.add(new String(removed.notice(), UTF_8));
+      } else if (event instanceof TimelineEvent.Notice notice
+          && !isBlocked(user, notice.author())
+          && (selection.withBoosts() || follows.contains(notice.author()))) {
+        expected.add(new String(notice.notice(), UTF_8));
       }
     }
 
@@ -546,10 +677,27 @@ class FanoutTest {
     }
 
     @Override
-    public void deliverRemoval(long index, byte[] notice) {
+    public void deliverNotice(long index, byte[] notice) {
       assertThat(log.get((int) index - 1))
-          .isInstanceOfAny(TimelineEvent.Removed.class, TimelineEvent.Unboosted.class);
+          .isInstanceOfAny(TimelineEvent.Notice.class, TimelineEvent.Unboosted.class);
       received.add(new String(notice, UTF_8));
+    }
+
+    @Override
+    public void deliverMessage(long index, Messaged message, List<String> others) {
+      assertThat(log.get((int) index - 1)).as("what stands at index %d", index).isSameAs(message);
+      assertThat(capacity--).as("delivered although not ready").isPositive();
+      assertThat(talks.get(message.talk()).contains(user) || message.isLeavingOf(user))
+          .as("index %d, after user %d has left", index, user)
+          .isTrue();
+      messages.add(index);
+    }
+
+    @Override
+    public void readSeat(long talk, Consumer<Boolean> then) {
+      assertThat(askedTalks.add(talk)).as("asked once").isTrue();
+      boolean isTaken = talks.get(talk).contains(user);
+      seatAnswers.add(() -> then.accept(isTaken));
     }
 
     @Override

@@ -3,8 +3,8 @@ package parley.frontend.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.InsecureChannelCredentials;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -16,7 +16,10 @@ import parley.frontend.delivery.AppliedRun;
 import parley.frontend.delivery.Backlog;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.hw2.OutgoingMessages;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.v1.HomeTimelineMessages;
+import parley.proto.hw2.Message;
 
 /** When a replica fails, a reader of the log goes on at another one. */
 class TailBacklogTest {
@@ -33,11 +36,7 @@ class TailBacklogTest {
     channels =
         new ReplicaChannels(store.addresses(), InsecureChannelCredentials.create(), "parley");
     replicas = new Replicas(loop, 2, channels.byHost(), 1_000);
-    EventDecoder decoder =
-        new EventDecoder(
-            post -> post.text().getBytes(StandardCharsets.UTF_8),
-            post -> new byte[0],
-            (author, index) -> null);
+    EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
     backlog = new TailBacklog(loop, replicas, decoder);
     replicas.start();
     loop.start();
@@ -55,8 +54,16 @@ class TailBacklogTest {
   private List<String> texts() {
     return runs.stream()
         .flatMap(run -> run.events().stream())
-        .map(event -> new String(((TimelineEvent.Posted) event).message(), StandardCharsets.UTF_8))
+        .map(event -> text((TimelineEvent.Posted) event))
         .toList();
+  }
+
+  private static String text(TimelineEvent.Posted post) {
+    try {
+      return Message.parseFrom(post.message()).getMsg();
+    } catch (InvalidProtocolBufferException e) {
+      throw new AssertionError(e);
+    }
   }
 
   @Test

@@ -43,7 +43,7 @@ class HomeTimelineMessagesTest {
                 0,
                 post.timeMs(),
                 new OutgoingMessages().encode(post),
-                new TimelineEvent.More(1, HomeTimelineMessages.more(post)))));
+                new TimelineEvent.More(1, new HomeTimelineMessages().more(post)))));
   }
 
   @ParameterizedTest
@@ -96,7 +96,7 @@ class HomeTimelineMessagesTest {
 
   @Test
   void aPostThatHasNothingButItsTextCostsNoByteMore() {
-    assertThat(HomeTimelineMessages.more(new Command.Post("a", "b", 3, 4, true))).isEmpty();
+    assertThat(new HomeTimelineMessages().more(new Command.Post("a", "b", 3, 4, true))).isEmpty();
   }
 
   /** There is no place for it in their interface. */

@@ -11,7 +11,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.RawHttp;
+import parley.log.Command;
+import parley.log.Command.PostKey;
+import parley.log.More;
 
 /** The home timeline as server-sent events, and posts as lines of JSON. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -67,6 +71,26 @@ class EventsTest {
         RawHttp byQuery = ask(2, "/v1/users/reader/home/events?cursor=" + cursor, "")) {
       assertThat(readTexts(byHeader, 2)).containsExactly("two", "three");
       assertThat(readTexts(byQuery, 2)).containsExactly("two", "three");
+    }
+  }
+
+  @Test
+  void editsAndMessagesHaveNamesOfTheirOwn() throws Exception {
+    FakeStore store = cluster.store();
+    String token = "Authorization: Bearer %s\n".formatted(store.signUp("ann"));
+    store.signUp("bob");
+    store.follow("ann", "bob");
+    long post = store.post("bob", "Tee");
+    try (RawHttp client = ask(1, "/v1/users/ann/home/events?withMessages", token)) {
+      client.readTo("event: cursor\n");
+      store.commit(new Command.EditPost("bob", post, "Tea", More.NONE));
+      store.commit(
+          new Command.TalkMessage("bob", 0, List.of("ann"), "Hi", More.NONE, PostKey.NONE));
+      client.readTo("event: edited\n");
+      assertThat(client.readTo("\n\n"))
+          .contains("\"edited\":{", "\"index\":\"%d\"".formatted(post));
+      client.readTo("event: message\n");
+      assertThat(client.readTo("\n\n")).contains("\"message\":{", "\"text\":\"Hi\"");
     }
   }
 

@@ -86,6 +86,19 @@ public abstract class OpeningStream<Q extends Message, R>
         });
   }
 
+  /**
+   * Lets a stream that has {@linkplain #enter entered} with its user's token end with that token.
+   * It must send nothing while it {@link #isInDoubt}, and gets {@link #onReady} afterwards.
+   */
+  protected final void endWithToken() {
+    userStream.needToken(this::onReady);
+  }
+
+  /** See {@link AccessControl.UserStream#isInDoubt}. */
+  protected final boolean isInDoubt() {
+    return userStream != null && userStream.isInDoubt();
+  }
+
   protected final State state() {
     return state;
   }
