@@ -881,6 +881,11 @@ public sealed interface Command {
       return new EditPost(author, index, text, more, removed, newTimeMs);
     }
 
+    /** Returns the edit as it is once the log has lost its text. */
+    public EditPost withoutText() {
+      return new EditPost(author, index, "", ByteString.EMPTY, true, timeMs);
+    }
+
     @Override
     public List<String> users() {
       return List.of(author);

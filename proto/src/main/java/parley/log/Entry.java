@@ -21,9 +21,14 @@ public record Entry(
     this(producerId, sequence, false, command);
   }
 
+  /** Returns whether the command is a post, with or without its text. */
+  public boolean isPost() {
+    return command instanceof Command.Post || command instanceof Command.RemovedPost;
+  }
+
   /** Returns whether an administrator has sent this post to everybody. */
   public boolean isAnnouncement() {
-    return (command instanceof Command.Post || command instanceof Command.RemovedPost)
+    return isPost()
         && !deed.isNone()
         && command.user().equals(deed.by());
   }

@@ -1,5 +1,6 @@
 package parley.log;
 
+import java.util.Map;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
@@ -150,8 +151,13 @@ public final class EntryCodec {
 
   /** Decodes only the entry at this position, from 0. */
   public static Entry decodeAt(byte[] bytes, int position) {
+    return decode(part(bytes, position, position + 1)).get(0);
+  }
+
+  /** Returns the entries of a batch from one position on, and before another. */
+  public static byte[] part(byte[] bytes, int from, int before) {
     int[] bounds = EntryBounds.of(bytes);
-    return decode(Arrays.copyOfRange(bytes, bounds[position], bounds[position + 1])).get(0);
+    return Arrays.copyOfRange(bytes, bounds[from], bounds[before]);
   }
 
   /**
@@ -191,13 +197,35 @@ public final class EntryCodec {
    * overwritten. Returns the given array if no command is selected.
    */
   public static byte[] withoutTexts(byte[] bytes, TextChoice removed) {
-    List<ErasableText> texts = ErasableText.find(bytes, removed);
+    return erased(bytes, ErasableText.find(bytes, removed));
+  }
+
+  /**
+   * Returns a batch with zeros in place of the tokens that push subscriptions hold. Returns the
+   * given array if it has none.
+   */
+  public static byte[] withoutAccessTokens(byte[] bytes) {
+    return erased(bytes, ErasableText.accessTokens(bytes));
+  }
+
+  private static byte[] erased(byte[] bytes, List<ErasableText> texts) {
     if (texts.isEmpty()) {
       return bytes;
     }
     byte[] erased = bytes.clone();
     texts.forEach(text -> text.erase(erased));
     return erased;
+  }
+
+  /**
+   * Returns a batch in which some posts and edits have the text, the additions and the time of an
+   * edit, also if their own were erased. An edit without a text erases theirs. Returns the given
+   * array if there is no edit.
+   *
+   * @param edits by position in the batch, from 0
+   */
+  public static byte[] withEdits(byte[] bytes, Map<Integer, Command.EditPost> edits) {
+    return edits.isEmpty() ? bytes : EditedEntries.with(bytes, edits);
   }
 
   /**

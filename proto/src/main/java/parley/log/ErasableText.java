@@ -1,5 +1,6 @@
 package parley.log;
 
+import java.util.function.IntFunction;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
@@ -34,6 +35,25 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
 
   /** Finds the texts of the selected commands, erased ones included. */
   static List<ErasableText> find(byte[] bytes, EntryCodec.TextChoice chosen) {
+    return find(bytes, ErasableText::textFields, chosen);
+  }
+
+  /** Finds the tokens in all push subscriptions. */
+  static List<ErasableText> accessTokens(byte[] bytes) {
+    return find(
+        bytes,
+        command ->
+            command == Entry.SET_PUSH_FIELD_NUMBER
+                ? Set.of(SetPush.ACCESS_TOKEN_FIELD_NUMBER)
+                : Set.of(),
+        (position, user) -> true);
+  }
+
+  /**
+   * @param fieldsOf returns the numbers of the wanted fields, by the number of a command
+   */
+  private static List<ErasableText> find(
+      byte[] bytes, IntFunction<Set<Integer>> fieldsOf, EntryCodec.TextChoice chosen) {
     List<ErasableText> texts = new ArrayList<>();
     int[] bounds = EntryBounds.of(bytes);
     try {
@@ -43,7 +63,7 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
                 bytes, bounds[position], bounds[position + 1] - bounds[position]);
         in.readTag();
         in.readRawVarint32();
-        Set<Integer> fields = enterCommand(in);
+        Set<Integer> fields = enterCommand(in, fieldsOf);
         if (!fields.isEmpty()) {
           find(in, bounds[position], fields, position, chosen, texts);
         }
@@ -55,9 +75,9 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
   }
 
   /** Enters the command if it may have texts, and returns the numbers of their fields. */
-  private static Set<Integer> enterCommand(CodedInputStream in) throws IOException {
+  private static Set<Integer> enterCommand(CodedInputStream in, IntFunction<Set<Integer>> fieldsOf) throws IOException {
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-      Set<Integer> fields = textFields(WireFormat.getTagFieldNumber(tag));
+      Set<Integer> fields = fieldsOf.apply(WireFormat.getTagFieldNumber(tag));
       if (!fields.isEmpty()) {
         in.pushLimit(in.readRawVarint32());
         return fields;

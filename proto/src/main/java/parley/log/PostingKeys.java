@@ -47,6 +47,9 @@ public final class PostingKeys {
     if (command instanceof Command.RemovedPost post) {
       return new long[] {PostingKind.POSTS.key(ids.applyAsInt(post.author()))};
     }
+    if (command instanceof Command.EditPost edit) {
+      return ofEdit(edit, ids);
+    }
     if (command instanceof React react) {
       return ofReaction(react, ids);
     }
@@ -151,6 +154,19 @@ public final class PostingKeys {
       tags.forEach(tag -> keys.add(PostingKind.tag(tag)));
     }
     picturesOf(post).forEach(keys);
+    return keys.build().distinct().toArray();
+  }
+
+  /** An edit notifies nobody. It stands in the lists of its pictures, so that their files stay. */
+  private static long[] ofEdit(Command.EditPost edit, ToIntFunction<String> ids) {
+    Command.Post post = new Command.Post(edit.author(), "", 0, 0, false).after(edit);
+    LongStream.Builder keys = LongStream.builder();
+    keys.add(PostingKind.EDITED.key(ids.applyAsInt(edit.author())));
+    picturesOf(edit).forEach(keys);
+    Arrays.stream(ofPost(post, ids))
+        .filter(PostingKind::followsText)
+        .map(PostingKind::edits)
+        .forEach(keys);
     return keys.build().distinct().toArray();
   }
 

@@ -43,7 +43,7 @@ public enum PostingKind {
   /** The listed posts with a hashtag. The id is a hash of {@link TextLinks#tag}. */
   TAG,
   /**
-   * The uploads of a file, and the posts, messages, profiles and reports that show it. See {@link
+   * The uploads of a file, and the posts, edits, messages, profiles and reports that show it. See {@link
    * #picture}.
    */
   PICTURE,
@@ -56,7 +56,14 @@ public enum PostingKind {
   /** The messages of the talk that begins at an index, and who has left it. */
   TALK,
   /** The messages of a user. */
-  SENT;
+  SENT,
+  /** The edits of a user. They come before {@link #EDITS}, as posts come before their lists. */
+  EDITED,
+  /**
+   * The edits whose text belongs in another list. A list cannot take an old index, so an edited
+   * post is found through its edit. See {@link #edits}.
+   */
+  EDITS;
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;
@@ -95,6 +102,16 @@ public enum PostingKind {
   /** Returns the same key for a {@link Picture#name}. */
   public static long picture(String name) {
     return picture(ByteString.copyFrom(HexFormat.of().parseHex(name)));
+  }
+
+  /** Tells whether an edit can bring a post into a list, or take it out. */
+  public static boolean followsText(long key) {
+    return TAG.has(key) || NOTICES.has(key) || PICTURE.has(key);
+  }
+
+  /** Returns the key of the edits of a list that {@link #followsText}. */
+  public static long edits(long key) {
+    return EDITS.key(Hash64.mix(key));
   }
 
   /** Returns the kind of a key. */

@@ -1,5 +1,8 @@
 package parley.timelineservice.backup;
 
+import com.google.protobuf.UnsafeByteOperations;
+import parley.log.EntryCodec;
+import parley.proto.store.LogSlot;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -28,7 +31,8 @@ import parley.proto.store.LogSlots;
  * slot that the header names. So a file that was cut off is noticed, too. Each message stands
  * behind its length.
  *
- * <p>Only its owner may read the file. It gets its own name only when it is whole.
+ * <p>Only its owner may read the file. It gets its own name only when it is whole. Backups
+ * travel, so it has zeros in place of the tokens that push subscriptions hold.
  */
 final class BackupFile {
 
@@ -166,7 +170,12 @@ final class BackupFile {
             .build()
             .writeDelimitedTo(out);
       }
-      slots.writeDelimitedTo(out);
+      LogSlots.Builder saved = slots.toBuilder();
+      for (LogSlot.Builder slot : saved.getSlotsBuilderList()) {
+        byte[] entries = EntryCodec.withoutAccessTokens(slot.getEntries().toByteArray());
+        slot.setEntries(UnsafeByteOperations.unsafeWrap(entries));
+      }
+      saved.build().writeDelimitedTo(out);
     }
   }
 

@@ -1,5 +1,6 @@
 package parley.timelineservice.sql;
 
+import java.sql.Statement;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -138,9 +139,18 @@ public final class SqlMain implements Callable<Integer> {
         new TemporaryFolder(Path.of(System.getProperty("java.io.tmpdir")))) {
       copyTo(copy.path());
       try (Connection connection = new DatabaseFile(copy.path()).open()) {
+        hideTalks(connection);
         run(new Statements(connection, out, values, csv));
       }
       return 0;
+    }
+  }
+
+  /** Empties the tables of the copy that tell who has written in a talk, or takes part in one. */
+  private static void hideTalks(Connection copy) throws SQLException {
+    try (Statement statement = copy.createStatement()) {
+      statement.execute("TRUNCATE TABLE seats");
+      statement.execute("TRUNCATE TABLE writers");
     }
   }
 

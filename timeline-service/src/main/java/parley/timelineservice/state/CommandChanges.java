@@ -177,11 +177,11 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   /**
    * An edit without its text comes from a copied log, in which a later command has removed that
-   * text.
+   * text. The post loses its old text all the same.
    */
   @Override
   public List<Change> of(Command.EditPost edit) {
-    return edit.removed() ? List.of() : List.of(new Change.PostEdited(index, edit));
+    return List.of(new Change.PostEdited(index, edit));
   }
 
   /** The author has read the talk up to the own message. */

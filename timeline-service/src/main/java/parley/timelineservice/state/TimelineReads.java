@@ -17,8 +17,8 @@ public interface TimelineReads {
   long appliedIndex();
 
   /**
-   * Returns how many texts and users were removed so far. It only grows. Data that was read at a
-   * lower count may contain removed texts.
+   * Returns a count of removed texts, removed users and edits. It only grows. Data that was read at a
+   * lower count may contain removed or replaced texts.
    */
   long removals();
 
@@ -32,10 +32,10 @@ public interface TimelineReads {
 
   /**
    * Returns a run that begins at this index. It holds the rest of that slot, and following slots
-   * while they fit.
+   * while they fit. It may end within a slot if edits have made its posts much longer.
    *
    * @param fromIndex {@code 1 <= fromIndex <= appliedIndex()}
-   * @param maxBytes soft bound: the rest of the first slot always comes
+   * @param maxBytes soft bound
    */
   Run run(long fromIndex, int maxBytes);
 

@@ -9,7 +9,7 @@ import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.store.tables.EffectiveSlot;
 
 /**
- * Reads single commands, and leaves out removed ones and ended follows. It has to check each
+ * Reads single commands, and leaves out removed ones and ended follows. Posts have their newest texts. It has to check each
  * command: the disk learns of a removal a moment later, and slots in memory never do. For one
  * thread.
  */
@@ -21,14 +21,16 @@ final class CommandReader {
   }
 
   private final Slots slots;
+  private final EditedPosts edited;
   private final Removals removals;
   private final LastingCommands lasting;
 
   /** The slot that was read last, since neighbouring commands are often wanted together. */
   private EffectiveSlot slot;
 
-  CommandReader(Slots slots, SocialGraph graph, Removals removals) {
+  CommandReader(Slots slots, EditedPosts edited, SocialGraph graph, Removals removals) {
     this.slots = slots;
+    this.edited = edited;
     this.removals = removals;
     lasting = new LastingCommands(graph, removals);
   }
@@ -44,12 +46,17 @@ final class CommandReader {
     if (slot == null || index < slot.firstIndex() || index > slot.lastIndex()) {
       slot = slots.from(index, true, 0).get(0);
     }
-    Entry entry = slot.entryAt(index);
+    Entry entry = newest(slot, index, slot.entryAt(index));
     if (!lasting.has(index, entry)) {
       return null;
     }
     boolean isDeedWithoutText = entry.isAdministration() && removals.hasText(index);
     return isDeedWithoutText ? slot.withoutTexts(index).entryAt(index) : entry;
+  }
+
+  /** Returns an entry of a slot as edits have left it. */
+  Entry newest(EffectiveSlot of, long index, Entry entry) {
+    return edited.textFor(index, entry).map(edit -> of.entryAt(index, edit)).orElse(entry);
   }
 
   boolean isThere(long index, Command command) {

@@ -46,13 +46,13 @@ final class PostSearch {
   private final boolean up;
   private final Deque<IndexedPost> found = new ArrayDeque<>();
 
-  PostSearch(Selection wanted, CommandReader.Slots slots, SocialGraph graph, Removals removals) {
+  PostSearch(Selection wanted, CommandReader.Slots slots, EditedPosts edited, SocialGraph graph, Removals removals) {
     this.wanted = wanted;
     this.slots = slots;
     this.removals = removals;
     this.up = wanted.oldest();
-    commands = new CommandReader(slots, graph, removals);
-    boosted = new CommandReader(slots, graph, removals);
+    commands = new CommandReader(slots, edited, graph, removals);
+    boosted = new CommandReader(slots, edited, graph, removals);
   }
 
   Found byEverybody() {
@@ -68,7 +68,8 @@ final class PostSearch {
           if (looked++ == COMMANDS_MAX) {
             return found(up ? index - 1 : index);
           }
-          Command command = entries.get((int) (index - slot.firstIndex())).command();
+          Entry entry = entries.get((int) (index - slot.firstIndex()));
+          Command command = (entry.isPost() ? commands.newest(slot, index, entry) : entry).command();
           boolean mayBeWanted =
               command instanceof Command.Post || wanted.withBoosts() && isBoost(command);
           if (mayBeWanted && commands.isThere(index, command)) {

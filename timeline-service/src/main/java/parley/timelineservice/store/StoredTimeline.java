@@ -1,5 +1,11 @@
 package parley.timelineservice.store;
 
+import parley.timelineservice.store.tables.EditedTexts;
+import parley.log.Command;
+import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.HashMap;
+import java.util.Map;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,6 +42,7 @@ public final class StoredTimeline implements TimelineReads {
   private final ReplicaDatabase database;
   private final PostingIndex postings;
   private final RecentSlots recent;
+  private final EditedPosts edited;
   private final SocialGraph graph;
   private final Removals removals;
 
@@ -49,6 +56,7 @@ public final class StoredTimeline implements TimelineReads {
     graph = database.timeline().graph();
     removals = database.timeline().removals();
     recent = new RecentSlots(RECENT_BYTES, () -> database.stored().progress().appliedIndex());
+    edited = new EditedPosts(database);
     appliedSlot = database.stored().progress().appliedSlot();
     appliedIndex = database.stored().progress().appliedIndex();
   }
@@ -71,6 +79,7 @@ public final class StoredTimeline implements TimelineReads {
       recent.add(
           EffectiveSlot.of(
               slot.slot(), slot.firstIndex(), slot.count(), batch.bytes(), slot.ineffective()));
+      edited.applied(slot);
     }
     appliedSlot = slot.slot();
     appliedIndex = slot.lastIndex();
@@ -91,7 +100,7 @@ public final class StoredTimeline implements TimelineReads {
 
   @Override
   public long removals() {
-    return removals.count();
+    return removals.count() + edited.count();
   }
 
   @Override
@@ -102,23 +111,42 @@ public final class StoredTimeline implements TimelineReads {
     int skipped = Math.toIntExact(fromIndex - first.firstIndex());
     byte[] rest = EntryCodec.withoutFirst(shown(first), skipped);
     if (slots.size() == 1) {
-      return run(fromIndex, first.lastIndex(), rest);
+      return run(fromIndex, rest);
     }
     ByteArrayOutputStream run = new ByteArrayOutputStream(maxBytes);
     run.writeBytes(rest);
     for (EffectiveSlot slot : slots.subList(1, slots.size())) {
       run.writeBytes(shown(slot));
     }
-    return run(fromIndex, slots.get(slots.size() - 1).lastIndex(), run.toByteArray());
+    return run(fromIndex, run.toByteArray());
   }
 
-  private Run run(long firstIndex, long lastIndex, byte[] entries) {
+  /** Puts in the texts of edits. Ends early if they add too much. */
+  private Run run(long firstIndex, byte[] stored) {
+    List<Entry> entries = EntryCodec.decode(stored);
+    Map<Integer, Command.EditPost> texts = new HashMap<>();
+    int count = 0;
+    for (int grown = 0; count < entries.size() && grown < EditedTexts.GROWTH_BYTES_MAX; count++) {
+      Optional<Command.EditPost> text = edited.textFor(firstIndex + count, entries.get(count));
+      if (text.isPresent()) {
+        texts.put(count, text.get());
+        grown += EditedTexts.growth(text.get());
+      }
+    }
+    if (texts.isEmpty()) {
+      return run(firstIndex, stored, entries);
+    }
+    byte[] newest = EntryCodec.withEdits(EntryCodec.part(stored, 0, count), texts);
+    return run(firstIndex, newest, EntryCodec.decode(newest));
+  }
+
+  private Run run(long firstIndex, byte[] encoded, List<Entry> entries) {
     List<Integer> users =
-        EntryCodec.decode(entries).stream()
+        entries.stream()
             .flatMap(entry -> entry.command().users().stream())
             .map(graph::idEver)
             .toList();
-    return new Run(firstIndex, (int) (lastIndex - firstIndex + 1), entries, users);
+    return new Run(firstIndex, entries.size(), encoded, users);
   }
 
   /**
@@ -141,7 +169,7 @@ public final class StoredTimeline implements TimelineReads {
       return new Found(List.of(), 0);
     }
     requireApplied(wanted.upToIndex());
-    PostSearch search = new PostSearch(wanted, this::slotsFrom, graph, removals);
+    PostSearch search = new PostSearch(wanted, this::slotsFrom, edited, graph, removals);
     return wanted.authors().isEmpty()
         ? search.byEverybody()
         : search.bySome((behind, upTo, into) -> offerPosts(wanted, behind, upTo, into));
@@ -170,30 +198,52 @@ public final class StoredTimeline implements TimelineReads {
       postings.removedAuthors().update(postings.parts());
     }
     List<TopIndexes> found =
-        Arrays.stream(wanted.keys())
-            .mapToObj(
-                key ->
-                    wanted.oldest()
-                        ? TopIndexes.lowest(wanted.limit(), hidden(key))
-                        : TopIndexes.highest(wanted.limit(), hidden(key)))
-            .toList();
-    if (wanted.upToIndex() > wanted.behindIndex()) {
-      requireApplied(wanted.upToIndex());
-      long[] behind = new long[wanted.keys().length];
-      Arrays.fill(behind, wanted.behindIndex());
-      postings.parts().search(wanted.keys(), behind, wanted.upToIndex(), found::get);
+        Arrays.stream(wanted.keys()).mapToObj(key -> top(wanted, hidden(key))).toList();
+    if (wanted.upToIndex() <= wanted.behindIndex() || wanted.limit() == 0) {
+      return found.stream().map(TopIndexes::inOrder).toList();
     }
-    return found.stream().map(TopIndexes::inOrder).toList();
+    requireApplied(wanted.upToIndex());
+    long[] behind = new long[wanted.keys().length];
+    Arrays.fill(behind, wanted.behindIndex());
+    postings.parts().search(wanted.keys(), behind, wanted.upToIndex(), found::get);
+    return IntStream.range(0, found.size())
+        .mapToObj(i -> withEdited(wanted, wanted.keys()[i], found.get(i).inOrder()))
+        .toList();
+  }
+
+  private static TopIndexes top(Lists wanted, LongPredicate hidden) {
+    return wanted.oldest()
+        ? TopIndexes.lowest(wanted.limit(), hidden)
+        : TopIndexes.highest(wanted.limit(), hidden);
+  }
+
+  /** Adds the edited posts that belong in a list now, at their own indexes. */
+  private List<Long> withEdited(Lists wanted, long key, List<Long> found) {
+    if (!PostingKind.followsText(key)) {
+      return found;
+    }
+    // An edit comes after its post. So a full page of the newest needs no edits before its end.
+    boolean endsEarly = !wanted.oldest() && found.size() == wanted.limit();
+    long behind = endsEarly ? found.get(found.size() - 1) : wanted.behindIndex();
+    TopIndexes all = top(wanted, removals::hasText);
+    found.forEach(all::offer);
+    edited.inList(key, behind).stream()
+        .filter(post -> post > behind && post <= wanted.upToIndex())
+        .forEach(all::offer);
+    return all.inOrder();
   }
 
   /**
    * Returns which indexes to leave out of a list. Replies are counted, and lead to further replies.
    * So their lists must be right before anybody reads the replies. A deed stays, even without its
-   * text.
+   * text. An edited post is listed by its newest edit alone.
    */
   private LongPredicate hidden(long key) {
     if (PostingKind.DEEDS.has(key)) {
       return index -> false;
+    }
+    if (PostingKind.followsText(key)) {
+      return index -> removals.hasText(index) || edited.has(index);
     }
     return PostingKind.REPLIES.has(key)
         ? index -> removals.hasText(index) || postings.removedAuthors().hasPost(index)
@@ -216,7 +266,7 @@ public final class StoredTimeline implements TimelineReads {
 
   @Override
   public List<IndexedEntry> commands(SortedSet<Long> indexes) {
-    CommandReader reader = new CommandReader(this::slotsFrom, graph, removals);
+    CommandReader reader = new CommandReader(this::slotsFrom, edited, graph, removals);
     List<IndexedEntry> found = new ArrayList<>();
     for (long index : indexes.subSet(1L, appliedIndex + 1)) {
       Entry entry = reader.entryAt(index);

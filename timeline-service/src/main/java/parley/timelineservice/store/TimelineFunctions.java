@@ -53,7 +53,7 @@ public final class TimelineFunctions {
 
   /**
    * Returns all commands that took effect: idx, slot, kind, name, other, text, posted_at,
-   * created_at.
+   * created_at. Of a command in a talk, it shows only the kind.
    */
   public static ResultSet timeline(Connection connection) throws SQLException {
     SimpleResultSet rows =
@@ -200,14 +200,23 @@ public final class TimelineFunctions {
         : lowerCase(command.getClass().getSimpleName().replaceAll("(?=\\B[A-Z])", " "));
   }
 
-  /** Returns null if the command has no user. */
+  /** Returns null if the command has no user, or belongs to a talk. */
   private static String name(Command command) {
-    return command.users().isEmpty() ? null : command.user();
+    return command.users().isEmpty() || isOfTalk(command) ? null : command.user();
+  }
+
+  private static boolean isOfTalk(Command command) {
+    return command instanceof Command.InTalk
+        || command instanceof Command.MarkRead read && read.talk() != 0;
   }
 
   /** Returns the second user, or what else the command is about; null if there is nothing. */
   private static String other(Command command) {
-    if (command instanceof Command.RemovePost remove) {
+    if (isOfTalk(command)) {
+      return null;
+    } else if (command instanceof Command.EditPost edit) {
+      return Long.toString(edit.index());
+    } else if (command instanceof Command.RemovePost remove) {
       return Long.toString(remove.index());
     } else if (command instanceof Command.AddPicture add) {
       return add.picture().name();

@@ -81,26 +81,23 @@ public final class MemoryTimeline {
     return slot;
   }
 
-  /** Moves a post into the lists of tags and notifications that its new text belongs to. */
+  /** Moves a post into the lists of tags, notifications and pictures that its new text belongs to. */
   private void edit(long post, long edit) {
     edits++;
     newestEdits.put(post, edit);
     postings.forEach(
         (key, list) -> {
-          if (followsText(key)) {
+          if (PostingKind.followsText(key)) {
             list.remove(post);
           }
         });
     for (long key : PostingKeys.of(post, entry(post), state.graph()::idEver)) {
-      if (followsText(key)) {
+      if (PostingKind.followsText(key)) {
         postings.computeIfAbsent(key, unused -> new TreeSet<>()).add(post);
       }
     }
   }
 
-  private static boolean followsText(long key) {
-    return PostingKind.TAG.has(key) || PostingKind.NOTICES.has(key);
-  }
 
   /** Applies commands of signed-in users as the next slot, by a producer of its own. */
   public synchronized AppliedSlot commit(Command... commands) {
@@ -139,16 +136,19 @@ public final class MemoryTimeline {
     if (isRemoved || entry.command() instanceof Command.EditPost edit && !counts(index, edit)) {
       return withoutTexts(entry);
     }
-    return newestEdits.containsKey(index)
-            && entry.command() instanceof Command.Post post
-            && command(newestEdits.get(index)) instanceof Command.EditPost edit
-        ? new Entry(
+    if (!(newestEdits.containsKey(index)
+        && entry.command() instanceof Command.Post post
+        && command(newestEdits.get(index)) instanceof Command.EditPost edit)) {
+      return entry;
+    }
+    return edit.removed()
+        ? withoutTexts(entry)
+        : new Entry(
             entry.producerId(),
             entry.sequence(),
             entry.authenticated(),
             entry.deed(),
-            post.after(edit))
-        : entry;
+            post.after(edit));
   }
 
   private boolean counts(long index, Command.EditPost edit) {

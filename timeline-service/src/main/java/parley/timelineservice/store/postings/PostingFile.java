@@ -41,8 +41,7 @@ final class PostingFile implements PostingPart {
   /**
    * The last block.
    *
-   * @param removals the value of {@link parley.timelineservice.state.Removals#count(long, long)}
-   *     when the file was begun
+   * @param removals how many removals and edits concerned this part when the file was begun
    */
   record End(
       int keyRule,

@@ -97,6 +97,7 @@ public final class PostingIndex implements AutoCloseable {
   private final Sizes sizes;
   private final StateMachine timeline;
   private final Removals removals;
+  private final ReplacedTexts replaced;
   private final Commands commands;
   private final Runnable onComplete;
   private final Consumer<Throwable> onFailure;
@@ -121,6 +122,7 @@ public final class PostingIndex implements AutoCloseable {
    * Opens the files, and counts the posts of all users. {@link #start} begins to write.
    *
    * @param timeline the state as stored
+   * @param replaced as stored; the caller adds further ones
    * @param onComplete called when no part is missing any more
    * @param onFailure hears why no file can be written any more; the replica must halt
    */
@@ -129,6 +131,7 @@ public final class PostingIndex implements AutoCloseable {
       long incarnation,
       Sizes sizes,
       StateMachine timeline,
+      ReplacedTexts replaced,
       Commands commands,
       Runnable onComplete,
       Consumer<Throwable> onFailure)
@@ -138,6 +141,7 @@ public final class PostingIndex implements AutoCloseable {
     this.sizes = sizes;
     this.timeline = timeline;
     this.removals = timeline.removals();
+    this.replaced = replaced;
     this.commands = commands;
     this.onComplete = onComplete;
     this.onFailure = onFailure;
@@ -181,6 +185,11 @@ public final class PostingIndex implements AutoCloseable {
   /** Returns the posts of removed users, for lists that leave them out. */
   public RemovedAuthors removedAuthors() {
     return removedAuthors;
+  }
+
+  /** Returns the indexes whose postings edits have outdated. */
+  public ReplacedTexts replacedTexts() {
+    return replaced;
   }
 
   /** Adds the next commands, each with its keys. Only the replica's loop calls this. */
@@ -287,7 +296,7 @@ public final class PostingIndex implements AutoCloseable {
   }
 
   /**
-   * Rewrites a file that still has postings of removed texts. A round rewrites each file at most
+   * Rewrites a file that still has postings of removed or replaced texts. A round rewrites each file at most
    * once.
    */
   private boolean forget() throws IOException, InterruptedException {
@@ -298,7 +307,7 @@ public final class PostingIndex implements AutoCloseable {
     for (PostingPart part : parts.all()) {
       if (part instanceof PostingFile file
           && file.firstIndex() > forgotUpToIndex
-          && file.removals() < removals.count(file.firstIndex(), file.lastIndex())) {
+          && file.removals() < lostTexts(file.firstIndex(), file.lastIndex())) {
         write(List.of(file));
         forgotUpToIndex = file.lastIndex();
         return true;
@@ -309,13 +318,19 @@ public final class PostingIndex implements AutoCloseable {
     return false;
   }
 
+  /** Returns a number that grows whenever a part of the timeline may have lost a text. */
+  private long lostTexts(long firstIndex, long lastIndex) {
+    return removals.count(firstIndex, lastIndex)
+        + replaced.between(firstIndex, lastIndex).cardinality();
+  }
+
   /** Writes one file in place of neighbouring parts. */
   private void write(List<? extends PostingPart> old) throws IOException, InterruptedException {
     long firstIndex = old.get(0).firstIndex();
     long lastIndex = old.get(old.size() - 1).lastIndex();
-    long removed = removals.count(firstIndex, lastIndex);
+    long removed = lostTexts(firstIndex, lastIndex);
     long keysMax = old.stream().mapToLong(PostingPart::keysMax).sum();
-    PostingPart.Cursor postings = new PostingMerge(old, removals);
+    PostingPart.Cursor postings = new PostingMerge(old, removals, replaced);
     PostingFile written;
     try (PostingWriter writer = new PostingWriter(folder, incarnation, firstIndex, keysMax)) {
       while (postings.next()) {

@@ -10,7 +10,7 @@ import parley.timelineservice.state.Removals;
 
 /**
  * Reads neighbouring parts as one, for a new file. Leaves removed commands out of lists that could
- * reveal something of their texts.
+ * reveal something of their texts. Does the same with texts that edits have replaced.
  */
 final class PostingMerge implements PostingPart.Cursor {
 
@@ -20,7 +20,7 @@ final class PostingMerge implements PostingPart.Cursor {
    * Their lengths count, and the posts of a removed user must still be found to be erased.
    */
   private static final Set<PostingKind> FORGETFUL =
-      EnumSet.of(PostingKind.REPLIES, PostingKind.NOTICES, PostingKind.TAG);
+      EnumSet.of(PostingKind.REPLIES, PostingKind.NOTICES, PostingKind.TAG, PostingKind.EDITS);
 
   /** The cursors that have postings left, in the order of the timeline. */
   private final List<PostingPart.Cursor> cursors = new ArrayList<>();
@@ -28,15 +28,18 @@ final class PostingMerge implements PostingPart.Cursor {
   private final Removals removals;
   private final long firstIndex;
   private final BitSet removed;
+  private final BitSet replaced;
   private PostingPart.Cursor current;
   private long key;
   private boolean isByRemovedUser;
   private boolean isForgetful;
 
-  PostingMerge(List<? extends PostingPart> parts, Removals removals) {
+  PostingMerge(List<? extends PostingPart> parts, Removals removals, ReplacedTexts edited) {
     this.removals = removals;
     firstIndex = parts.get(0).firstIndex();
-    removed = removals.texts(firstIndex, parts.get(parts.size() - 1).lastIndex());
+    long lastIndex = parts.get(parts.size() - 1).lastIndex();
+    removed = removals.texts(firstIndex, lastIndex);
+    replaced = edited.between(firstIndex, lastIndex);
     for (PostingPart part : parts) {
       PostingPart.Cursor cursor = part.cursor();
       if (cursor.next()) {
@@ -69,12 +72,12 @@ final class PostingMerge implements PostingPart.Cursor {
     }
     key = current.key();
     PostingKind kind = PostingKind.of(key);
-    isByRemovedUser = kind == PostingKind.POSTS && removals.hasUser((int) key);
+    isByRemovedUser = (kind == PostingKind.POSTS || kind == PostingKind.EDITED) && removals.hasUser((int) key);
     isForgetful = FORGETFUL.contains(kind);
   }
 
   /**
-   * Returns whether to leave out the present posting. The posts of removed users come first, and so
+   * Returns whether to leave out the present posting. The posts and edits of removed users come first, and so
    * they are known when their other postings follow.
    */
   private boolean isForgotten() {
@@ -82,7 +85,9 @@ final class PostingMerge implements PostingPart.Cursor {
     if (isByRemovedUser) {
       removed.set(position);
     }
-    return isForgetful && removed.get(position);
+    // An edit does not change which post is answered.
+    return isForgetful
+        && (removed.get(position) || replaced.get(position) && !PostingKind.REPLIES.has(key));
   }
 
   @Override

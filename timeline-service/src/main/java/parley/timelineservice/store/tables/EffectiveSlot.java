@@ -1,5 +1,7 @@
 package parley.timelineservice.store.tables;
 
+import parley.log.Command;
+import java.util.Map;
 import java.util.List;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -23,6 +25,13 @@ public record EffectiveSlot(long slot, long firstIndex, int count, byte[] entrie
   /** Returns the entry with an index from {@code firstIndex} to {@code lastIndex()}. */
   public Entry entryAt(long index) {
     return EntryCodec.decodeAt(entries, Math.toIntExact(index - firstIndex));
+  }
+
+  /** Returns that entry with the text of an edit. */
+  public Entry entryAt(long index, Command.EditPost edit) {
+    int position = Math.toIntExact(index - firstIndex);
+    byte[] entry = EntryCodec.part(entries, position, position + 1);
+    return EntryCodec.decodeAt(EntryCodec.withEdits(entry, Map.of(0, edit)), 0);
   }
 
   /** Returns the same slot without the texts of one command. */

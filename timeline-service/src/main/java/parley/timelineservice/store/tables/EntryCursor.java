@@ -11,7 +11,10 @@ import java.util.Set;
 import parley.log.Command;
 import parley.log.Entry;
 
-/** Reads stored commands that took effect, in order of their indexes, a few at a time. */
+/**
+ * Reads stored commands that took effect, in order of their indexes, a few at a time. Edited posts
+ * have their newest texts.
+ */
 interface EntryCursor {
 
   /** A command with its index and slot. */
@@ -100,7 +103,7 @@ interface EntryCursor {
         }
         for (EffectiveSlot slot : slots) {
           long index = slot.firstIndex();
-          for (Entry entry : slot.decoded()) {
+          for (Entry entry : new EditedTexts(connection, file).entries(slot)) {
             if (!isRemoved(entry.command())) {
               ahead.add(new IndexedEntry(index, slot.slot(), entry));
             }
@@ -141,7 +144,7 @@ interface EntryCursor {
       if (slot == null || index > slot.lastIndex()) {
         slot = SlotsTable.read(connection, file, index, true, 0).get(0);
       }
-      return new IndexedEntry(index, slot.slot(), slot.entryAt(index));
+      return new IndexedEntry(index, slot.slot(), new EditedTexts(connection, file).entryAt(slot, index));
     }
   }
 }

@@ -1,5 +1,8 @@
 package parley.timelineservice.store.tables;
 
+import parley.timelineservice.store.postings.PostingIndex;
+import parley.timelineservice.store.postings.ReplacedTexts;
+import java.util.Optional;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -22,11 +25,11 @@ import parley.timelineservice.state.TopIndexes;
 import parley.timelineservice.store.postings.PostingParts;
 
 /**
- * Erases texts in the log: those of removed posts, those that accounts no longer have, and those of
+ * Erases texts in the log: those of removed posts and messages, those that edits have replaced, those that accounts no longer have, and those of
  * commands without effect. A command without effect may be a copy of one with effect. When that
  * one's text is removed, no copy may be left. When the last text that shows a picture is erased,
- * all descriptions of the picture go, too. This class also writes the tables {@code removed_texts}
- * and {@code removed_users}.
+ * all descriptions of the picture go, too. This class also writes the tables {@code removed_texts},
+ * {@code removed_users} and {@code edits}.
  *
  * <p>The thread that writes the tables uses it in its transactions. A removed user may have many
  * posts and pictures. So each transaction erases only some of them.
@@ -35,22 +38,31 @@ final class Eraser {
 
   private static final int OF_USERS_AT_ONCE = 1_000;
 
+  /** The lists with all commands of a user that have texts, except those of the account. */
+  private static final PostingKind[] WRITTEN = {
+    PostingKind.POSTS, PostingKind.EDITED, PostingKind.SENT, PostingKind.UPLOADS
+  };
+
   /** A removed user whose texts below this index are still in the log. */
   private record Unfinished(int user, long postsBelow) {}
 
   private final Connection connection;
   private final LogTable log;
   private final PostingParts postings;
+  private final ReplacedTexts replaced;
+  private final EditedTexts edits;
   private final UnusedPictures pictures;
   private final PreparedStatement putText;
   private final PreparedStatement putUser;
   private final Deque<Unfinished> unfinished = new ArrayDeque<>();
 
-  Eraser(Connection connection, LogTable log, PostingParts postings, UnusedPictures pictures)
+  Eraser(Connection connection, LogTable log, PostingIndex index, EditedTexts edits, UnusedPictures pictures)
       throws SQLException {
     this.connection = connection;
     this.log = log;
-    this.postings = postings;
+    postings = index.parts();
+    replaced = index.replacedTexts();
+    this.edits = edits;
     this.pictures = pictures;
     putText = connection.prepareStatement("INSERT INTO removed_texts VALUES(?)");
     putUser = connection.prepareStatement("MERGE INTO removed_users KEY(id) VALUES(?, ?)");
@@ -116,22 +128,29 @@ final class Eraser {
       if (!slot.ineffective().isEmpty()) {
         positions.computeIfAbsent(slot.slot(), s -> new HashSet<>()).addAll(slot.ineffective());
       }
+      List<String> hiddenPictures = new ArrayList<>();
       for (Change change : slot.changes()) {
         if (change instanceof Change.TextRemoved text) {
           putText.setLong(1, text.index());
           putText.addBatch();
           addPosition(text.index(), positions);
           removed.add(text.index());
+          addNewestEdit(text.index(), positions, removed);
+        } else if (change instanceof Change.PostEdited edited) {
+          long post = edited.edit().index();
+          // An edit without its text does not tell which pictures the post has kept.
+          hiddenPictures.addAll(edited.edit().removed() ? List.of() : pictures.at(post));
+          Optional<SlotsTable.EntryPosition> before = addNewestEdit(post, positions, removed);
+          edits.add(
+              edited.index(), post, before.isPresent() ? before.get() : addPosition(post, positions));
+        } else if (change instanceof Change.PicturesHidden hidden) {
+          hiddenPictures.addAll(pictures.at(hidden.index()));
         } else if (change instanceof Change.UserRemoved user) {
           unfinished.add(new Unfinished(user.id(), slot.lastIndex()));
           put(unfinished.getLast());
         }
       }
-      for (Change change : slot.changes()) {
-        if (change instanceof Change.PicturesHidden hidden) {
-          pictures.addHidden(hidden.index(), slot.lastIndex(), removed);
-        }
-      }
+      pictures.addHidden(hiddenPictures, slot.lastIndex(), removed);
     }
     putText.executeBatch();
     if (isUnfinished()) {
@@ -154,7 +173,7 @@ final class Eraser {
     int more = OF_USERS_AT_ONCE;
     while (more > 0 && !unfinished.isEmpty()) {
       Unfinished user = unfinished.element();
-      List<Long> indexes = newestBelow(user, more, PostingKind.POSTS, PostingKind.UPLOADS);
+      List<Long> indexes = newestBelow(user, more, WRITTEN);
       List<Long> uploads = new ArrayList<>(newestBelow(user, more, PostingKind.UPLOADS));
       uploads.retainAll(indexes);
       pictures.addUploads(uploads);
@@ -184,10 +203,23 @@ final class Eraser {
     putUser.executeUpdate();
   }
 
-  private void addPosition(long index, Map<Long, Set<Integer>> positions) throws SQLException {
+  /** Erases the text of a post's newest edit, if there is one, and returns its place. */
+  private Optional<SlotsTable.EntryPosition> addNewestEdit(
+      long post, Map<Long, Set<Integer>> positions, Set<Long> removed) throws SQLException {
+    long edit = edits.newestIndex(post);
+    if (edit == 0) {
+      return Optional.empty();
+    }
+    removed.add(edit);
+    replaced.add(edit);
+    return Optional.of(addPosition(edit, positions));
+  }
+
+  private SlotsTable.EntryPosition addPosition(long index, Map<Long, Set<Integer>> positions) throws SQLException {
     SlotsTable.EntryPosition entryPosition = SlotsTable.find(connection, index);
     positions
         .computeIfAbsent(entryPosition.slot(), slot -> new HashSet<>())
         .add(entryPosition.position());
+    return entryPosition;
   }
 }

@@ -169,7 +169,7 @@ final class LogTable {
 
   /**
    * Returns the rows of a range of slots, in order, until {@code maxBytes} are reached. The first
-   * row always comes. Any thread may call this, with a connection of its own.
+   * row always comes. Edited posts have their newest texts. Any thread may call this, with a connection of its own.
    */
   static List<AcceptedBatch> read(
       Connection connection, BatchFile file, long fromSlot, long upToSlot, long maxBytes)
@@ -178,9 +178,16 @@ final class LogTable {
     long bytes = 0;
     long from = fromSlot;
     int page = 4;
+    EditedTexts edited = new EditedTexts(connection, file);
     while (from <= upToSlot) {
       List<AcceptedBatch> more = page(connection, file, from, upToSlot, page);
-      for (AcceptedBatch row : more) {
+      if (more.isEmpty()) {
+        break;
+      }
+      long last = more.get(more.size() - 1).slot();
+      Map<Long, Map<Integer, Long>> places = edited.places(from, last);
+      for (AcceptedBatch stored : more) {
+        AcceptedBatch row = edited.copy(stored, places.getOrDefault(stored.slot(), Map.of()));
         bytes += row.batch().bytes().length;
         if (!rows.isEmpty() && bytes > maxBytes) {
           return rows;
@@ -190,7 +197,7 @@ final class LogTable {
       if (more.size() < page || bytes >= maxBytes) {
         break;
       }
-      from = more.get(more.size() - 1).slot() + 1;
+      from = last + 1;
       page = nextPage(page, rows.size(), bytes, maxBytes);
     }
     return rows;

@@ -1,5 +1,7 @@
 package parley.timelineservice.store.tables;
 
+import parley.log.Command;
+import java.util.Optional;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -100,18 +102,20 @@ public final class ReplicaDatabase implements AutoCloseable {
     readConnections = new ReadConnections(file::connect);
     StateTables.read(connection, readConnections, entries, timeline);
     Eraser.read(connection).forEach(timeline::restore);
+    EditedTexts edits = new EditedTexts(connection, entries);
     postings =
         new PostingIndex(
             file.files(),
             stored.incarnation(),
             postingSizes,
             timeline,
+            edits.replaced(timeline.removals()),
             this::commandsFrom,
             onPostingsComplete,
             onFailure);
 
     unusedPictures = new UnusedPictures(connection, entries, postings.parts());
-    eraser = new Eraser(connection, logTable, postings.parts(), unusedPictures);
+    eraser = new Eraser(connection, logTable, postings, edits, unusedPictures);
     postings.start();
   }
 
@@ -292,7 +296,7 @@ public final class ReplicaDatabase implements AutoCloseable {
 
   /**
    * Returns stored slots until {@code maxBytes} are reached, beginning with the one that holds this
-   * index. That one always comes.
+   * index. That one always comes. Edited posts have no text in them, or an old one.
    *
    * @param up whether newer slots follow, not older ones
    */
@@ -300,10 +304,22 @@ public final class ReplicaDatabase implements AutoCloseable {
     return readConnections.read(c -> SlotsTable.read(c, entries, index, up, maxBytes));
   }
 
+  /** Returns the newest stored edit of a post. It has no text if the post was removed. */
+  public Optional<Command.EditPost> newestEdit(long post) {
+    return readConnections.read(c -> new EditedTexts(c, entries).newest(post));
+  }
+
+  /** Returns the posts of those edits that are stored. */
+  public List<Long> editedPosts(List<Long> edits) {
+    return readConnections.read(c -> new EditedTexts(c, entries).posts(edits));
+  }
+
+  /** Only its newest text tells which post an edited one answers. */
   private Stream<Entry> commandsFrom(long index) {
     List<EffectiveSlot> slots = effectiveSlots(index, true, REBUILD_BYTES);
     return slots.stream()
-        .flatMap(slot -> slot.decoded().stream())
+        .flatMap(
+            slot -> readConnections.read(c -> new EditedTexts(c, entries).entries(slot)).stream())
         .skip(index - slots.get(0).firstIndex());
   }
 

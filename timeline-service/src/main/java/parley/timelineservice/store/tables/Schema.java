@@ -111,6 +111,13 @@ final class Schema {
     CREATE TABLE IF NOT EXISTS seats(id INT, talk BIGINT, read_idx BIGINT NOT NULL,
       PRIMARY KEY(id, talk))
     """,
+    // Each edit, its post, and the place in the log that has lost its text through it.
+    """
+    CREATE TABLE IF NOT EXISTS edits(edit_idx BIGINT PRIMARY KEY, idx BIGINT NOT NULL,
+      slot BIGINT NOT NULL, position INT NOT NULL)
+    """,
+    "CREATE INDEX IF NOT EXISTS edits_by_post ON edits(idx, edit_idx DESC)",
+    "CREATE INDEX IF NOT EXISTS edits_by_slot ON edits(slot)",
     // Belongs to table accounts.
     """
     CREATE TABLE IF NOT EXISTS notifications(id INT PRIMARY KEY, read_idx BIGINT NOT NULL,

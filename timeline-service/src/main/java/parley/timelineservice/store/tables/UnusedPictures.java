@@ -74,14 +74,19 @@ final class UnusedPictures {
     }
   }
 
+  /** Returns the names of the pictures of the command at an index. */
+  List<String> at(long index) throws SQLException {
+    return names(read(List.of(index)).next().entry().command());
+  }
+
   /**
-   * Removes the pictures of a command that no longer shows them, unless something else does.
+   * Removes pictures that a command no longer shows, unless something else does.
    *
    * @param upToIndex later commands do not count, so that all replicas decide alike
    * @param removed the indexes whose texts this transaction removes
    */
-  void addHidden(long index, long upToIndex, Set<Long> removed) throws SQLException {
-    for (String name : names(read(List.of(index)).next().entry().command())) {
+  void addHidden(List<String> names, long upToIndex, Set<Long> removed) throws SQLException {
+    for (String name : names) {
       try {
         addUnlessShown(name, upToIndex, removed);
       } catch (TimelineReads.Incomplete e) {

@@ -1,0 +1,147 @@
+package parley.timelineservice.store;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import parley.log.Command;
+import parley.log.Entry;
+import parley.log.PostingKind;
+import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.Change;
+import parley.timelineservice.state.Removals;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.store.postings.ReplacedTexts;
+import parley.timelineservice.store.tables.ReplicaDatabase;
+
+/**
+ * Tells readers what edits have changed: the text of a post, and the lists in which it stands. An
+ * edit reaches the tables a moment after it was applied, and is kept here until then. Slots in
+ * memory never change. Any thread may read.
+ */
+final class EditedPosts {
+
+  /** How many of the newest edits of a list count. */
+  private static final int LISTED_MAX = 10_000;
+
+  private final ReplicaDatabase database;
+  private final ReplacedTexts replaced;
+  private final SocialGraph graph;
+  private final Removals removals;
+
+  /** By post, its newest edit, unless the tables have it. The oldest comes first. */
+  private final Map<Long, Change.PostEdited> unstored = new LinkedHashMap<>();
+
+  /** All edits up to this index are here or in the tables. */
+  private long knownIndex;
+
+  private long count;
+
+  EditedPosts(ReplicaDatabase database) {
+    this.database = database;
+    replaced = database.postings().replacedTexts();
+    graph = database.timeline().graph();
+    removals = database.timeline().removals();
+    knownIndex = database.stored().progress().appliedIndex();
+  }
+
+  /** Takes the edits of the next slot, which the posting index has already. Never uses the disk. */
+  synchronized void applied(AppliedSlot slot) {
+    long storedIndex = database.stored().progress().appliedIndex();
+    Iterator<Change.PostEdited> oldest = unstored.values().iterator();
+    while (oldest.hasNext() && oldest.next().index() <= storedIndex) {
+      oldest.remove();
+    }
+    for (Change change : slot.changes()) {
+      if (change instanceof Change.PostEdited edited) {
+        long post = edited.edit().index();
+        unstored.remove(post);
+        unstored.put(post, edited);
+        replaced.add(post);
+        count++;
+      }
+    }
+    knownIndex = slot.lastIndex();
+  }
+
+  /** Returns how many edits were applied since the start. */
+  synchronized long count() {
+    return count;
+  }
+
+  /** Returns whether the post at this index was edited. */
+  boolean has(long post) {
+    return replaced.has(post);
+  }
+
+  /**
+   * Returns the edit whose text readers must see in an entry, if that is not the entry's own. An
+   * edit that no longer counts gets no text. May block on the disk.
+   *
+   * @param entry read before this call
+   */
+  Optional<Command.EditPost> textFor(long index, Entry entry) {
+    if (entry.command() instanceof Command.EditPost edit) {
+      boolean counts =
+          unstored(edit.index()).map(newest -> newest.index() <= index).orElse(true)
+              && !replaced.has(index)
+              && !removals.hasText(edit.index());
+      return counts ? Optional.empty() : Optional.of(edit.withoutText());
+    }
+    if (!entry.isPost()
+        || !has(index)
+        || removals.hasText(index)
+        || graph.id(entry.command().user()) == SocialGraph.UNKNOWN) {
+      return Optional.empty();
+    }
+    // Ask memory first. An edit that is not there, or no longer, is in the tables by then.
+    return unstored(index).map(Change.PostEdited::edit).or(() -> database.newestEdit(index));
+  }
+
+  private synchronized Optional<Change.PostEdited> unstored(long post) {
+    return Optional.ofNullable(unstored.get(post));
+  }
+
+  /**
+   * Returns the edited posts whose newest text belongs in a list, in no order. Removed posts may be
+   * among them. May block on the disk.
+   *
+   * @param key of a list that {@link PostingKind#followsText}
+   * @param behindIndex posts up to this index may be missing
+   */
+  List<Long> inList(long key, long behindIndex) {
+    if (replaced.isEmpty()) {
+      return List.of();
+    }
+    Map<Long, Change.PostEdited> newest;
+    long upToIndex;
+    synchronized (this) {
+      newest = Map.copyOf(unstored);
+      upToIndex = knownIndex;
+    }
+    TopIndexes found = TopIndexes.highest(LISTED_MAX, replaced::has);
+    database
+        .postings()
+        .parts()
+        .search(new long[] {PostingKind.edits(key)}, new long[] {behindIndex}, upToIndex, i -> found);
+    List<Long> edits = found.ascending();
+    if (edits.isEmpty()) {
+      return List.of();
+    }
+    List<Long> posts = new ArrayList<>(database.editedPosts(edits));
+    posts.removeIf(newest::containsKey);
+    Set<Long> listed = new HashSet<>(edits);
+    newest.forEach(
+        (post, edited) -> {
+          if (listed.contains(edited.index())) {
+            posts.add(post);
+          }
+        });
+    return posts;
+  }
+}
