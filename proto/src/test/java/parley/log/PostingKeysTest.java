@@ -38,6 +38,35 @@ class PostingKeysTest {
   }
 
   @Test
+  void anEditStandsAmongTheEditsOfTheListsThatItsTextBelongsIn() {
+    Picture cat = new Picture(0, ByteString.copyFrom(new byte[32]), 640, 480, "", 9);
+    More more = new More(4700, "bob", List.of("carol"), "").withPictures(List.of(cat));
+    Command.EditPost edit = new Command.EditPost("alice", 7, "Green #tea, @carol", more);
+    assertThat(of(edit))
+        .containsExactlyInAnyOrder(
+            PostingKind.EDITED.key(0),
+            PostingKind.picture(cat.file()),
+            PostingKind.edits(PostingKind.picture(cat.file())),
+            PostingKind.edits(PostingKind.NOTICES.key(1)),
+            PostingKind.edits(PostingKind.NOTICES.key(2)),
+            PostingKind.edits(PostingKind.tag("tea")));
+    assertThat(of(edit.withoutText())).containsExactly(PostingKind.EDITED.key(0));
+  }
+
+  @Test
+  void aMessageStandsInNoListThatOthersRead() {
+    Picture cat = new Picture(0, ByteString.copyFrom(new byte[32]), 640, 480, "", 9);
+    More more = new More(4700, "bob", List.of("carol"), "").withPictures(List.of(cat));
+    List<String> bob = List.of("bob");
+    assertThat(of(new Command.TalkMessage("alice", 0, bob, "#tea", more, Command.PostKey.NONE)))
+        .containsExactly(
+            PostingKind.TALK.key(99), PostingKind.SENT.key(0), PostingKind.picture(cat.file()));
+    assertThat(of(new Command.LeaveTalk("alice", 7, bob, 0)))
+        .containsExactly(PostingKind.TALK.key(7));
+    assertThat(of(new Command.RemoveMessage("alice", 8, 7, bob))).isEmpty();
+  }
+
+  @Test
   void anUnlistedPostStandsInNoListOfATag() {
     More more =
         new More(0, "", List.of("bob"), "")

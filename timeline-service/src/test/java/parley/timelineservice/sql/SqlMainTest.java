@@ -1,5 +1,6 @@
 package parley.timelineservice.sql;
 
+import parley.timelineservice.testing.TalkLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Server;
@@ -90,6 +91,40 @@ class SqlMainTest {
             """);
     assertThat(run("--csv", NEWEST).out())
         .isEqualTo("IDX,TEXT\r\n3,\"say \"\"two\"\", please\"\r\n2,one\r\n");
+  }
+
+  @Test
+  void editedPostHasItsNewTextAndTalksAndPhonesShowNothingSecret() {
+    TestLog.write(other.resolve("host1/timeline"), TalkLog.batches());
+    String queries =
+        """
+        SELECT idx, kind, name, other, text FROM timeline() WHERE idx > 3;
+        SELECT idx, text FROM posts('ann');
+        SELECT id FROM seats UNION SELECT author FROM writers
+        """;
+    CommandRun run = run(other, UnaryOperator.identity(), "--csv", queries);
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out())
+        .isEqualToNormalizingNewlines(
+            """
+            IDX,KIND,NAME,OTHER,TEXT
+            4,talk message,,,
+            5,talk message,,,
+            6,mark read,,,
+            7,remove message,,,
+            8,leave talk,,,
+            9,post,ann,,corrected
+            10,edit post,ann,9,
+            11,set push key,,,
+            12,add token,ann,,
+            13,set push,ann,,
+            14,set push,ann,,
+            15,mark pushed,,,
+            16,mark pushed,,,
+            IDX,TEXT
+            9,corrected
+            ID
+            """);
   }
 
   @ParameterizedTest

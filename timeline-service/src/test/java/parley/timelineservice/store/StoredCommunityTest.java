@@ -61,7 +61,7 @@ class StoredCommunityTest {
       }
     }
     if (event.equals("lost posting index")) {
-      deletePostingIndex();
+      TestReplica.deletePostingIndex(folder);
     }
     try (TestReplica replica = open()) {
       assertThat(replica.reads.graph().community().isClosed()).isTrue();
@@ -69,14 +69,6 @@ class StoredCommunityTest {
       replica.commit(signUp("eve", 1), signUp("fay", 2), signUp("gus", 2));
       assertThat(replica.reads.graph().community().users(Standing.WAITING))
           .containsExactly("eve", "gus", "wes");
-    }
-  }
-
-  private void deletePostingIndex() throws IOException {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "index.*")) {
-      for (Path file : files) {
-        Files.delete(file);
-      }
     }
   }
 

@@ -1,5 +1,11 @@
 package parley.timelineservice.store;
 
+import java.util.stream.Stream;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import static parley.timelineservice.testing.Patience.soon;
 
 import java.nio.file.Path;
@@ -30,6 +36,7 @@ public final class TestReplica implements AutoCloseable {
   public final ReplicaStorage storage;
   public final StateMachine timeline;
   public final StoredTimeline reads;
+  private final Path folder;
   private final List<AppliedSlot> effects = new ArrayList<>();
   private long lastSlot;
   private long written;
@@ -47,6 +54,7 @@ public final class TestReplica implements AutoCloseable {
   }
 
   public TestReplica(Path folder, PostingIndex.Sizes postings) {
+    this.folder = folder;
     storage =
         ReplicaStorage.open(
             new DatabaseFile(folder),
@@ -95,6 +103,44 @@ public final class TestReplica implements AutoCloseable {
       entries.add(new Entry(PRODUCER, next++, authenticated, deed, command));
     }
     return commit(entries);
+  }
+
+  /** Copies and applies further slots of another replica, as far as it has them. */
+  public void copy(TestReplica from, int slots) {
+    long upToSlot = Math.min(from.lastSlot, lastSlot + slots);
+    while (lastSlot < upToSlot) {
+      Batch batch = from.storage.committed(++lastSlot, 1).get(0).batch();
+      write(new Write.Copied(lastSlot, EPOCH, batch));
+      apply(lastSlot, batch);
+    }
+  }
+
+  /** Returns the bytes of all files as one text. Reads again if one was renamed meanwhile. */
+  public String files() throws IOException {
+    StringBuilder all = new StringBuilder();
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        all.append(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1));
+      }
+    } catch (NoSuchFileException e) {
+      return files();
+    }
+    return all.toString();
+  }
+
+  /** Writes all effects, and waits until these texts have left all files, also those of the WAL. */
+  public void awaitNoFileHas(String... texts) {
+    write();
+    soon().until(() -> Stream.of(texts).filter(files()::contains).toList(), List::isEmpty);
+  }
+
+  /** Deletes the files of a closed replica's posting index. */
+  static void deletePostingIndex(Path folder) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "index.*")) {
+      for (Path file : files) {
+        Files.delete(file);
+      }
+    }
   }
 
   /** Writes with all effects that are not written yet. */

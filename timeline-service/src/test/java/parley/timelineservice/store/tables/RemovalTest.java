@@ -109,18 +109,8 @@ class RemovalTest {
     return log.toString();
   }
 
-  /** Searches all files, and once more if one of them was renamed meanwhile. */
   private boolean isAnywhereOnDisk(String text) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(text)) {
-          return true;
-        }
-      }
-    } catch (NoSuchFileException e) {
-      return isAnywhereOnDisk(text);
-    }
-    return false;
+    return replica.files().contains(text);
   }
 
   @Test
@@ -302,6 +292,118 @@ class RemovalTest {
     soon().untilAsserted(() -> assertThat(gone).hasSize(31).contains(picture(100, "").name()));
     soon().until(() -> !isAnywhereOnDisk("secret"));
     assertThat(isAnywhereOnDisk("open")).isTrue();
+  }
+
+  private static More warning(String words, Picture... pictures) {
+    return new More(0, "", List.of(), words).withPictures(List.of(pictures));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void eachEditErasesTheTextBeforeItAndARemovalTheLastOne(boolean ofUser) throws IOException {
+    replica.commit(post("ann", "first text").with(warning("first warning")), post("bob", "open"));
+    replica.commit(new Command.EditPost("ann", 3, "second text", warning("second warning")));
+    assertThat(shown("ann")).containsExactly("second text");
+    replica.awaitNoFileHas("first text", "first warning");
+    assertThat(isAnywhereOnDisk("second text")).isTrue();
+
+    replica.commit(new Command.EditPost("ann", 3, "third text", More.NONE));
+    replica.awaitNoFileHas("second text", "second warning");
+    restart();
+    assertThat(texts(Optional.empty())).containsExactly("third text", "open");
+
+    replica.commit(ofUser ? new Command.RemoveUser("ann") : new Command.RemovePost("ann", 3));
+    replica.commit(new Command.EditPost("ann", 3, "late text", More.NONE));
+    assertThat(texts(Optional.empty())).containsExactly("open");
+    assertThat(run()).doesNotContain(" text");
+    replica.awaitNoFileHas("third text", "late text");
+    assertThat(log()).doesNotContain(" text").contains("open");
+  }
+
+  /** Returns the newest slots as frontends get them. */
+  private String run() {
+    return new String(replica.reads.run(1, 1 << 20).entries(), StandardCharsets.ISO_8859_1);
+  }
+
+  @Test
+  void pictureGoesWithTheEditThatLeavesItOut() {
+    Picture cat = picture(1, "a cat");
+    Picture dog = picture(2, "a dog");
+    Picture owl = picture(3, "an owl");
+    Set<String> gone = heardOfPictures();
+    Stream.of(cat, dog, owl).forEach(one -> replica.commit(new Command.AddPicture("ann", one, 0)));
+    replica.commit(showing(cat, dog));
+    replica.commit(
+        new Command.EditPost("ann", 6, "", warning("", owl)),
+        new Command.EditPost("ann", 6, "", warning("", dog, owl)));
+    replica.awaitNoFileHas("a cat");
+    soon().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
+    assertThat(use(cat).isRemoved()).isTrue();
+    assertThat(use(owl).isShown()).isTrue();
+
+    replica.commit(new Command.EditPost("ann", 6, "", warning("", owl)));
+    assertThat(use(dog).isShown()).isFalse();
+    replica.awaitNoFileHas("a dog");
+    soon().untilAsserted(() -> assertThat(gone).containsOnly(cat.name(), dog.name()));
+
+    replica.commit(new Command.RemovePost("ann", 6));
+    assertThat(use(owl).isShown()).isFalse();
+    replica.awaitNoFileHas("an owl");
+    soon().untilAsserted(() -> assertThat(gone).contains(owl.name()));
+  }
+
+  private static Command message(String author, long talk, String other, String text, More more) {
+    return new Command.TalkMessage(author, talk, List.of(other), text, more, Command.PostKey.NONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void messageGoesWithItsWarningItsPictureAndAllItsCopies(boolean withUser) throws IOException {
+    Picture cat = picture(1, "secret cat");
+    Set<String> gone = heardOfPictures();
+    replica.commit(new Command.SetPassword("ann", "hash"), new Command.SetPassword("bob", "hash"));
+    Command secret = message("ann", 0, "bob", "secret", warning("secret warning", cat));
+    replica.commitProven(new Command.AddPicture("ann", cat, 0), secret);
+    replica.commitProven(message("bob", 6, "ann", "answer", More.NONE));
+    // This copy is not authenticated, and has no effect.
+    replica.commit(secret);
+    replica.storage.removePictures(List.of(cat.name()));
+    replica.store();
+    assertThat(use(cat).isShown()).isTrue();
+    assertThat(log()).containsOnlyOnce("secret warning");
+
+    replica.commitProven(
+        withUser
+            ? new Command.RemoveUser("ann")
+            : new Command.RemoveMessage("ann", 6, 6, List.of("bob")));
+    assertThat(run()).doesNotContain("secret warning").contains("answer");
+    assertThat(replica.reads.commands(new TreeSet<>(Set.of(6L)))).isEmpty();
+    replica.awaitNoFileHas("secret");
+    soon().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
+    assertThat(isAnywhereOnDisk("answer")).isTrue();
+    restart();
+    assertThat(replica.reads.graph().talks().of(1)).containsExactly(6L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"subscription", "token", "user"})
+  void subscriptionIsOnTheDiskUntilItIsReplacedOrEndsWithIts(String end) throws IOException {
+    ByteString token = ByteString.copyFrom(new byte[32]);
+    replica.commitProven(new Command.AddToken("ann", new Command.Token(token, "", 1, 9)));
+    for (String age : List.of("old", "new")) {
+      ByteString phone = ByteString.copyFromUtf8(age + " phone");
+      replica.commitProven(new Command.SetPush("ann", token, phone, age + " token", 0, 1));
+    }
+    replica.awaitNoFileHas("old phone", "old token");
+    assertThat(isAnywhereOnDisk("new phone")).isTrue();
+    replica.commitProven(
+        switch (end) {
+          case "subscription" -> Command.SetPush.end("ann", token, 0);
+          case "token" -> new Command.RemoveToken("ann", token);
+          default -> new Command.RemoveUser("ann");
+        });
+    assertThat(run()).doesNotContain("new phone", "new token");
+    replica.awaitNoFileHas("new phone", "new token");
   }
 
   /** It has no text: to overwrite its slot would be in vain, and cost a sync. */

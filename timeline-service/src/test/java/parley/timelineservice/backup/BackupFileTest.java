@@ -1,0 +1,127 @@
+package parley.timelineservice.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import parley.log.Command;
+import parley.log.More;
+import parley.log.PostingKind;
+import parley.proto.store.BackupHeader;
+import parley.proto.store.LogSlot;
+import parley.proto.store.LogSlots;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.TimelineReads.Lists;
+import parley.timelineservice.state.TimelineReads.Selection;
+import parley.timelineservice.store.TestReplica;
+import parley.timelineservice.testing.TalkLog;
+
+/** Which texts a backup has, also if people edit while it is written. */
+class BackupFileTest {
+
+  @TempDir Path folder;
+  @TempDir Path source;
+  @TempDir Path restored;
+
+  /** Writes a backup of the present slots, one at a time. Runs an action after one of them. */
+  private BackupFile write(TestReplica from, long slot, Runnable afterSlot) throws IOException {
+    from.store();
+    long lastSlot = from.timeline.appliedSlot();
+    BackupFile backup = new BackupFile(folder.resolve("backup"));
+    backup.write(
+        BackupHeader.newBuilder().setId(1).build(),
+        to -> {
+          for (long next = 1; next <= lastSlot; next++) {
+            TimelineReads.Slot read = from.reads.slots(next, 1).get(0);
+            LogSlot.Builder copied =
+                LogSlot.newBuilder()
+                    .setSlot(next)
+                    .setEpoch(read.epoch())
+                    .setCount(read.count())
+                    .setEntries(ByteString.copyFrom(read.entries()));
+            to.onSlots(LogSlots.newBuilder().addSlots(copied).setUpToSlot(lastSlot).build());
+            if (next == slot) {
+              afterSlot.run();
+            }
+          }
+        });
+    return backup;
+  }
+
+  private String unpacked() throws IOException {
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(folder.resolve("backup")))) {
+      return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  private TestReplica restore(BackupFile backup) throws IOException {
+    try (TestReplica empty = new TestReplica(restored)) {
+      Replay replay = new Replay(empty.storage);
+      backup.read(replay);
+      replay.finish();
+    }
+    return new TestReplica(restored);
+  }
+
+  private static Command post(String text) {
+    return new Command.Post("ann", text, 1, 0, true);
+  }
+
+  private static Command edit(long post, String text) {
+    return new Command.EditPost("ann", post, text, More.NONE);
+  }
+
+  @Test
+  void backupThatIsWrittenDuringEditsHasEveryPost() throws IOException {
+    BackupFile backup;
+    try (TestReplica replica = new TestReplica(source)) {
+      replica.commit(new Command.CreateUser("ann"), post("old 2"), post("new 3"));
+      replica.commit(post("old 4"), post("old 5"));
+      replica.commit(edit(2, "old edit of 2"), edit(4, "old edit of 4"));
+      // Slot 2 is in the backup by then, and these edits come after its end.
+      backup =
+          write(
+              replica,
+              2,
+              () -> {
+                replica.commit(edit(2, "new 2 #tea"), edit(3, "too late"));
+                replica.commit(edit(4, "new 4"), edit(5, "new 5 #tea"));
+                replica.store();
+              });
+    }
+    assertThat(unpacked()).doesNotContain("old 2", "old 4", "old 5", "old edit of 4", "too late");
+    try (TestReplica replica = restore(backup)) {
+      Selection all = new Selection(Optional.empty(), 0, 7, 9, false, false, Optional.empty());
+      assertThat(replica.reads.posts(all).posts())
+          .extracting(found -> found.post().text())
+          .containsExactly("new 2 #tea", "new 3", "new 4", "new 5 #tea");
+      assertThat(replica.reads.lists(new Lists(new long[] {PostingKind.tag("tea")}, 0, 7, 9, true)))
+          .containsExactly(List.of(2L, 5L));
+      replica.awaitNoFileHas("old ");
+    }
+  }
+
+  @Test
+  void restoreKeepsSeatsAndSubscriptionsButNoAccessToken() throws IOException {
+    BackupFile backup;
+    try (TestReplica replica = new TestReplica(source)) {
+      TalkLog.batches().forEach(replica::commit);
+      backup = write(replica, 0, () -> {});
+    }
+    assertThat(unpacked())
+        .doesNotContain(TalkLog.ACCESS_TOKEN, "old phone", "mistyped")
+        .contains("secret phone", "corrected");
+    try (TestReplica replica = restore(backup)) {
+      TalkLog.assertIsIn(replica.reads.graph(), "\0".repeat(TalkLog.ACCESS_TOKEN.length()));
+    }
+  }
+}
