@@ -28,9 +28,7 @@ public record Entry(
 
   /** Returns whether an administrator has sent this post to everybody. */
   public boolean isAnnouncement() {
-    return isPost()
-        && !deed.isNone()
-        && command.user().equals(deed.by());
+    return isPost() && !deed.isNone() && command.user().equals(deed.by());
   }
 
   /** Returns whether an administrator or a host has sent the entry for others. */

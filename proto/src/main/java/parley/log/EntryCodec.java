@@ -1,11 +1,11 @@
 package parley.log;
 
-import java.util.Map;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import parley.proto.store.EditPost;
 import parley.proto.store.Entries;
 import parley.proto.store.Mute;

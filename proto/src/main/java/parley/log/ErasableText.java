@@ -1,6 +1,5 @@
 package parley.log;
 
-import java.util.function.IntFunction;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 import parley.proto.store.AddPicture;
 import parley.proto.store.AddToken;
 import parley.proto.store.CreateUser;
@@ -75,7 +75,8 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
   }
 
   /** Enters the command if it may have texts, and returns the numbers of their fields. */
-  private static Set<Integer> enterCommand(CodedInputStream in, IntFunction<Set<Integer>> fieldsOf) throws IOException {
+  private static Set<Integer> enterCommand(CodedInputStream in, IntFunction<Set<Integer>> fieldsOf)
+      throws IOException {
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       Set<Integer> fields = fieldsOf.apply(WireFormat.getTagFieldNumber(tag));
       if (!fields.isEmpty()) {

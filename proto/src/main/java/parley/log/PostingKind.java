@@ -43,8 +43,8 @@ public enum PostingKind {
   /** The listed posts with a hashtag. The id is a hash of {@link TextLinks#tag}. */
   TAG,
   /**
-   * The uploads of a file, and the posts, edits, messages, profiles and reports that show it. See {@link
-   * #picture}.
+   * The uploads of a file, and the posts, edits, messages, profiles and reports that show it. See
+   * {@link #picture}.
    */
   PICTURE,
   /** The uploads of a user, or, under {@link #EVERYBODY}, of all users. */

@@ -132,7 +132,8 @@ class PostingKeysTest {
     assertThat(byAlice(new Command.RemovePost("bob", 7)))
         .containsExactly(deeds, PostingKind.NOTICES.key(1));
     assertThat(byAlice(post("alice", "Hear", More.NONE)))
-        .containsExactly(PostingKind.POSTS.key(0), deeds);
+        .containsExactly(
+            PostingKind.POSTS.key(0), deeds, PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY));
     assertThat(of(new Command.RemovePost("bob", 7))).isEmpty();
   }
 

@@ -1,9 +1,7 @@
 package parley.timelineservice.backup;
 
-import com.google.protobuf.UnsafeByteOperations;
-import parley.log.EntryCodec;
-import parley.proto.store.LogSlot;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
@@ -22,7 +20,9 @@ import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
+import parley.log.EntryCodec;
 import parley.proto.store.BackupHeader;
+import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
 
 /**
@@ -31,8 +31,8 @@ import parley.proto.store.LogSlots;
  * slot that the header names. So a file that was cut off is noticed, too. Each message stands
  * behind its length.
  *
- * <p>Only its owner may read the file. It gets its own name only when it is whole. Backups
- * travel, so it has zeros in place of the tokens that push subscriptions hold.
+ * <p>Only its owner may read the file. It gets its own name only when it is whole. Backups travel,
+ * so it has zeros in place of the tokens that push subscriptions hold.
  */
 final class BackupFile {
 

@@ -17,8 +17,8 @@ public interface TimelineReads {
   long appliedIndex();
 
   /**
-   * Returns a count of removed texts, removed users and edits. It only grows. Data that was read at a
-   * lower count may contain removed or replaced texts.
+   * Returns a count of removed texts, removed users and edits. It only grows. Data that was read at
+   * a lower count may contain removed or replaced texts.
    */
   long removals();
 

@@ -9,9 +9,9 @@ import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.store.tables.EffectiveSlot;
 
 /**
- * Reads single commands, and leaves out removed ones and ended follows. Posts have their newest texts. It has to check each
- * command: the disk learns of a removal a moment later, and slots in memory never do. For one
- * thread.
+ * Reads single commands, and leaves out removed ones and ended follows. Posts have their newest
+ * texts. It has to check each command: the disk learns of a removal a moment later, and slots in
+ * memory never do. For one thread.
  */
 final class CommandReader {
 

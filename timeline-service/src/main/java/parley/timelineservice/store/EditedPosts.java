@@ -128,7 +128,8 @@ final class EditedPosts {
     database
         .postings()
         .parts()
-        .search(new long[] {PostingKind.edits(key)}, new long[] {behindIndex}, upToIndex, i -> found);
+        .search(
+            new long[] {PostingKind.edits(key)}, new long[] {behindIndex}, upToIndex, i -> found);
     List<Long> edits = found.ascending();
     if (edits.isEmpty()) {
       return List.of();

@@ -46,7 +46,12 @@ final class PostSearch {
   private final boolean up;
   private final Deque<IndexedPost> found = new ArrayDeque<>();
 
-  PostSearch(Selection wanted, CommandReader.Slots slots, EditedPosts edited, SocialGraph graph, Removals removals) {
+  PostSearch(
+      Selection wanted,
+      CommandReader.Slots slots,
+      EditedPosts edited,
+      SocialGraph graph,
+      Removals removals) {
     this.wanted = wanted;
     this.slots = slots;
     this.removals = removals;
@@ -69,7 +74,8 @@ final class PostSearch {
             return found(up ? index - 1 : index);
           }
           Entry entry = entries.get((int) (index - slot.firstIndex()));
-          Command command = (entry.isPost() ? commands.newest(slot, index, entry) : entry).command();
+          Command command =
+              (entry.isPost() ? commands.newest(slot, index, entry) : entry).command();
           boolean mayBeWanted =
               command instanceof Command.Post || wanted.withBoosts() && isBoost(command);
           if (mayBeWanted && commands.isThere(index, command)) {

@@ -1,19 +1,18 @@
 package parley.timelineservice.store;
 
-import parley.timelineservice.store.tables.EditedTexts;
-import parley.log.Command;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.HashMap;
-import java.util.Map;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.PostingKind;
@@ -25,6 +24,7 @@ import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TopIndexes;
 import parley.timelineservice.store.postings.PostingIndex;
+import parley.timelineservice.store.tables.EditedTexts;
 import parley.timelineservice.store.tables.EffectiveSlot;
 import parley.timelineservice.store.tables.ReplicaDatabase;
 

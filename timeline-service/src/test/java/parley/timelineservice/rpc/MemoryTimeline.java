@@ -81,7 +81,9 @@ public final class MemoryTimeline {
     return slot;
   }
 
-  /** Moves a post into the lists of tags, notifications and pictures that its new text belongs to. */
+  /**
+   * Moves a post into the lists of tags, notifications and pictures that its new text belongs to.
+   */
   private void edit(long post, long edit) {
     edits++;
     newestEdits.put(post, edit);
@@ -97,7 +99,6 @@ public final class MemoryTimeline {
       }
     }
   }
-
 
   /** Applies commands of signed-in users as the next slot, by a producer of its own. */
   public synchronized AppliedSlot commit(Command... commands) {

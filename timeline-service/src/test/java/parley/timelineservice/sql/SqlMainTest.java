@@ -1,6 +1,5 @@
 package parley.timelineservice.sql;
 
-import parley.timelineservice.testing.TalkLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Server;
@@ -27,6 +26,7 @@ import parley.common.terminal.Printable;
 import parley.log.Entry;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.testing.CommandRun;
+import parley.timelineservice.testing.TalkLog;
 import parley.timelineservice.testing.TestLog;
 
 /** The tool as people call it. */

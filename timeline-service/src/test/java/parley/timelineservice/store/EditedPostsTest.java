@@ -1,16 +1,13 @@
 package parley.timelineservice.store;
 
-import parley.timelineservice.state.Script;
-import parley.log.Deed;
-import com.google.protobuf.ByteString;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.timelineservice.testing.Patience.soon;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,10 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.EntryCodec;
-import parley.log.More;
 import parley.log.PostingKind;
 import parley.timelineservice.rpc.MemoryTimeline;
+import parley.timelineservice.state.Script;
 import parley.timelineservice.state.SocialGraph.Followees;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.Lists;
@@ -186,7 +184,8 @@ class EditedPostsTest {
     String text = "x".repeat(100_000);
     long first =
         replica
-            .commitProven(Collections.nCopies(posts, post("user0", "short")).toArray(Command[]::new))
+            .commitProven(
+                Collections.nCopies(posts, post("user0", "short")).toArray(Command[]::new))
             .firstIndex();
     LongStream.range(first, first + posts)
         .forEach(post -> replica.commitProven(edit("user0", post, text)));

@@ -96,7 +96,8 @@ final class RandomTexts {
     return switch (choice) {
       case 0 -> new Command.RemovePost(post.author(), index);
       case 1 -> post(More.NONE.withReplyTo(index, post.author()));
-      case 2 -> new Command.React(user(), post.author(), index, Command.React.Kind.BOOST, 0, index, 1);
+      case 2 ->
+          new Command.React(user(), post.author(), index, Command.React.Kind.BOOST, 0, index, 1);
       default ->
           new Command.EditPost(
                   post.author(),
@@ -115,7 +116,8 @@ final class RandomTexts {
   }
 
   private Command message(String author, long talk, List<String> others) {
-    return new Command.TalkMessage(author, talk, others, text(), more(author), Command.PostKey.NONE);
+    return new Command.TalkMessage(
+        author, talk, others, text(), more(author), Command.PostKey.NONE);
   }
 
   private More more(String author) {

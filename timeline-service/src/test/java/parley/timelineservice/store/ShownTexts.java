@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Picture;
@@ -28,11 +29,13 @@ final class ShownTexts {
   /** Asserts that two timelines have the same runs, commands, posts and lists. */
   static void assertEqual(TimelineReads actual, TimelineReads expected) {
     long last = expected.appliedIndex();
-    assertThat(entries(actual)).isEqualTo(entries(expected));
+    assertEntries(entries(actual), entries(expected));
     TreeSet<Long> indexes =
         LongStream.rangeClosed(1, last).boxed().collect(Collectors.toCollection(TreeSet::new));
     List<IndexedEntry> commands = expected.commands(indexes);
-    assertThat(actual.commands(indexes)).isEqualTo(commands);
+    assertEntries(
+        actual.commands(indexes).stream().map(IndexedEntry::entry).toList(),
+        commands.stream().map(IndexedEntry::entry).toList());
     Selection all = new Selection(Optional.empty(), 0, last, 1_000, false, true, Optional.empty());
     assertThat(actual.posts(all)).isEqualTo(expected.posts(all));
 
@@ -42,7 +45,8 @@ final class ShownTexts {
             .mapToLong(picture -> PostingKind.picture(picture.file()))
             .distinct();
     LongStream replies = LongStream.rangeClosed(1, last).map(PostingKind.REPLIES::key);
-    long[] keys = LongStream.concat(RandomTexts.keys(), LongStream.concat(pictures, replies)).toArray();
+    long[] keys =
+        LongStream.concat(RandomTexts.keys(), LongStream.concat(pictures, replies)).toArray();
     Set<Long> withTexts =
         commands.stream()
             .filter(found -> !marks(found.entry()).isEmpty())
@@ -50,6 +54,20 @@ final class ShownTexts {
             .collect(Collectors.toSet());
     Lists whole = new Lists(keys, 0, last, 1_000, false);
     assertThat(lists(actual, whole, withTexts)).isEqualTo(lists(expected, whole, withTexts));
+  }
+
+  private static void assertEntries(List<Entry> actual, List<Entry> expected) {
+    assertThat(actual).hasSameSizeAs(expected);
+    for (int i = 0; i < actual.size(); i++) {
+      assertThat(settled(actual.get(i))).isEqualTo(settled(expected.get(i)));
+    }
+  }
+
+  /** In a copied log, an older edit has the time of the text that came in its place. */
+  private static Command settled(Entry entry) {
+    return entry.command() instanceof Command.EditPost edit && edit.removed()
+        ? edit.at(0)
+        : entry.command();
   }
 
   /** Lists may have commands of removed users, and edits without texts. Readers leave them out. */

@@ -2,6 +2,7 @@ package parley.timelineservice.store;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.timelineservice.paxos.AcceptedBatch;
@@ -128,7 +130,17 @@ final class StorageScript {
   /** By author: the indexes of all posts that are there. */
   private final List<List<Long>> posts = new ArrayList<>();
 
+  /** By edited post: its index, and then those of its edits. */
+  private final Map<Long, List<Long>> edits = new HashMap<>();
+
+  /** An edit for each post that {@link #timeline} has applied. */
+  private final List<Command.EditPost> possibleEdits = new ArrayList<>();
+
   private final TreeMap<Long, AcceptedBatch> log = new TreeMap<>();
+
+  /** The batches with all their texts, as the running replica applies them. */
+  private final Map<Long, Batch> written = new HashMap<>();
+
   private Map<Integer, Long> founders = Map.of();
   private Epoch promised = Epoch.NONE;
   private long committedSlot;
@@ -178,7 +190,30 @@ final class StorageScript {
         Graphs.accounts(restarted.graph()),
         Graphs.community(restarted.graph()),
         posts.stream().map(List::copyOf).toList(),
-        List.copyOf(log.values()));
+        copiedLog());
+  }
+
+  /** Returns the log with the newest text of each post in the places that edits have erased. */
+  private List<AcceptedBatch> copiedLog() {
+    Map<Long, AcceptedBatch> copy = new TreeMap<>(log);
+    for (List<Long> indexes : edits.values()) {
+      Command.EditPost newest = (Command.EditPost) command(place(last(indexes)));
+      for (long index : indexes.subList(0, indexes.size() - 1)) {
+        Map<Integer, Command.EditPost> text = Map.of(place(index).position(), newest);
+        copy.compute(
+            place(index).slot(),
+            (slot, row) -> with(row, EntryCodec.withEdits(row.batch().bytes(), text)));
+      }
+    }
+    return List.copyOf(copy.values());
+  }
+
+  private static long last(List<Long> indexes) {
+    return indexes.get(indexes.size() - 1);
+  }
+
+  private Place place(long index) {
+    return places.get((int) index - 1);
   }
 
   private void takePost(AcceptedBatch row, int position) {
@@ -193,8 +228,12 @@ final class StorageScript {
   private void takeRemovedTexts(Change change) {
     if (change instanceof Change.TextRemoved text) {
       posts.forEach(indexes -> indexes.remove(text.index()));
-      Place place = places.get((int) text.index() - 1);
-      takeTexts(place.slot(), List.of(place.position()));
+      takeText(last(edits.getOrDefault(text.index(), List.of(text.index()))));
+    } else if (change instanceof Change.PostEdited edited) {
+      List<Long> indexes =
+          edits.computeIfAbsent(edited.edit().index(), post -> new ArrayList<>(List.of(post)));
+      takeText(last(indexes));
+      indexes.add(edited.index());
     } else if (change instanceof Change.UserRemoved user) {
       String name = restarted.graph().name(user.id());
       log.headMap(restarted.appliedSlot(), true)
@@ -204,8 +243,8 @@ final class StorageScript {
 
   private List<ByteString> hiddenPictures(List<Change> changes) {
     return changes.stream()
-        .filter(Change.PicturesHidden.class::isInstance)
-        .map(change -> command(places.get((int) ((Change.PicturesHidden) change).index() - 1)))
+        .flatMap(StorageScript::hiddenIndex)
+        .map(index -> command(place(index)))
         .flatMap(
             command ->
                 command instanceof Command.AddPicture add
@@ -213,6 +252,14 @@ final class StorageScript {
                     : Picture.shownBy(command).stream())
         .map(Picture::file)
         .toList();
+  }
+
+  /** The edits of this script show no pictures. */
+  private static Stream<Long> hiddenIndex(Change change) {
+    if (change instanceof Change.PostEdited edited) {
+      return Stream.of(edited.edit().index());
+    }
+    return change instanceof Change.PicturesHidden hidden ? Stream.of(hidden.index()) : Stream.of();
   }
 
   private Command command(Place place) {
@@ -234,13 +281,20 @@ final class StorageScript {
     }
   }
 
+  private void takeText(long index) {
+    takeTexts(place(index).slot(), List.of(place(index).position()));
+  }
+
   private void takeTexts(long slot, List<Integer> positions) {
     log.compute(slot, (s, row) -> without(row, (at, author) -> positions.contains(at)));
   }
 
   private static AcceptedBatch without(AcceptedBatch row, EntryCodec.TextChoice posts) {
-    byte[] left = EntryCodec.withoutTexts(row.batch().bytes(), posts);
-    return new AcceptedBatch(row.slot(), row.epoch(), new Batch(row.batch().count(), left));
+    return with(row, EntryCodec.withoutTexts(row.batch().bytes(), posts));
+  }
+
+  private static AcceptedBatch with(AcceptedBatch row, byte[] entries) {
+    return new AcceptedBatch(row.slot(), row.epoch(), new Batch(row.batch().count(), entries));
   }
 
   Step next() {
@@ -264,12 +318,45 @@ final class StorageScript {
     List<AppliedSlot> applied = new ArrayList<>();
     List<Batch> batches = new ArrayList<>();
     while (timeline.appliedSlot() < committedSlot && random.nextInt(3) > 0) {
-      Batch batch = log.get(timeline.appliedSlot() + 1).batch();
+      Batch batch = written.get(timeline.appliedSlot() + 1);
       batches.add(batch);
       applied.add(timeline.apply(timeline.appliedSlot() + 1, EntryCodec.decode(batch.bytes())));
+      notePosts(applied.get(applied.size() - 1), batch);
     }
     steps++;
     return new Step(writes, applied, batches);
+  }
+
+  private void notePosts(AppliedSlot slot, Batch batch) {
+    long index = slot.firstIndex();
+    for (Entry entry : EntryCodec.decode(EntryCodec.without(batch.bytes(), slot.ineffective()))) {
+      if (entry.isPost()) {
+        possibleEdits.add(
+            new Command.EditPost(entry.command().user(), index, "new " + index, More.NONE));
+      }
+      index++;
+    }
+  }
+
+  /** Turns some commands into edits and messages. */
+  private Entry varied(Entry entry) {
+    if (entry.sequence() == 0 || possibleEdits.isEmpty() || random.nextInt(4) > 0) {
+      return entry;
+    }
+    Command command = possibleEdits.get(random.nextInt(possibleEdits.size())).at(steps);
+    List<String> withPassword =
+        IntStream.range(0, timeline.graph().users())
+            .filter(user -> timeline.graph().account(user).hasPassword())
+            .mapToObj(timeline.graph()::name)
+            .limit(3)
+            .toList();
+    if (withPassword.size() > 1 && random.nextInt(3) == 0) {
+      List<String> others = withPassword.subList(1, withPassword.size());
+      command =
+          new Command.TalkMessage(
+              withPassword.get(0), 0, others, "hello", More.NONE, Command.PostKey.NONE);
+    }
+    return new Entry(entry.producerId(), entry.sequence(), true, command);
   }
 
   private Write slotWrite() {
@@ -283,6 +370,7 @@ final class StorageScript {
       AcceptedBatch copied = new AcceptedBatch(++committedSlot, epoch, batch());
       promised = promised.compareTo(epoch) < 0 ? epoch : promised;
       log.put(copied.slot(), copied);
+      written.put(copied.slot(), copied.batch());
       return new Write.Copied(copied.slot(), copied.epoch(), copied.batch());
     }
     long slot = last + 1;
@@ -292,12 +380,14 @@ final class StorageScript {
     }
     AcceptedBatch accepted = new AcceptedBatch(slot, promised, batch());
     log.put(slot, accepted);
+    written.put(slot, accepted.batch());
     return new Write.Accepted(slot, promised, accepted.batch(), committedSlot);
   }
 
   /** Of a few entries, or of many blocks. */
   private Batch batch() {
     List<Entry> entries = new RandomEntries(random).batch(timeline);
+    entries.replaceAll(this::varied);
     if (random.nextInt(3) == 0) {
       entries.add(new Entry(999_999, 1, new Command.Post("stranger", text(), 1, 2, true)));
     }

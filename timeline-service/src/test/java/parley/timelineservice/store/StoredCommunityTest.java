@@ -6,8 +6,6 @@ import static parley.timelineservice.state.ClosedCommunity.REPORT;
 import static parley.timelineservice.state.ClosedCommunity.signUp;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,16 +1,16 @@
 package parley.timelineservice.store;
 
-import java.util.stream.Stream;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
 import static parley.timelineservice.testing.Patience.soon;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;

@@ -9,6 +9,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.More;
+import parley.log.TokenDigest;
 import parley.timelineservice.state.Phones;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.SocialGraph;
@@ -75,7 +76,7 @@ public final class TalkLog {
     assertThat(graph.talks().readIndex(1, TALK)).isEqualTo(5);
     assertThat(graph.talks().of(2)).isEmpty();
     Phones phones = graph.community().phones();
-    assertThat(phones.of("ann", TOKEN))
+    assertThat(phones.of("ann", new TokenDigest(TOKEN)))
         .contains(new Phones.InForce<>(14, push("secret phone", accessToken)));
     assertThat(phones.key()).contains(KEY);
     assertThat(phones.pushedIndex()).isEqualTo(14);

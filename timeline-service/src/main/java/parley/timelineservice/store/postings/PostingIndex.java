@@ -296,8 +296,8 @@ public final class PostingIndex implements AutoCloseable {
   }
 
   /**
-   * Rewrites a file that still has postings of removed or replaced texts. A round rewrites each file at most
-   * once.
+   * Rewrites a file that still has postings of removed or replaced texts. A round rewrites each
+   * file at most once.
    */
   private boolean forget() throws IOException, InterruptedException {
     long sinceNanos = System.nanoTime() - forgotNanos;

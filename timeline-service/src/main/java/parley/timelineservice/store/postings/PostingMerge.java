@@ -72,13 +72,14 @@ final class PostingMerge implements PostingPart.Cursor {
     }
     key = current.key();
     PostingKind kind = PostingKind.of(key);
-    isByRemovedUser = (kind == PostingKind.POSTS || kind == PostingKind.EDITED) && removals.hasUser((int) key);
+    isByRemovedUser =
+        (kind == PostingKind.POSTS || kind == PostingKind.EDITED) && removals.hasUser((int) key);
     isForgetful = FORGETFUL.contains(kind);
   }
 
   /**
-   * Returns whether to leave out the present posting. The posts and edits of removed users come first, and so
-   * they are known when their other postings follow.
+   * Returns whether to leave out the present posting. The posts and edits of removed users come
+   * first, and so they are known when their other postings follow.
    */
   private boolean isForgotten() {
     int position = (int) (current.index() - firstIndex);

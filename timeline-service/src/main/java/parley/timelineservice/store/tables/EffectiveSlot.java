@@ -1,8 +1,8 @@
 package parley.timelineservice.store.tables;
 
-import parley.log.Command;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 

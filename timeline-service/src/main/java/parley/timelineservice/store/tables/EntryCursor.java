@@ -144,7 +144,8 @@ interface EntryCursor {
       if (slot == null || index > slot.lastIndex()) {
         slot = SlotsTable.read(connection, file, index, true, 0).get(0);
       }
-      return new IndexedEntry(index, slot.slot(), new EditedTexts(connection, file).entryAt(slot, index));
+      return new IndexedEntry(
+          index, slot.slot(), new EditedTexts(connection, file).entryAt(slot, index));
     }
   }
 }

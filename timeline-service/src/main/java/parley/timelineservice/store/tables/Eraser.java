@@ -1,8 +1,5 @@
 package parley.timelineservice.store.tables;
 
-import parley.timelineservice.store.postings.PostingIndex;
-import parley.timelineservice.store.postings.ReplacedTexts;
-import java.util.Optional;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,6 +12,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import parley.log.PostingKind;
@@ -22,14 +20,16 @@ import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TopIndexes;
+import parley.timelineservice.store.postings.PostingIndex;
 import parley.timelineservice.store.postings.PostingParts;
+import parley.timelineservice.store.postings.ReplacedTexts;
 
 /**
- * Erases texts in the log: those of removed posts and messages, those that edits have replaced, those that accounts no longer have, and those of
- * commands without effect. A command without effect may be a copy of one with effect. When that
- * one's text is removed, no copy may be left. When the last text that shows a picture is erased,
- * all descriptions of the picture go, too. This class also writes the tables {@code removed_texts},
- * {@code removed_users} and {@code edits}.
+ * Erases texts in the log: those of removed posts and messages, those that edits have replaced,
+ * those that accounts no longer have, and those of commands without effect. A command without
+ * effect may be a copy of one with effect. When that one's text is removed, no copy may be left.
+ * When the last text that shows a picture is erased, all descriptions of the picture go, too. This
+ * class also writes the tables {@code removed_texts}, {@code removed_users} and {@code edits}.
  *
  * <p>The thread that writes the tables uses it in its transactions. A removed user may have many
  * posts and pictures. So each transaction erases only some of them.
@@ -56,7 +56,12 @@ final class Eraser {
   private final PreparedStatement putUser;
   private final Deque<Unfinished> unfinished = new ArrayDeque<>();
 
-  Eraser(Connection connection, LogTable log, PostingIndex index, EditedTexts edits, UnusedPictures pictures)
+  Eraser(
+      Connection connection,
+      LogTable log,
+      PostingIndex index,
+      EditedTexts edits,
+      UnusedPictures pictures)
       throws SQLException {
     this.connection = connection;
     this.log = log;
@@ -142,7 +147,9 @@ final class Eraser {
           hiddenPictures.addAll(edited.edit().removed() ? List.of() : pictures.at(post));
           Optional<SlotsTable.EntryPosition> before = addNewestEdit(post, positions, removed);
           edits.add(
-              edited.index(), post, before.isPresent() ? before.get() : addPosition(post, positions));
+              edited.index(),
+              post,
+              before.isPresent() ? before.get() : addPosition(post, positions));
         } else if (change instanceof Change.PicturesHidden hidden) {
           hiddenPictures.addAll(pictures.at(hidden.index()));
         } else if (change instanceof Change.UserRemoved user) {
@@ -215,7 +222,8 @@ final class Eraser {
     return Optional.of(addPosition(edit, positions));
   }
 
-  private SlotsTable.EntryPosition addPosition(long index, Map<Long, Set<Integer>> positions) throws SQLException {
+  private SlotsTable.EntryPosition addPosition(long index, Map<Long, Set<Integer>> positions)
+      throws SQLException {
     SlotsTable.EntryPosition entryPosition = SlotsTable.find(connection, index);
     positions
         .computeIfAbsent(entryPosition.slot(), slot -> new HashSet<>())

@@ -169,7 +169,8 @@ final class LogTable {
 
   /**
    * Returns the rows of a range of slots, in order, until {@code maxBytes} are reached. The first
-   * row always comes. Edited posts have their newest texts. Any thread may call this, with a connection of its own.
+   * row always comes. Edited posts have their newest texts. Any thread may call this, with a
+   * connection of its own.
    */
   static List<AcceptedBatch> read(
       Connection connection, BatchFile file, long fromSlot, long upToSlot, long maxBytes)

@@ -1,7 +1,5 @@
 package parley.timelineservice.store.tables;
 
-import parley.log.Command;
-import java.util.Optional;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -9,11 +7,13 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import parley.log.Command;
 import parley.log.Entry;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Write;

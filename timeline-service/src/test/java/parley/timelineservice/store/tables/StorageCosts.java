@@ -114,7 +114,7 @@ final class StorageCosts {
   }
 
   /** Of digits and letters: no disk compresses them much. */
-  private static String text(Random random) {
+  static String text(Random random) {
     StringBuilder text = new StringBuilder();
     while (text.length() < TEXT_LENGTH) {
       text.append(Long.toString(random.nextLong() & Long.MAX_VALUE, 36));
@@ -123,7 +123,7 @@ final class StorageCosts {
   }
 
   /** Without the write-ahead log, which does not grow. */
-  private static long size(Path folder) throws IOException {
+  static long size(Path folder) throws IOException {
     DatabaseFile file = new DatabaseFile(folder);
     return Files.size(file.path()) + Files.size(folder.resolve(BatchFile.NAME));
   }
