@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.log.EntryCodec;
+import parley.proto.v1.ListAnnouncementsRequest;
 import parley.proto.v1.ListFolloweesRequest;
 import parley.proto.v1.ListHomeTimelineRequest;
 import parley.proto.v1.ListPostsRequest;
@@ -81,6 +82,12 @@ public final class TestCluster implements AutoCloseable {
   public String cursor(String user) {
     var request = ListHomeTimelineRequest.newBuilder().setUser(user);
     return stub(channel).listHomeTimeline(request.build()).getCursor();
+  }
+
+  /** Returns the indexes of the announcements, newest first. */
+  public List<Long> announcements() {
+    var request = ListAnnouncementsRequest.getDefaultInstance();
+    return Lists.transform(stub(channel).listAnnouncements(request).getPostsList(), Post::getIndex);
   }
 
   /** Returns the texts of {@link #posts}. */

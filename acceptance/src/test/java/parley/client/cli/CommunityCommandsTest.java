@@ -73,6 +73,19 @@ class CommunityCommandsTest extends ClusterCommandTest {
   }
 
   @Test
+  void onlyAnAdministratorAnnounces() throws IOException {
+    store.setStanding("anna", Standing.ADMINISTRATOR);
+    signIn("anna");
+    signIn("ben");
+    run("post ben --announce No school").assertSays(1, "administrator");
+    assertThat(cluster.texts("ben")).isEmpty();
+    lines("post anna Good morning");
+    long index = Long.parseLong(lines("post anna --announce The school is closed").get(0));
+    assertThat(cluster.texts("anna")).containsExactly("Good morning", "The school is closed");
+    assertThat(cluster.announcements()).containsExactly(index);
+  }
+
+  @Test
   void administratorIsFoundAmongSavedTokensAndMembersAreRefused() throws IOException {
     signIn("ben");
     for (String command :

@@ -206,6 +206,22 @@ class CommunityTest {
   }
 
   @Test
+  void announcementIsMadeOnceThoughItsAnswerIsLost() throws Exception {
+    try (ParleyClient head = signedUp("head")) {
+      store.setStanding("head", parley.log.Standing.ADMINISTRATOR);
+      store.post("head", "Good morning");
+      loseAnswer(ParleyGrpc.getCreatePostMethod());
+      long index = head.community().announce("head", NewPost.of("No school"), List.of()).get();
+      assertThat(cluster.texts("head")).containsExactly("Good morning", "No school");
+      assertThat(ben.community().announcements().get())
+          .singleElement()
+          .extracting(PostDetails::post)
+          .returns(index, Post::index)
+          .returns("No school", Post::text);
+    }
+  }
+
+  @Test
   void duringAnUpgradeTheCommunityIsOpenAndNewCallsAreRefused() throws Exception {
     FrontendProxy old = new FrontendProxy();
     try (TestCluster upgrading = new TestCluster(List.of(old), EntryCodec.COMMUNITY_FORMAT - 1);

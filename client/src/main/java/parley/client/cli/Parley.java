@@ -66,6 +66,8 @@ final class Parley implements Runnable {
   static {
     COMMANDS.put("shell", ShellCommand.class);
     COMMANDS.put("post", PostCommand.class);
+    COMMANDS.put("edit", EditCommand.class);
+    COMMANDS.put("message", MessageCommand.class);
     COMMANDS.put("follow", FollowCommand.Follow.class);
     COMMANDS.put("unfollow", FollowCommand.Unfollow.class);
     COMMANDS.put("like", ReactionCommand.Like.class);
@@ -162,7 +164,8 @@ final class Parley implements Runnable {
 
   private static TypedArguments typedArguments(String command) {
     return switch (command) {
-      case "post" -> TypedArguments.NAME_AND_TEXT;
+      case "post", "message" -> TypedArguments.NAME_AND_TEXT;
+      case "edit" -> TypedArguments.NAME_INDEX_AND_TEXT;
       case "search" -> TypedArguments.WORDS;
       default -> TypedArguments.NAMES;
     };

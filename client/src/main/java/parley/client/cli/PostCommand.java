@@ -1,17 +1,13 @@
 package parley.client.cli;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
+import java.util.concurrent.CompletableFuture;
 import parley.client.cli.shared.ClusterOption;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
-import parley.client.cli.shared.LineQueue;
 import parley.client.cli.shared.PostIndex;
-import parley.client.cli.shared.Progress;
 import parley.client.cli.shared.Receipts;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.NewPost;
@@ -19,12 +15,9 @@ import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Picture;
-import parley.client.v1.Pictures;
 import parley.common.terminal.Printable;
 import parley.common.terminal.Terminals;
-import parley.common.terminal.Utf8Input;
 import picocli.CommandLine;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,18 +40,12 @@ import picocli.CommandLine.Parameters;
       "  parley post --create alice Hello, world",
       "  parley post alice --reply-to 4711 I have",
       "  parley post alice --picture cat.jpg --describe 'A black cat' Look",
+      "  parley post alice --announce The school is closed today",
       "  parley post alice -- --json is an option",
       "  tail -f news.txt | parley post bot --json"
     },
     mixinStandardHelpOptions = true)
 final class PostCommand implements Callable<Integer> {
-
-  private static final String FROM_INPUT = "-";
-
-  private static final int PICTURES_MAX = 4;
-
-  /** Line ends of Windows. They remain if a script splits a file into arguments. */
-  private static final Pattern CARRIAGE_RETURNS = Pattern.compile("\\r+(?=\\n|\\z)");
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
   @Mixin private ClusterOption cluster;
@@ -84,11 +71,7 @@ final class PostCommand implements Callable<Integer> {
       description = "Answer the post with this index, as 'parley timeline -i' shows it.")
   private Long replyTo;
 
-  @Option(
-      names = "--warning",
-      paramLabel = "TEXT",
-      description = "What readers see until they ask for the text.")
-  private String warning = "";
+  @Mixin private Draft draft;
 
   @Option(
       names = "--unlisted",
@@ -96,32 +79,12 @@ final class PostCommand implements Callable<Integer> {
   private boolean unlisted;
 
   @Option(
-      names = "--sensitive",
-      description = "Show the pictures only to readers who ask for them.")
-  private boolean sensitive;
-
-  @ArgGroup(exclusive = false, multiplicity = "0..*")
-  private List<Shown> pictures = new ArrayList<>();
+      names = "--announce",
+      description = "As an administrator: tell everybody. All phones ring. Takes one text.")
+  private boolean announce;
 
   @Option(names = "--json", description = "Print one JSON object per post.")
   private boolean json;
-
-  private static final class Shown {
-    @Option(
-        names = "--picture",
-        paramLabel = "FILE",
-        required = true,
-        description =
-            "Show a picture with the post: a JPEG, PNG, GIF or WebP of up to 8 MB. A post has up to"
-                + " four. The author needs a password.")
-    private Path file;
-
-    @Option(
-        names = "--describe",
-        paramLabel = "TEXT",
-        description = "What the picture before it shows, for people who can't see it.")
-    private String description = "";
-  }
 
   /**
    * The fields of a committed post.
@@ -132,24 +95,20 @@ final class PostCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
-    boolean fromInput = words.isEmpty() && pictures.isEmpty() || words.equals(List.of(FROM_INPUT));
-    if (fromInput && !pictures.isEmpty()) {
+    TypedText typed = new TypedText(words);
+    boolean fromInput = draft.readsInput(typed, "post");
+    if (fromInput && announce) {
       throw new ParameterException(
-          spec.commandLine(), "--picture belongs to one post; it can't be used with -");
+          spec.commandLine(), "--announce reads no standard input; give the text after it");
     }
-    if (pictures.size() > PICTURES_MAX) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "a post has up to %d pictures, not %d".formatted(PICTURES_MAX, pictures.size()));
-    }
-    String text = CARRIAGE_RETURNS.matcher(String.join(" ", words)).replaceAll("");
-    if (!fromInput && Receipts.isBlank(text) && pictures.isEmpty()) {
+    String text = typed.joined();
+    if (!fromInput && Receipts.isBlank(text) && !draft.hasPictures()) {
       throw new UserError("the text is empty; nothing was posted");
     }
     try (ParleyClient client = cluster.connectAs(author)) {
       requireAuthor(client);
-      if (!pictures.isEmpty()) {
-        postWithPictures(client.pictures(author), text);
+      if (announce || draft.hasPictures()) {
+        postAlone(client, text);
         return ExitCode.OK;
       }
       try (Outbox outbox = client.outbox(author);
@@ -166,7 +125,7 @@ final class PostCommand implements Callable<Integer> {
 
   private void requireAuthor(ParleyClient client)
       throws InterruptedException, ParleyException, UserError {
-    boolean needsPassword = !pictures.isEmpty();
+    boolean needsPassword = announce || draft.hasPictures();
     if (create && !needsPassword) {
       ParleyClient.await(client.createUser(author));
     }
@@ -180,29 +139,27 @@ final class PostCommand implements Callable<Integer> {
       throw new UserError(
           ("there is no user named '%1$s'; "
                   + (needsPassword
-                      ? "to create one with a password, which pictures need: parley account %1$s"
+                      ? "to create one with a password, which this post needs: parley account %1$s"
                       : "to create one, put --create before the name: parley post --create %1$s …"))
               .formatted(Printable.of(author)),
           e);
     }
   }
 
-  private void postWithPictures(Pictures client, String text)
+  /** Posts without an outbox, which takes neither pictures nor announcements. */
+  private void postAlone(ParleyClient client, String text)
       throws InterruptedException, ParleyException {
-    List<Picture> uploaded = new ArrayList<>();
-    for (Shown picture : pictures) {
-      try (Progress progress = Progress.ofUpload(picture.file)) {
-        uploaded.add(
-            ParleyClient.await(client.upload(picture.file, picture.description, progress::stepTo)));
-      }
-    }
-    print(text, ParleyClient.await(client.post(content(text), uploaded)), uploaded);
+    List<Picture> uploaded = draft.upload(client.pictures(author));
+    CompletableFuture<Long> index =
+        announce
+            ? client.community().announce(author, content(text), uploaded)
+            : client.pictures(author).post(content(text), uploaded);
+    print(text, ParleyClient.await(index), uploaded);
   }
 
   private NewPost content(String text) {
-    NewPost post = NewPost.of(text).inReplyTo(replyTo == null ? 0 : replyTo).withWarning(warning);
-    post = unlisted ? post.asUnlisted() : post;
-    return sensitive ? post.asSensitive() : post;
+    NewPost post = draft.content(text).inReplyTo(replyTo == null ? 0 : replyTo);
+    return unlisted ? post.asUnlisted() : post;
   }
 
   private void postLines(Outbox outbox, Receipts receipts)
@@ -210,14 +167,7 @@ final class PostCommand implements Callable<Integer> {
     if (Terminals.isIn()) {
       tell("each line you type is posted; press Ctrl-D to end");
     }
-    LineQueue lines = new LineQueue(Utf8Input.reader(System.in));
-    long number = 1;
-    for (String line = lines.next(); line != null; line = lines.next()) {
-      if (!Receipts.isBlank(line)) {
-        post(line, "line " + number, outbox, receipts);
-      }
-      number++;
-    }
+    TypedText.forEachLine((line, which) -> post(line, which, outbox, receipts));
   }
 
   private void post(String text, String which, Outbox outbox, Receipts receipts)

@@ -15,6 +15,7 @@ import parley.client.cli.shared.RuleNumber;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
+import parley.client.v1.ParleyException.Kind;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -22,13 +23,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Deletes posts and pictures. */
+/** Deletes posts, messages and pictures. */
 @Command(
     name = "remove",
     description = {
-      "Deletes posts for everyone. This can't be undone.",
+      "Deletes posts and messages for everyone. This can't be undone.",
       "An operator on a host, or an administrator who is signed in, can delete posts by any user,"
-          + " and pictures with all posts that show them.",
+          + " reported messages, and pictures with all posts that show them.",
       "To delete a whole account: parley account NAME --remove"
     },
     footer = {
@@ -80,7 +81,7 @@ final class RemoveCommand implements Callable<Integer> {
         arity = "1..*",
         paramLabel = "INDEX",
         converter = PostIndex.class,
-        description = "The indexes of the posts to delete.")
+        description = "The indexes of the posts or messages to delete.")
     private List<Long> indexes;
   }
 
@@ -98,15 +99,35 @@ final class RemoveCommand implements Callable<Integer> {
           index -> removals.add(client.community().deletePost(posts.user, index, rule)));
       int exitCode = ExitCode.OK;
       for (int i = 0; i < removals.size(); i++) {
-        String post = "post %d by %s".formatted(posts.indexes.get(i), posts.user);
+        long index = posts.indexes.get(i);
+        String which = "%d by %s".formatted(index, posts.user);
         if (ParleyClient.await(removals.get(i))) {
-          spec.commandLine().getOut().println("deleted " + post);
+          spec.commandLine().getOut().println("deleted post " + which);
+        } else if (maybeRemoveMessage(client, posts.user, index)) {
+          spec.commandLine().getOut().println("deleted message " + which);
         } else {
-          spec.commandLine().getErr().println("parley: there is no " + post);
+          spec.commandLine()
+              .getErr()
+              .println(
+                  "parley: there is no post " + which + ", and no message that you can delete");
           exitCode = ExitCode.FAILURE;
         }
       }
       return exitCode;
+    }
+  }
+
+  private boolean maybeRemoveMessage(ParleyClient client, String author, long index)
+      throws InterruptedException, ParleyException {
+    try {
+      return ParleyClient.await(client.community().deleteMessage(author, index, rule));
+    } catch (ParleyException e) {
+      // A user without a password has no messages, and neither has an earlier release. Their
+      // refusals would puzzle people who have mistyped the index of a post.
+      if (e.kind() == Kind.REFUSED || e.kind() == Kind.NOT_SIGNED_IN) {
+        return false;
+      }
+      throw e;
     }
   }
 

@@ -6,12 +6,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.IndexOption;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
-import parley.client.v1.ConversationListener;
 import parley.client.v1.Conversations;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
@@ -64,17 +64,14 @@ final class SearchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException {
-    ConversationListener printer =
-        json
-            ? Json.writingTo(spec.commandLine().getOut()::println)
-            : indexes.printer().writingTo(spec.commandLine().getOut()::println);
+    Function<PostDetails, String> format = json ? Json::ofPost : indexes.printer()::format;
     try (ParleyClient client = callers.reader()) {
       List<PostDetails> found = find(client.conversations(""));
       if (found.isEmpty()) {
         spec.commandLine().getErr().println("parley: no posts found");
       }
       Collections.reverse(found);
-      found.forEach(printer::onPost);
+      found.forEach(post -> spec.commandLine().getOut().println(format.apply(post)));
       return ExitCode.OK;
     }
   }

@@ -9,10 +9,10 @@ import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
 import parley.client.cli.shared.PostIndex;
 import parley.client.cli.shared.PostPrinter;
-import parley.client.v1.ConversationListener;
 import parley.client.v1.Conversations;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
+import parley.client.v1.PostDetails;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,8 +48,8 @@ final class ThreadCommand implements Callable<Integer> {
     try (ParleyClient client = callers.reader()) {
       Conversations conversations = client.conversations("");
       if (json) {
-        ConversationListener printer = Json.writingTo(lines);
-        Pages.thread(conversations, post, printer::onPost, printer::onPost, printer::onPost);
+        Consumer<PostDetails> printer = each -> lines.accept(Json.ofPost(each));
+        Pages.thread(conversations, post, printer, printer, printer);
       } else {
         PostPrinter.showThread(conversations, post, lines);
       }

@@ -85,7 +85,7 @@ final class TimelineCommand implements Callable<Integer> {
   private ConversationListener printer;
 
   private static final class Kind {
-    @Option(names = "--live", description = "Keep running, and show new and deleted posts live.")
+    @Option(names = "--live", description = "Keep running, and show new, edited and deleted posts.")
     private boolean live;
 
     @Option(names = "--posts", description = "Show the user's own posts instead.")
@@ -108,11 +108,14 @@ final class TimelineCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--public shows each post once, without --boosts");
     }
-    printer = json ? Json.writingTo(this::print) : indexes.printer().writingTo(this::print);
     Set<Filter> filters = boosts ? Set.of(Filter.WITH_BOOSTS) : Set.of();
     try (ParleyClient client =
         kind.everybodys || kind.posts ? callers.reader() : callers.readerAs(user)) {
       Conversations anybody = client.conversations("");
+      printer =
+          json
+              ? Json.writingTo(this::print, anybody)
+              : indexes.printer().writingTo(this::print, anybody);
       if (kind.everybodys) {
         show(client, Pages.first(newest, anybody::publicTimeline));
         return ExitCode.OK;

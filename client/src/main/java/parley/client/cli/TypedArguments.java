@@ -24,6 +24,9 @@ enum TypedArguments implements IParameterPreprocessor {
   /** A name, then text. Options count up to the first word of the text. */
   NAME_AND_TEXT(1, true),
 
+  /** The same, with an index after the name. */
+  NAME_INDEX_AND_TEXT(2, true),
+
   /** Words, with options anywhere between them. */
   WORDS(0, false);
 

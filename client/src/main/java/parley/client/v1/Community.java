@@ -173,8 +173,8 @@ public interface Community {
    *
    * @param index its position in the timeline
    * @param user the user who reports
-   * @param posts the reported posts as they were. The user who reports gets only their indexes and
-   *     their author
+   * @param posts the reported posts and messages as they were, see {@link PostDetails#isMessage}.
+   *     The user who reports gets only their indexes and their author
    */
   record Report(
       long index,
@@ -292,7 +292,8 @@ public interface Community {
    * ParleyException.Kind#UNREACHABLE}, the report may have been made.
    *
    * @param text up to 1,000 characters; may be empty
-   * @param posts the indexes of up to 10 posts of the reported user. The report keeps a copy
+   * @param posts the indexes of up to 10 posts or messages of the reported user. The report keeps a
+   *     copy
    */
   CompletableFuture<Report> report(String user, String about, String text, List<Long> posts);
 
@@ -310,6 +311,26 @@ public interface Community {
    * author gets a notification with the rule.
    */
   CompletableFuture<Boolean> deletePost(String author, long index, int rule);
+
+  /** Deletes a message of an open report, as {@link Talks#remove} does. For administrators. */
+  default CompletableFuture<Boolean> deleteMessage(String author, long index, int rule) {
+    throw new UnsupportedOperationException("this community has no messages");
+  }
+
+  /**
+   * Makes a post for which all phones ring, exactly once, and returns its index. For
+   * administrators, who post it as themselves. An operator's key is not enough.
+   *
+   * @param pictures up to four of the author's {@link Pictures}
+   */
+  default CompletableFuture<Long> announce(String author, NewPost post, List<Picture> pictures) {
+    throw new UnsupportedOperationException("this community has no announcements");
+  }
+
+  /** Lists the announcements of the last seven days, newest first, at most 100. */
+  default CompletableFuture<List<PostDetails>> announcements() {
+    throw new UnsupportedOperationException("this community has no announcements");
+  }
 
   /** Deletes a picture, as {@link ParleyClient#deletePicture} does. For administrators. */
   CompletableFuture<OptionalInt> deletePicture(String name, int rule);

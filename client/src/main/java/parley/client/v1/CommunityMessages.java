@@ -84,7 +84,12 @@ final class CommunityMessages {
         message.getUser(),
         message.getAbout(),
         message.getText(),
-        Messages.details(message.getPostsList()),
+        message.getPostsList().stream()
+            .<PostDetails>map(
+                post ->
+                    new Messages.Received(
+                        post, message.getMessagesList().contains(post.getIndex())))
+            .toList(),
         Messages.clusterTime(message.getCreateTime()));
   }
 

@@ -18,6 +18,12 @@ public interface ConversationListener {
    */
   default void onPostRemoved(String author, long index) {}
 
+  /**
+   * The author has changed a post. {@link Conversations#post} returns the new text. This listener
+   * may not have received the post before.
+   */
+  default void onPostEdited(String author, long index) {}
+
   /** An author was deleted, with all posts. */
   default void onAuthorRemoved(String author) {}
 }

@@ -119,6 +119,11 @@ public interface Conversations {
    */
   CompletableFuture<Page<PostDetails>> tagged(String tag, String words, PageRequest page);
 
+  /** Finds a post. The result is empty if there is none at this index, or no longer. */
+  default CompletableFuture<Optional<PostDetails>> post(long index) {
+    throw new UnsupportedOperationException("posts are only found with their threads here");
+  }
+
   /**
    * Returns a post with its thread.
    *

@@ -14,12 +14,14 @@ import parley.proto.v1.BlockUserResponse;
 import parley.proto.v1.CloseReportRequest;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.CreateUserRequest;
+import parley.proto.v1.DeleteMessageRequest;
 import parley.proto.v1.DeletePictureRequest;
 import parley.proto.v1.DeletePostRequest;
 import parley.proto.v1.DeleteUserRequest;
 import parley.proto.v1.GetClusterRequest;
 import parley.proto.v1.GetCommunityRequest;
 import parley.proto.v1.GetUserRequest;
+import parley.proto.v1.ListAnnouncementsRequest;
 import parley.proto.v1.ListBlockedRequest;
 import parley.proto.v1.ListDeedsRequest;
 import parley.proto.v1.ListInvitationsRequest;
@@ -281,6 +283,28 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
     return client.remove(
         ParleyGrpc.getDeletePostMethod(),
         DeletePostRequest.newBuilder().setAuthor(author).setIndex(index).setRule(rule).build());
+  }
+
+  @Override
+  public CompletableFuture<Boolean> deleteMessage(String author, long index, int rule) {
+    return client.remove(
+        ParleyGrpc.getDeleteMessageMethod(),
+        DeleteMessageRequest.newBuilder().setAuthor(author).setIndex(index).setRule(rule).build());
+  }
+
+  @Override
+  public CompletableFuture<Long> announce(String author, NewPost post, List<Picture> pictures) {
+    // A frontend of an earlier release would make a plain post of it. It refuses the list instead.
+    return announcements()
+        .thenCompose(known -> client.post(author, post.single(pictures).setAnnounce(true)));
+  }
+
+  @Override
+  public CompletableFuture<List<PostDetails>> announcements() {
+    return client.call(
+        ParleyGrpc.getListAnnouncementsMethod(),
+        ListAnnouncementsRequest.getDefaultInstance(),
+        response -> Messages.details(response.getPostsList()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package parley.client.v1;
 
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import parley.proto.v1.AddReactionRequest;
 import parley.proto.v1.AddReactionResponse;
+import parley.proto.v1.GetPostRequest;
 import parley.proto.v1.GetThreadRequest;
 import parley.proto.v1.ListHomeTimelineRequest;
 import parley.proto.v1.ListMutedRequest;
@@ -72,6 +74,9 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
           } else if (response.hasRemoved()) {
             listener.onPostRemoved(
                 response.getRemoved().getAuthor(), response.getRemoved().getIndex());
+          } else if (response.hasEdited()) {
+            listener.onPostEdited(
+                response.getEdited().getAuthor(), response.getEdited().getIndex());
           }
         });
   }
@@ -121,6 +126,15 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
         ParleyGrpc.getSearchPostsMethod(),
         request.setPageSize(page.size()).setPageToken(page.token()).setViewer(user).build(),
         response -> Messages.details(response.getPostsList(), response.getNextPageToken()));
+  }
+
+  @Override
+  public CompletableFuture<Optional<PostDetails>> post(long index) {
+    return client.call(
+        ParleyGrpc.getGetPostMethod(),
+        GetPostRequest.newBuilder().setIndex(index).setViewer(user).build(),
+        post -> Optional.of(new Messages.Received(post)),
+        GrpcParleyClient.instead(Status.Code.NOT_FOUND, Optional.empty()));
   }
 
   @Override

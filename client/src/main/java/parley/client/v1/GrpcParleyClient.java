@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +29,7 @@ import parley.client.base.DaemonThreads;
 import parley.client.v1.ParleyException.Kind;
 import parley.client.v1.RetryRules.Repeat;
 import parley.proto.v1.AddPictureRequest;
+import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.FollowUserRequest;
 import parley.proto.v1.FollowUserResponse;
 import parley.proto.v1.ListFolloweesRequest;
@@ -218,6 +220,15 @@ final class GrpcParleyClient implements ParleyClient {
   }
 
   @Override
+  public CompletableFuture<PostDetails> updatePost(
+      String author, long index, NewPost content, List<Picture> pictures) {
+    return call(
+        ParleyGrpc.getUpdatePostMethod(),
+        content.edit(pictures).setAuthor(author).setIndex(index).build(),
+        Messages.Received::new);
+  }
+
+  @Override
   public CompletableFuture<HomeTimeline> homeTimeline(String user, PageRequest page) {
     return call(
         ParleyGrpc.getListHomeTimelineMethod(),
@@ -240,6 +251,11 @@ final class GrpcParleyClient implements ParleyClient {
   }
 
   @Override
+  public Talks talks(String user) {
+    return new GrpcTalks(this, user);
+  }
+
+  @Override
   public Community community() {
     return new GrpcCommunity(this);
   }
@@ -247,6 +263,14 @@ final class GrpcParleyClient implements ParleyClient {
   @Override
   public CompletableFuture<OptionalInt> deletePicture(String name) {
     return community().deletePicture(name, 0);
+  }
+
+  /** Makes one post exactly once, outside of any outbox, and returns its index. */
+  CompletableFuture<Long> post(String author, CreatePostRequest.Builder request) {
+    return call(
+        ParleyGrpc.getCreatePostMethod(),
+        request.setAuthor(author).setRequestId(UUID.randomUUID().toString()).build(),
+        parley.proto.v1.Post::getIndex);
   }
 
   /** Uploads a picture. {@code sent} may block. */

@@ -7,15 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import parley.client.v1.ParleyException.Kind;
 import parley.common.terminal.FileProblem;
 import parley.proto.v1.AddPictureRequest;
-import parley.proto.v1.CreatePostRequest;
-import parley.proto.v1.CreatePostRequest.ShownPicture;
-import parley.proto.v1.ParleyGrpc;
 
 /** Makes the calls about pictures, for one user. */
 record GrpcPictures(GrpcParleyClient client, String user) implements Pictures {
@@ -76,15 +72,6 @@ record GrpcPictures(GrpcParleyClient client, String user) implements Pictures {
 
   @Override
   public CompletableFuture<Long> post(NewPost post, List<Picture> pictures) {
-    CreatePostRequest.Builder request =
-        post.single().setAuthor(user).setRequestId(UUID.randomUUID().toString());
-    pictures.forEach(
-        picture ->
-            request.addPictures(
-                ShownPicture.newBuilder()
-                    .setId(picture.id())
-                    .setDescription(picture.description())));
-    return client.call(
-        ParleyGrpc.getCreatePostMethod(), request.build(), parley.proto.v1.Post::getIndex);
+    return client.post(user, post.single(pictures));
   }
 }

@@ -1,5 +1,8 @@
 package parley.client.v1;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Timestamp;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -30,7 +33,11 @@ final class Messages {
   }
 
   /** A post that reads its details from the received message when they are needed. */
-  record Received(parley.proto.v1.Post message) implements PostDetails {
+  record Received(parley.proto.v1.Post message, boolean isMessage) implements PostDetails {
+    Received(parley.proto.v1.Post message) {
+      this(message, false);
+    }
+
     @Override
     public Post post() {
       return Messages.post(message);
@@ -110,6 +117,24 @@ final class Messages {
           ? Optional.of(new Boost(boost.getUser(), boost.getIndex(), instant(boost.getTime())))
           : Optional.empty();
     }
+
+    @Override
+    public Optional<Instant> edited() {
+      return message.hasEditTime() ? instant(message.getEditTime()) : Optional.empty();
+    }
+  }
+
+  /** Copies each field that the other kind of message has, too. Only the names must be equal. */
+  static <B extends Message.Builder> B copy(MessageOrBuilder from, B to) {
+    from.getAllFields()
+        .forEach(
+            (field, value) -> {
+              FieldDescriptor namesake = to.getDescriptorForType().findFieldByName(field.getName());
+              if (namesake != null) {
+                to.setField(namesake, value);
+              }
+            });
+    return to;
   }
 
   static Accounts.Account account(User user) {

@@ -1,15 +1,16 @@
 package parley.client.v1;
 
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import parley.proto.v1.CreatePostRequest;
+import parley.proto.v1.SendMessageRequest;
 import parley.proto.v1.StreamPostsRequest;
+import parley.proto.v1.UpdatePostRequest;
 
-/** A post to be added to an {@link Outbox}. Immutable. */
+/** A post to be added to an {@link Outbox}, or the content of an edit or a message. Immutable. */
 public final class NewPost {
-  // The message is the only list of fields, so both kinds of request carry all of them.
+  // The message is the only list of fields, so each kind of request carries all that it has.
   private final StreamPostsRequest.NewPost content;
   // Concerns pictures, which a stream does not carry.
   private final boolean sensitive;
@@ -105,16 +106,23 @@ public final class NewPost {
         .build();
   }
 
-  /** Begins the request for a single call. It has the same fields under other numbers. */
-  CreatePostRequest.Builder single() {
-    CreatePostRequest.Builder request = CreatePostRequest.newBuilder().setSensitive(sensitive);
-    content.getAllFields().forEach((field, value) -> request.setField(namesake(field), value));
+  /** Begins the request for a single call. */
+  CreatePostRequest.Builder single(List<Picture> pictures) {
+    CreatePostRequest.Builder request =
+        Messages.copy(content, CreatePostRequest.newBuilder()).setSensitive(sensitive);
+    for (Picture picture : pictures) {
+      request.addPicturesBuilder().setId(picture.id()).setDescription(picture.description());
+    }
     return request;
   }
 
-  private static FieldDescriptor namesake(FieldDescriptor field) {
-    return Objects.requireNonNull(
-        CreatePostRequest.getDescriptor().findFieldByName(field.getName()),
-        () -> "CreatePostRequest lacks " + field.getName());
+  /** Begins the request that gives another post this content. */
+  UpdatePostRequest.Builder edit(List<Picture> pictures) {
+    return Messages.copy(single(pictures), UpdatePostRequest.newBuilder());
+  }
+
+  /** Begins the request that sends this content as a message. */
+  SendMessageRequest.Builder message(List<Picture> pictures) {
+    return Messages.copy(single(pictures), SendMessageRequest.newBuilder());
   }
 }

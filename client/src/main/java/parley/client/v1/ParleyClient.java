@@ -1,5 +1,6 @@
 package parley.client.v1;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -99,6 +100,19 @@ public interface ParleyClient extends AutoCloseable {
    */
   CompletableFuture<Boolean> deletePost(String author, long index);
 
+  /**
+   * Corrects a post, and returns it as it is then. The post keeps its index, its time, its replies
+   * and its reactions. The hosts erase the old text. Of two edits at once, the later one counts.
+   *
+   * @param content replaces the text, the warning and the language, and says whether the pictures
+   *     are sensitive. Its other parts are ignored
+   * @param pictures replace those of the post. To keep them, pass {@link PostDetails#pictures}
+   */
+  default CompletableFuture<PostDetails> updatePost(
+      String author, long index, NewPost content, List<Picture> pictures) {
+    throw new UnsupportedOperationException("this client has no edits");
+  }
+
   /** Lists the posts of the users that a user follows, newest first. */
   CompletableFuture<HomeTimeline> homeTimeline(String user, PageRequest page);
 
@@ -114,6 +128,11 @@ public interface ParleyClient extends AutoCloseable {
   /** Returns the part of this client that is about pictures, for one user. */
   default Pictures pictures(String user) {
     throw new UnsupportedOperationException("this client has no pictures");
+  }
+
+  /** Returns the part of this client that is about messages for a few, for one user. */
+  default Talks talks(String user) {
+    throw new UnsupportedOperationException("this client has no talks");
   }
 
   /** Returns the part of this client that is about members, links, blocks and reports. */

@@ -10,4 +10,10 @@ package parley.client.v1;
  * @param height in pixels
  * @param description describes the picture for people who can't see it; may be empty
  */
-public record Picture(long id, String name, int width, int height, String description) {}
+public record Picture(long id, String name, int width, int height, String description) {
+
+  /** Returns the same picture with another description, for a post that will show it. */
+  public Picture withDescription(String other) {
+    return new Picture(id, name, width, height, other);
+  }
+}

@@ -19,6 +19,11 @@ record PlainPosts(TimelineListener listener) implements ConversationListener {
   }
 
   @Override
+  public void onPostEdited(String author, long index) {
+    listener.onPostEdited(author, index);
+  }
+
+  @Override
   public void onAuthorRemoved(String author) {
     listener.onAuthorRemoved(author);
   }

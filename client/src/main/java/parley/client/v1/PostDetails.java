@@ -100,4 +100,17 @@ public interface PostDetails {
   default Optional<Boost> boost() {
     return Optional.empty();
   }
+
+  /** Returns when the author last changed the post, by the cluster's clock; empty if never. */
+  default Optional<Instant> edited() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether this is a message of a talk, which only a few people may read. Only {@link
+   * Talks} and reports have messages.
+   */
+  default boolean isMessage() {
+    return false;
+  }
 }

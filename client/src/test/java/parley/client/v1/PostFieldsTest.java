@@ -2,21 +2,26 @@ package parley.client.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Sets;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import parley.client.cli.shared.Json;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.StreamPostsRequest;
+import parley.proto.v1.TalkMessage;
 
 /** No field of a post gets lost, neither on its way into a request nor on its way to JSON. */
 class PostFieldsTest {
   private static final Instant TIME = Instant.ofEpochSecond(-7, 5);
+  private static final Picture CAT = new Picture(5, "name", 1, 1, "A black cat");
   private static final NewPost FULL =
       NewPost.of("Look")
           .asSensitive()
@@ -42,15 +47,34 @@ class PostFieldsTest {
   @Test
   void newPostCanFillEveryFieldOfBothRequests() {
     StreamPostsRequest.NewPost streamed = FULL.streamed(3).getPost();
-    CreatePostRequest single = FULL.single().build();
+    CreatePostRequest single = FULL.single(List.of(CAT)).build();
     assertThat(unset(streamed)).isEmpty();
-    assertThat(unset(single)).containsExactlyInAnyOrder("author", "request_id", "pictures");
+    assertThat(unset(single)).containsExactlyInAnyOrder("author", "request_id", "announce");
     assertThat(single)
         .returns("Look", CreatePostRequest::getText)
         .returns(streamed.getAuthorTime(), CreatePostRequest::getAuthorTime)
         .returns(9L, CreatePostRequest::getReplyTo)
         .returns("pets", CreatePostRequest::getWarning)
         .returns("en", CreatePostRequest::getLanguage);
+  }
+
+  @Test
+  void newPostCanFillTheWholeContentOfAnEditAndOfAMessage() {
+    assertThat(unset(FULL.edit(List.of(CAT)).build())).containsExactlyInAnyOrder("author", "index");
+    assertThat(unset(FULL.message(List.of(CAT)).build()))
+        .containsExactlyInAnyOrder("author", "people", "talk", "request_id");
+  }
+
+  @Test
+  void eachFieldThatIsCopiedByItsNameHasAPlace() {
+    assertThat(names(CreatePostRequest.getDescriptor()))
+        .containsAll(
+            Sets.difference(names(StreamPostsRequest.NewPost.getDescriptor()), Set.of("sequence")));
+    assertThat(
+            Sets.difference(
+                names(TalkMessage.getDescriptor()), names(parley.proto.v1.Post.getDescriptor())))
+        .as("Talks.Message has these by itself")
+        .containsExactlyInAnyOrder("talk", "people", "kind");
   }
 
   @Test
@@ -99,6 +123,10 @@ class PostFieldsTest {
         .isEqualTo("{\"index\":4,\"kind\":\"FOLLOWED\",\"user\":\"ann\"}");
   }
 
+  private static Set<String> names(Descriptor message) {
+    return message.getFields().stream().map(FieldDescriptor::getName).collect(Collectors.toSet());
+  }
+
   private static List<String> unset(Message message) {
     return message.getDescriptorForType().getFields().stream()
         .filter(field -> !message.getAllFields().containsKey(field))
@@ -121,8 +149,6 @@ class PostFieldsTest {
   }
 
   private static String json(parley.proto.v1.Post.Builder post) {
-    List<String> lines = new ArrayList<>();
-    Json.writingTo(lines::add).onPost(new Messages.Received(post.build()));
-    return lines.get(0);
+    return Json.ofPost(new Messages.Received(post.build()));
   }
 }

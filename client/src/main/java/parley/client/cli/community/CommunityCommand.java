@@ -105,7 +105,9 @@ public final class CommunityCommand implements Callable<Integer> {
       description = "With --log: show at most this many lines (" + DEEDS + ").")
   private Integer newest;
 
-  @Option(names = "--reports", description = "Show the open reports, with the reported posts.")
+  @Option(
+      names = "--reports",
+      description = "Show the open reports, with the reported posts and messages.")
   private boolean reports;
 
   @Option(

@@ -11,6 +11,7 @@ import parley.client.v1.Community;
 import parley.client.v1.Community.Report;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
+import parley.client.v1.PostDetails;
 import parley.common.terminal.Printable;
 
 /**
@@ -27,7 +28,21 @@ record OpenReports(Community community, PrintWriter out, PrintWriter err, boolea
       List<PostFields> posts,
       Instant created) {}
 
-  private record PostFields(long index, String text) {}
+  /**
+   * A reported post or message.
+   *
+   * @param message null for a post
+   */
+  private record PostFields(long index, String text, Boolean message) {
+    static PostFields of(PostDetails details) {
+      return new PostFields(
+          details.post().index(), details.post().text(), details.isMessage() ? true : null);
+    }
+
+    String line() {
+      return "  %s %d: %s".formatted(message == null ? "post" : "message", index, text);
+    }
+  }
 
   private record ClosedFields(long index, boolean closed) {}
 
@@ -42,10 +57,7 @@ record OpenReports(Community community, PrintWriter out, PrintWriter err, boolea
   }
 
   private void print(Report report) {
-    List<PostFields> posts =
-        report.posts().stream()
-            .map(post -> new PostFields(post.post().index(), post.post().text()))
-            .toList();
+    List<PostFields> posts = report.posts().stream().map(PostFields::of).toList();
     if (json) {
       out.println(
           Json.of(
@@ -68,8 +80,7 @@ record OpenReports(Community community, PrintWriter out, PrintWriter err, boolea
                     report.user(),
                     report.about(),
                     why)));
-    posts.forEach(
-        post -> out.println(Printable.of("  post %d: %s".formatted(post.index(), post.text()))));
+    posts.forEach(post -> out.println(Printable.of(post.line())));
   }
 
   void close(long index) throws InterruptedException, ParleyException, UserError {

@@ -10,14 +10,18 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import parley.client.v1.ConversationListener;
+import parley.client.v1.Conversations;
 import parley.client.v1.Conversations.Notification;
 import parley.client.v1.NotificationDetails;
 import parley.client.v1.Picture;
 import parley.client.v1.PostDetails;
+import parley.client.v1.Talks.Message;
+import parley.client.v1.Talks.Talk;
 import parley.common.terminal.Printable;
 
 /** Writes the output of {@code --json}: one object a line, without unknown and empty fields. */
@@ -73,12 +77,27 @@ public final class Json {
    */
   private record RemovedFields(String author, Long index, boolean removed) {}
 
-  /** Writes the events of a home timeline. */
-  public static ConversationListener writingTo(Consumer<String> lines) {
+  /** An edit. The post is nested, so that no program takes the line for a new post. */
+  private record EditFields(String author, long index, Map<String, Object> editedPost) {}
+
+  private record TalkFields(
+      long talk,
+      List<String> people,
+      Integer hiddenPeople,
+      boolean unread,
+      Optional<Map<String, Object>> lastMessage) {}
+
+  /**
+   * Writes the events of a home timeline.
+   *
+   * @param conversations reads the new texts of edited posts
+   */
+  public static ConversationListener writingTo(
+      Consumer<String> lines, Conversations conversations) {
     return new ConversationListener() {
       @Override
       public void onPost(PostDetails post) {
-        lines.accept(write(PostFields.of(post)));
+        lines.accept(ofPost(post));
       }
 
       @Override
@@ -87,10 +106,47 @@ public final class Json {
       }
 
       @Override
+      public void onPostEdited(String author, long index) {
+        EditedPosts.read(conversations, index)
+            .ifPresent(
+                post -> lines.accept(of(new EditFields(author, index, PostFields.of(post)))));
+      }
+
+      @Override
       public void onAuthorRemoved(String author) {
         lines.accept(of(new RemovedFields(author, null, true)));
       }
     };
+  }
+
+  public static String ofPost(PostDetails post) {
+    return write(PostFields.of(post));
+  }
+
+  public static String ofMessage(Message message) {
+    return write(fields(message));
+  }
+
+  static String ofTalk(Talk talk) {
+    return of(
+        new TalkFields(
+            talk.id(),
+            talk.people(),
+            talk.hiddenPeople() == 0 ? null : talk.hiddenPeople(),
+            talk.unread(),
+            talk.lastMessage().map(Json::fields)));
+  }
+
+  private static Map<String, Object> fields(Message message) {
+    Map<String, Object> fields = PostFields.of(message.content());
+    fields.put("talk", message.talk());
+    if (message.kind() == Message.Kind.TEXT) {
+      fields.put("people", message.people());
+    } else {
+      fields.keySet().removeAll(List.of("text", "message"));
+      fields.put(message.kind() == Message.Kind.LEFT ? "left" : "removed", true);
+    }
+    return fields;
   }
 
   public static String of(NotificationDetails details) {

@@ -55,12 +55,16 @@ public final class PostPrinter {
         conversations,
         post,
         above -> lines.accept(printer.format(above)),
-        asked -> lines.accept(printer.formatWhole(asked)),
+        asked -> lines.accept(printer.format(asked, whole(asked))),
         reply -> lines.accept("  " + printer.format(reply)));
   }
 
-  /** Writes the events of a home timeline. Reports a deleted post only if the post was shown. */
-  public ConversationListener writingTo(Consumer<String> lines) {
+  /**
+   * Writes the events of a home timeline. Reports an edited or deleted post only if it was shown.
+   *
+   * @param conversations reads the new texts of edited posts
+   */
+  public ConversationListener writingTo(Consumer<String> lines, Conversations conversations) {
     return new ConversationListener() {
       @Override
       public void onPost(PostDetails post) {
@@ -76,21 +80,34 @@ public final class PostPrinter {
       }
 
       @Override
+      public void onPostEdited(String author, long index) {
+        if (farewells.containsKey(index)) {
+          String who = Printable.of(author) + " edited this post";
+          EditedPosts.read(conversations, index)
+              .ifPresent(post -> lines.accept(line(post.post().time(), index, who, text(post))));
+        }
+      }
+
+      @Override
       public void onAuthorRemoved(String author) {
         lines.accept(style.faint(Printable.of(author) + " was deleted, with all posts"));
       }
     };
   }
 
-  String format(PostDetails post) {
-    // Without indexes, lines look as in the first release, which had no warnings.
-    return format(post, showsIndexes ? teaser(post) : content(post));
+  /** Writes a post as one line. */
+  public String format(PostDetails post) {
+    return format(post, text(post));
   }
 
-  /** Writes a post that the reader has asked for, with the text behind its warning. */
-  private String formatWhole(PostDetails post) {
-    String warning = post.warning().isEmpty() ? "" : post.warning() + ": ";
-    return format(post, warning + content(post));
+  private String text(PostDetails post) {
+    // Without indexes, lines look as in the first release, which had no warnings.
+    return showsIndexes ? teaser(post) : content(post);
+  }
+
+  /** Returns the warning with the text behind it, for a reader who has asked for that text. */
+  static String whole(PostDetails post) {
+    return (post.warning().isEmpty() ? "" : post.warning() + ": ") + content(post);
   }
 
   private String format(PostDetails post, String text) {
@@ -116,10 +133,26 @@ public final class PostPrinter {
         .orElseGet(() -> style.faint(shown(time)) + " " + style.strong(what));
   }
 
+  /** Writes something that happened, and that has no text. */
+  String remark(Optional<Instant> time, String what) {
+    return style.faint((time.isPresent() ? shown(time) + " " : "") + Printable.of(what));
+  }
+
   private String line(Optional<Instant> time, PostDetails post, String who, String text) {
+    // The mark comes last, so that scripts find the author and the text at their places.
+    return line(time, post.post().index(), who, text)
+        + (post.edited().isPresent() ? " " + style.faint("(edited)") : "");
+  }
+
+  /**
+   * Writes a text.
+   *
+   * @param who must be printable already
+   */
+  String line(Optional<Instant> time, long index, String who, String text) {
     return style.faint(shown(time))
         + " "
-        + (showsIndexes ? post.post().index() + " " : "")
+        + (showsIndexes ? index + " " : "")
         + style.strong(who + ":")
         + " "
         + Printable.of(text);

@@ -1,6 +1,7 @@
 package parley.client.cli.shared;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -36,6 +37,15 @@ public final class Receipts implements AutoCloseable {
     return text.codePoints().allMatch(c -> Character.isWhitespace(c) || Character.isSpaceChar(c));
   }
 
+  /** Returns why a text that was read is not what its author wrote. Empty if it is. */
+  public static Optional<String> whyUnreadable(NewPost content) {
+    String typed = content.text() + content.warning();
+    if (typed.indexOf(NUL) >= 0) {
+      return Optional.of("it contains a NUL character");
+    }
+    return Utf8Input.isText(typed) ? Optional.empty() : Optional.of("it is not UTF-8 text");
+  }
+
   /**
    * Posts a text exactly as typed, or not at all. Only one thread may call this.
    *
@@ -45,11 +55,9 @@ public final class Receipts implements AutoCloseable {
   public void post(
       NewPost content, Outbox outbox, LongConsumer onCommitted, Consumer<String> onFailed)
       throws InterruptedException, ParleyException {
-    String typed = content.text() + content.warning();
-    if (typed.indexOf(NUL) >= 0) {
-      teller.execute(() -> tellFailed("it contains a NUL character", onFailed));
-    } else if (!Utf8Input.isText(typed)) {
-      teller.execute(() -> tellFailed("it is not UTF-8 text", onFailed));
+    Optional<String> unreadable = whyUnreadable(content);
+    if (unreadable.isPresent()) {
+      teller.execute(() -> tellFailed(unreadable.get(), onFailed));
     } else {
       PendingPost post = outbox.post(content);
       teller.execute(() -> tell(post, onCommitted, onFailed));

@@ -170,7 +170,7 @@ final class Shell {
         ParleyClient.await(conversations.homeTimeline(Set.of(), PageRequest.first(POSTS_AT_FIRST)));
     List<PostDetails> oldestFirst = new ArrayList<>(newest.posts());
     Collections.reverse(oldestFirst);
-    ConversationListener screen = postPrinter.writingTo(lineSource::show);
+    ConversationListener screen = postPrinter.writingTo(lineSource::show, conversations);
     oldestFirst.forEach(screen::onPost);
     if (lineSource.canRepeat()) {
       lineSource.tell(

@@ -7,6 +7,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import parley.client.v1.Post;
+import parley.client.v1.PostDetails;
 
 /** A printed post shows its time, author and text, and never drives the terminal. */
 class PostPrinterTest {
@@ -25,6 +26,24 @@ class PostPrinterTest {
   void saysThatThereIsNoTime() {
     assertThat(format(new Post("bob", "hi", Optional.empty(), 3))).isEqualTo("[no time] bob: hi");
     assertThat(format(new Post("bob", "hi", Optional.of(Instant.MAX), 3))).endsWith("] bob: hi");
+  }
+
+  @Test
+  void marksAnEditedPostAfterItsText() {
+    PostDetails edited =
+        new PostDetails() {
+          @Override
+          public Post post() {
+            return new Post("bob", "hi", Optional.of(TIME), 3);
+          }
+
+          @Override
+          public Optional<Instant> edited() {
+            return Optional.of(TIME.plusSeconds(60));
+          }
+        };
+    assertThat(postPrinter.format(edited)).isEqualTo("[2026-03-01 10:20:30] bob: hi (edited)");
+    assertThat(Json.ofPost(edited)).endsWith(",\"edited\":\"2026-03-01T10:21:30Z\"}");
   }
 
   @Test
