@@ -8,6 +8,7 @@ import static parley.log.Command.React.Kind.BOOST;
 import static parley.log.Command.React.Kind.LIKE;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
+import static parley.proto.v1.ParleyGrpc.getDeletePictureMethod;
 import static parley.proto.v1.ParleyGrpc.getGetPostMethod;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getListPostsMethod;
@@ -22,6 +23,7 @@ import io.grpc.Status.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -173,6 +175,22 @@ class EditMethodTest {
   }
 
   @Test
+  void deletingAPictureDeletesThePostsThatShowItNow() {
+    ParleyClient ann = ann(1);
+    String cat = "pictures { id: %d }".formatted(store.addPicture("ann", "a cat"));
+    long dropped = create(ann, cat).getIndex();
+    long added = store.post("ann", "no picture");
+    String name = edit(ann, added, cat).getPictures(0).getName();
+    edit(ann, dropped, "text: 'no cat'");
+    assertThat(
+            cluster.operator(1).call(getDeletePictureMethod(), "name: '" + name + "'").getPosts())
+        .isOne();
+    assertThat(ann.call(getListPostsMethod(), "author: 'ann'").getPostsList())
+        .extracting(Post::getIndex)
+        .containsExactly(dropped);
+  }
+
+  @Test
   void aCallThatChangesNothingSendsNoCommand() {
     ParleyClient ann = ann(1);
     String fields =
@@ -243,6 +261,31 @@ class EditMethodTest {
             wrong ->
                 assertRefused(
                     Code.INVALID_ARGUMENT, wrong.get(1), () -> edit(ann, post, wrong.get(0))));
+  }
+
+  @Test
+  void editsUseUpTheAuthorsShareOfPosts() {
+    try (FakeCluster busy = FakeCluster.with("sharePosts", 1)) {
+      busy.store().createUsers("ann");
+      ParleyClient ann = busy.parleyClient(1);
+      long post = ann.post("ann", "", "id").getIndex();
+      await()
+          .untilAsserted(
+              () -> {
+                // A share only limits its user while somebody else posts little.
+                String modest = "user" + busy.store().index();
+                busy.store().createUsers(modest);
+                busy.store().post(modest, "");
+                List<ListenableFuture<Post>> calls =
+                    IntStream.range(0, 10)
+                        .mapToObj(i -> request(post, "text: '%s %d'".formatted(modest, i)))
+                        .map(request -> ann.begin(getUpdatePostMethod(), request))
+                        .toList();
+                assertThat(calls)
+                    .extracting(call -> String.valueOf(catchThrowable(call::get)))
+                    .anyMatch(end -> end.contains("RESOURCE_EXHAUSTED: too many posts"));
+              });
+    }
   }
 
   @Test
