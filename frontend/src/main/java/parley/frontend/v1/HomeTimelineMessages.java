@@ -81,11 +81,12 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
     return Bytes.concat(message, own.toByteArray());
   }
 
-  static byte[] inbox(UnreadCount.Unread unread) {
+  static byte[] inbox(UnreadCount.Unread unread, int unreadTalks) {
     return WatchHomeTimelineResponse.newBuilder()
         .setInbox(
             WatchHomeTimelineResponse.Inbox.newBuilder()
                 .setUnread(unread.count())
+                .setUnreadTalks(unreadTalks)
                 .setNewestIndex(unread.newestIndex())
                 .setReadIndex(unread.readIndex()))
         .build()

@@ -106,7 +106,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
     openWatches.remove(this);
     if (subscription != null) {
       services.timeline().fanout().close(subscription);
-      inboxes.close(user.name(), this);
+      inboxes.close(user.name(), selection.withMessages(), this);
     }
   }
 
@@ -232,7 +232,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
     openWatches.add(this);
     services.timeline().fanout().start(subscription);
     if (withInbox) {
-      inboxes.open(user.name(), this);
+      inboxes.open(user.name(), selection.withMessages(), this);
     }
   }
 }

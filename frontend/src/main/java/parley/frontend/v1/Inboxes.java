@@ -1,5 +1,6 @@
 package parley.frontend.v1;
 
+import parley.frontend.v1.talks.TalkNews;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,6 +15,9 @@ import parley.log.Standing;
 /**
  * Tells open home timelines how many notifications their users have not read. It does so when they
  * open, and after changes, at most once a second. Owned by the loop.
+ *
+ * <p>Home timelines with messages also learn how many talks are unread. They have an inbox of their
+ * own, so the others cannot even tell from a delay that a message has come.
  *
  * <p>Example: 100,000 people like one post within a minute. Each page of its author gets one small
  * message a second. Nobody else gets any.
@@ -31,7 +35,13 @@ final class Inboxes implements NoticeListener, AccessListener {
 
   private final FrontendLoop loop;
   private final UnreadCount counts;
-  private final Map<String, UserInbox> byUser = new HashMap<>();
+  private final TalkNews talks;
+  private final Map<Owner, UserInbox> byOwner = new HashMap<>();
+
+  /**
+   * @param withMessages only for home timelines that have proved this user
+   */
+  private record Owner(String user, boolean withMessages) {}
 
   private enum State {
     IDLE,
@@ -39,13 +49,14 @@ final class Inboxes implements NoticeListener, AccessListener {
     PAUSING
   }
 
-  Inboxes(FrontendLoop loop, UnreadCount counts) {
+  Inboxes(FrontendLoop loop, UnreadCount counts, TalkNews talks) {
     this.loop = loop;
     this.counts = counts;
+    this.talks = talks;
   }
 
-  void open(String user, HomeTimelineWatch watch) {
-    UserInbox inbox = byUser.computeIfAbsent(user, UserInbox::new);
+  void open(String user, boolean withMessages, HomeTimelineWatch watch) {
+    UserInbox inbox = byOwner.computeIfAbsent(new Owner(user, withMessages), UserInbox::new);
     inbox.watches.add(watch);
     if (inbox.message.length > 0) {
       watch.deliverInbox(inbox.message);
@@ -55,14 +66,24 @@ final class Inboxes implements NoticeListener, AccessListener {
   }
 
   /** Does nothing for a home timeline that was never opened here. */
-  void close(String user, HomeTimelineWatch watch) {
-    byUser.computeIfPresent(
-        user, (u, inbox) -> inbox.watches.remove(watch) && inbox.watches.isEmpty() ? null : inbox);
+  void close(String user, boolean withMessages, HomeTimelineWatch watch) {
+    byOwner.computeIfPresent(
+        new Owner(user, withMessages), (owner, inbox) -> inbox.watches.remove(watch) && inbox.watches.isEmpty() ? null : inbox);
   }
 
   @Override
   public void onNoticed(String user) {
-    UserInbox inbox = byUser.get(user);
+    onChange(new Owner(user, false));
+    onChange(new Owner(user, true));
+  }
+
+  @Override
+  public void onTalkChanged(String user) {
+    onChange(new Owner(user, true));
+  }
+
+  private void onChange(Owner owner) {
+    UserInbox inbox = byOwner.get(owner);
     if (inbox != null) {
       inbox.onChange();
     }
@@ -70,9 +91,11 @@ final class Inboxes implements NoticeListener, AccessListener {
 
   @Override
   public void onRemoved(String author, long post) {
-    for (UserInbox inbox : byUser.values()) {
-      // An answer that is on its way may count the removed post.
+    for (UserInbox inbox : byOwner.values()) {
+      // An answer that is on its way may count the removed post. Any unread talk may be the
+      // removed author's.
       if (inbox.state == State.COUNTING
+          || post == 0 && inbox.unreadTalks > 0
           || Arrays.binarySearch(inbox.counted, post == 0 ? key(author) : post) >= 0) {
         inbox.onChange();
       }
@@ -101,7 +124,7 @@ final class Inboxes implements NoticeListener, AccessListener {
   }
 
   private final class UserInbox {
-    private final String user;
+    private final Owner owner;
     private final List<HomeTimelineWatch> watches = new ArrayList<>(1);
     private State state = State.IDLE;
 
@@ -114,8 +137,10 @@ final class Inboxes implements NoticeListener, AccessListener {
     /** The encoded count for clients; empty before the first answer. */
     private byte[] message = {};
 
-    UserInbox(String user) {
-      this.user = user;
+    private int unreadTalks;
+
+    UserInbox(Owner owner) {
+      this.owner = owner;
     }
 
     void onChange() {
@@ -128,10 +153,23 @@ final class Inboxes implements NoticeListener, AccessListener {
     private void count() {
       state = State.COUNTING;
       changed = false;
-      counts.read(user, () -> !watches.isEmpty(), this::onCounted);
+      counts.read(owner.user(), this::isWanted, this::countTalks);
     }
 
-    private void onCounted(UnreadCount.Unread unread) {
+    private boolean isWanted() {
+      return !watches.isEmpty();
+    }
+
+    private void countTalks(UnreadCount.Unread unread) {
+      if (owner.withMessages()) {
+        talks.countUnread(owner.user(), this::isWanted, count -> onCounted(unread, count));
+      } else {
+        onCounted(unread, 0);
+      }
+    }
+
+    private void onCounted(UnreadCount.Unread unread, int talkCount) {
+      unreadTalks = talkCount;
       counted =
           unread.postings().stream()
               .flatMapToLong(
@@ -142,7 +180,7 @@ final class Inboxes implements NoticeListener, AccessListener {
               .sorted()
               .toArray();
       byte[] before = message;
-      message = HomeTimelineMessages.inbox(unread);
+      message = HomeTimelineMessages.inbox(unread, unreadTalks);
       if (!Arrays.equals(message, before)) {
         watches.forEach(watch -> watch.deliverInbox(message));
       }
@@ -152,7 +190,7 @@ final class Inboxes implements NoticeListener, AccessListener {
 
     private void goOn() {
       state = State.IDLE;
-      if (changed && !watches.isEmpty()) {
+      if (changed && isWanted()) {
         count();
       }
     }

@@ -106,7 +106,7 @@ public final class ParleyService {
     UnreadCount unreadCount = new UnreadCount(services);
     NotificationMethods notificationMethods =
         new NotificationMethods(services, readings, pages, details, unreadCount, talkNews);
-    Inboxes inboxes = new Inboxes(loop, unreadCount);
+    Inboxes inboxes = new Inboxes(loop, unreadCount, talkNews);
     services.timeline().onNotices(inboxes);
     services.timeline().onAccess(inboxes);
     ReactionMethods reactions = new ReactionMethods(services, readings);

@@ -215,7 +215,9 @@ class SendMessageTest {
             .map(text -> author.client().begin(getSendMessageMethod(), text))
             .toList();
     try {
-      Uninterruptibles.getUninterruptibly(Futures.allAsList(sent));
+      for (ListenableFuture<TalkMessage> one : sent) {
+        Uninterruptibles.getUninterruptibly(one);
+      }
     } catch (ExecutionException e) {
       throw Status.fromThrowable(e).asRuntimeException();
     }

@@ -1,5 +1,8 @@
 package parley.frontend.v1.talks;
 
+import parley.proto.v1.WatchHomeTimelineResponse.Inbox;
+import parley.frontend.fake.ParleyClient.WatchStream;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
@@ -94,6 +97,53 @@ class TalkNewsTest {
         .isEqualTo(all.subList(11, 19));
     assertThat(indexes(range.formatted(all.get(10), all.get(30), true)))
         .isEqualTo(all.subList(22, 30));
+  }
+
+  private WatchStream window(int host, String fields) {
+    return cluster
+        .parleyClient(host, "Bearer " + store.signIn("bob"))
+        .watch("user: 'bob' with_inbox: true " + fields);
+  }
+
+  private static void awaitUnreadTalks(List<WatchStream> windows, int unread) {
+    for (WatchStream window : windows) {
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(window.inboxes())
+                      .last()
+                      .returns(unread, Inbox::getUnreadTalks)
+                      .returns(0, Inbox::getUnread));
+    }
+  }
+
+  @Test
+  void twoWindowsShareOneNumberOfUnreadTalks() {
+    TalkMessage first = alice.write("Hi", "bob");
+    long left = newTalk();
+    String leaver = store.command(left).user();
+    String removed = store.command(newTalk()).user();
+    String muted = store.command(newTalk()).user();
+    String blocking = store.command(newTalk()).user();
+    WatchStream plain = window(1, "");
+    List<WatchStream> windows =
+        List.of(window(1, "with_messages: true"), window(2, "with_messages: true"));
+    awaitUnreadTalks(windows, 5);
+    bob.markRead(first);
+    awaitUnreadTalks(windows, 4);
+    TalkMessage second = alice.write("Again", "bob");
+    awaitUnreadTalks(windows, 5);
+    alice.delete(second);
+    awaitUnreadTalks(windows, 4);
+    store.commit(new Command.LeaveTalk("bob", left, List.of(leaver), 0));
+    awaitUnreadTalks(windows, 3);
+    store.commit(new Command.RemoveUser(removed));
+    awaitUnreadTalks(windows, 2);
+    store.commit(new Command.Mute("bob", muted, false));
+    awaitUnreadTalks(windows, 1);
+    store.commit(new Command.Block(blocking, "bob", false));
+    awaitUnreadTalks(windows, 0);
+    assertThat(plain.inboxes()).containsExactly(Inbox.getDefaultInstance());
   }
 
   @Test
