@@ -1,6 +1,5 @@
 package parley.frontend.v1;
 
-import parley.frontend.v1.talks.TalkNews;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.stream.LongStream;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.v1.talks.TalkNews;
 import parley.log.Standing;
 
 /**
@@ -68,7 +68,8 @@ final class Inboxes implements NoticeListener, AccessListener {
   /** Does nothing for a home timeline that was never opened here. */
   void close(String user, boolean withMessages, HomeTimelineWatch watch) {
     byOwner.computeIfPresent(
-        new Owner(user, withMessages), (owner, inbox) -> inbox.watches.remove(watch) && inbox.watches.isEmpty() ? null : inbox);
+        new Owner(user, withMessages),
+        (owner, inbox) -> inbox.watches.remove(watch) && inbox.watches.isEmpty() ? null : inbox);
   }
 
   @Override

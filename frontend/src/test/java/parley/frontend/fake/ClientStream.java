@@ -7,6 +7,7 @@ import io.grpc.stub.ClientResponseObserver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** A client's end of a stream. It remembers all messages, and takes only so many. */
@@ -52,6 +53,11 @@ public class ClientStream<Q, R> implements ClientResponseObserver<Q, R> {
 
   public boolean hasEnded() {
     return end.isDone();
+  }
+
+  /** Returns the end without waiting for it. */
+  public Future<Status> ending() {
+    return end;
   }
 
   public Status end() {

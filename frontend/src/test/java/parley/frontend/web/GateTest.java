@@ -591,7 +591,8 @@ class GateTest {
     assertThat(client.list("bob").getAllRoomsList()).containsExactly("ann", "bob");
   }
 
-  private static List<String> routes() {
+  /** Returns all routes of the HTTP port. */
+  static List<String> routes() {
     WebSettings settings = new WebSettings(true, Set.of(), 64, 4_096);
     try (Web web =
         new Web(

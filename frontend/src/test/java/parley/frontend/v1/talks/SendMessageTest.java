@@ -8,7 +8,6 @@ import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
 import static parley.proto.v1.ParleyGrpc.getSendMessageMethod;
 
-import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.gson.JsonObject;

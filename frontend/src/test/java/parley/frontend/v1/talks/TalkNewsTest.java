@@ -1,9 +1,7 @@
 package parley.frontend.v1.talks;
 
-import parley.proto.v1.WatchHomeTimelineResponse.Inbox;
-import parley.frontend.fake.ParleyClient.WatchStream;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
@@ -15,11 +13,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.log.Command;
 import parley.log.More;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.Notification;
 import parley.proto.v1.TalkMessage;
+import parley.proto.v1.WatchHomeTimelineResponse.Inbox;
 
 /** Notifications and inboxes tell a user of new messages, if the user asks for that. */
 class TalkNewsTest {

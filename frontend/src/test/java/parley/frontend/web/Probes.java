@@ -1,0 +1,215 @@
+package parley.frontend.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
+import io.grpc.MethodDescriptor;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.ParleyClient;
+import parley.frontend.fake.Photos;
+import parley.proto.hw2.MessengerServerGrpc;
+import parley.proto.v1.DeletePictureRequest;
+import parley.proto.v1.ParleyGrpc;
+
+/**
+ * Makes requests for each method of the descriptors and each route of the router. They try to learn
+ * something about an index, some users and a word.
+ *
+ * @param names the users in whose names the requests act; each of the two names the other one
+ * @param word the text to search for
+ * @param picture the name of a picture
+ */
+record Probes(List<String> names, long index, String word, String picture) {
+  /** These texts would only make a request wrong or slow. All unknown texts get a user's name. */
+  private static final Pattern EMPTY =
+      Pattern.compile(
+          "\\w*(password|token|token_id|_tags)|cursor|invitation|language|tag"
+              + "|endpoint|p256dh|auth|policy|origin");
+
+  private static final Set<String> WORDS = Set.of("text", "query", "warning", "description");
+
+  /** The parts of a path that name the user who acts. */
+  private static final String USER = "\\{(name|user|author|follower)}";
+
+  /** Returns requests for all doors. */
+  List<Probe> all() {
+    Stream<Probe> calls =
+        Stream.of(ParleyGrpc.getServiceDescriptor(), MessengerServerGrpc.getServiceDescriptor())
+            .flatMap(service -> service.getMethods().stream())
+            .flatMap(method -> names.stream().flatMap(name -> calls(method, name)));
+    Stream<Probe> requests =
+        GateTest.routes().stream()
+            .flatMap(route -> names.stream().flatMap(name -> requests(route, name)));
+    return Stream.concat(calls, requests).distinct().toList();
+  }
+
+  private String other(String name) {
+    return names.get(name.equals(names.get(0)) ? 1 : 0);
+  }
+
+  /**
+   * Puts the index into no field, into each one alone, and into all. A wrong field may end a call
+   * before another one is looked at. So the switches vary, too, and the optional users.
+   */
+  private Stream<Probe> calls(MethodDescriptor<?, ?> method, String name) {
+    Message empty = (Message) ParleyClient.request(method, "");
+    if (method.equals(MessengerServerGrpc.getChatMethod())) {
+      String opening = "username: '%s' msg: 'Set Stream'".formatted(name);
+      return Stream.of(
+          new Probe.Call(method, List.of((Message) ParleyClient.request(method, opening)), true));
+    }
+    List<Predicate<FieldDescriptor>> choices = new ArrayList<>();
+    choices.add(field -> true);
+    choices.add(field -> !isIndex(field));
+    choices.add(field -> !isIndex(field) && !field.getName().equals("with_messages"));
+    choices.add(field -> !isIndex(field) && field.getType() != FieldDescriptor.Type.BOOL);
+    indexFields(empty.getDescriptorForType())
+        .forEach(one -> choices.add(field -> field.equals(one) || isNeeded(field, one)));
+    return choices.stream()
+        .map(isSet -> new Probe.Call(method, messages(empty, name, isSet), false));
+  }
+
+  private static boolean isIndex(FieldDescriptor field) {
+    return field.getType() == FieldDescriptor.Type.INT64 && !field.getName().equals("sequence");
+  }
+
+  /** A message names either its talk or its people. */
+  private static boolean isNeeded(FieldDescriptor field, FieldDescriptor index) {
+    return !isIndex(field)
+        && field.getType() != FieldDescriptor.Type.BOOL
+        && !(field.getName().equals("people") && index.getName().equals("talk"));
+  }
+
+  private static boolean hasFields(FieldDescriptor field) {
+    return field.getType() == FieldDescriptor.Type.MESSAGE
+        && !field.getMessageType().equals(Timestamp.getDescriptor());
+  }
+
+  private static Stream<FieldDescriptor> indexFields(Descriptor message) {
+    return message.getFields().stream()
+        .flatMap(field -> hasFields(field) ? indexFields(field.getMessageType()) : Stream.of(field))
+        .filter(Probes::isIndex);
+  }
+
+  /**
+   * A client's stream has one message for each of its fields, of which the opening is the first.
+   */
+  private List<Message> messages(Message empty, String name, Predicate<FieldDescriptor> isSet) {
+    if (empty.getDescriptorForType().getRealOneofs().isEmpty()) {
+      return List.of(fill(empty.toBuilder(), name, isSet));
+    }
+    return empty.getDescriptorForType().getFields().stream()
+        .map(
+            one ->
+                fill(
+                    empty.toBuilder(),
+                    name,
+                    field ->
+                        field.getRealContainingOneof() == null
+                            ? isSet.test(field)
+                            : field.equals(one)))
+        .toList();
+  }
+
+  /** The first text of a message gets the user's name, and further ones that of another user. */
+  private Message fill(Message.Builder message, String name, Predicate<FieldDescriptor> isSet) {
+    for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+      Optional<?> value = isSet.test(field) ? value(message, field, name, isSet) : Optional.empty();
+      value.ifPresent(it -> message.setField(field, field.isRepeated() ? List.of(it) : it));
+    }
+    FieldDescriptor id = message.getDescriptorForType().findFieldByName("request_id");
+    if (id != null) {
+      // Otherwise each further request would be a repetition of the first one.
+      message.setField(id, Integer.toString(message.build().toByteString().hashCode()));
+    }
+    return message.build();
+  }
+
+  private Optional<?> value(
+      Message.Builder message,
+      FieldDescriptor field,
+      String name,
+      Predicate<FieldDescriptor> isSet) {
+    return switch (field.getJavaType()) {
+      case STRING -> text(field, name);
+      case LONG -> Optional.of(isIndex(field) ? index : 1L);
+      case BOOLEAN -> Optional.of(true);
+      case BYTE_STRING -> Optional.of(photo());
+      case ENUM ->
+          Optional.of(field.getEnumType().getValues().get(1)).filter(it -> !field.isRepeated());
+      case MESSAGE ->
+          Optional.of(field)
+              .filter(Probes::hasFields)
+              .map(it -> fill(message.newBuilderForField(field), name, isSet))
+              .filter(it -> !field.isRepeated() || isWhole(it));
+      default -> Optional.empty();
+    };
+  }
+
+  private static ByteString photo() {
+    try {
+      return ByteString.copyFrom(Photos.jpeg(9, 9));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** An entry of a list must have its index. */
+  private static boolean isWhole(Message entry) {
+    return entry.getAllFields().keySet().stream().anyMatch(Probes::isIndex);
+  }
+
+  private Optional<String> text(FieldDescriptor field, String name) {
+    if (field.getFullName().equals("parley.v1.SignInRequest.password")) {
+      // After wrong ones, the answer would name a time to wait.
+      return Optional.of(FakeStore.PASSWORD);
+    } else if (EMPTY.matcher(field.getName()).matches()) {
+      return Optional.empty();
+    } else if (WORDS.contains(field.getName())) {
+      return Optional.of(word);
+    } else if (field.getContainingType().equals(DeletePictureRequest.getDescriptor())) {
+      return Optional.of(picture);
+    }
+    return Optional.of(field.getIndex() == 0 ? name : other(name));
+  }
+
+  /** Routes for apps ignore unknown fields. So each gets all that name a post, a user or a word. */
+  private Stream<Probe> requests(String route, String name) {
+    String path =
+        route
+            .split(" ", 2)[1]
+            .replaceAll("(?<=/media/|/v1/pictures/)\\{name}", picture)
+            .replaceAll("(?<=/accounts/)\\{id}", "1")
+            .replaceAll("\\{(id|index|talk)}", Long.toString(index))
+            .replaceAll(USER, name)
+            .replaceAll("\\{(followee|muted|blocked)}", other(name))
+            .replace("{reaction}", "LIKE")
+            .replaceAll("\\{(tag|action|code|tokenId)}", word);
+    assertThat(path).as("a part of a path that this class cannot fill").doesNotContain("{");
+    if (path.startsWith("/v1/")) {
+      return Stream.of(new Probe.Http(route, path, ""));
+    } else if (route.startsWith("GET ")) {
+      String query = "?id=%d&q=%s&tag=%2$s&acct=%s".formatted(index, word, names.get(0));
+      return Stream.of(new Probe.Http(route, path + query, ""));
+    }
+    String json =
+        """
+        {"status": "%s", "in_reply_to_id": "%d", "account_id": "1", "status_ids": ["%2$d"],
+         "home": {"last_read_id": "%2$d"}}
+        """;
+    return Stream.of(new Probe.Http(route, path, json.formatted(word, index)));
+  }
+}
