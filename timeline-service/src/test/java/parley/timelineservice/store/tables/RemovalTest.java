@@ -366,10 +366,12 @@ class RemovalTest {
     replica.commitProven(message("bob", 6, "ann", "answer", More.NONE));
     // This copy is not authenticated, and has no effect.
     replica.commit(secret);
-    replica.storage.removePictures(List.of(cat.name()));
     replica.store();
+    soon().untilAsserted(() -> assertThat(log()).containsOnlyOnce("secret warning"));
+    String unused = picture(2, "").name();
+    replica.storage.removePictures(List.of(cat.name(), unused));
+    soon().untilAsserted(() -> assertThat(gone).containsExactly(unused));
     assertThat(use(cat).isShown()).isTrue();
-    assertThat(log()).containsOnlyOnce("secret warning");
 
     replica.commitProven(
         withUser
@@ -378,7 +380,7 @@ class RemovalTest {
     assertThat(run()).doesNotContain("secret warning").contains("answer");
     assertThat(replica.reads.commands(new TreeSet<>(Set.of(6L)))).isEmpty();
     replica.awaitNoFileHas("secret");
-    soon().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
+    soon().untilAsserted(() -> assertThat(gone).containsOnly(unused, cat.name()));
     assertThat(isAnywhereOnDisk("answer")).isTrue();
     restart();
     assertThat(replica.reads.graph().talks().of(1)).containsExactly(6L);

@@ -27,7 +27,7 @@ import parley.timelineservice.store.TestReplica;
  * Measures what edits and messages cost beside posts, in an empty folder that is its argument. All
  * times are processor times of threads, so other programs hardly change them.
  */
-final class TextCosts {
+public final class TextCosts {
 
   private static final int USERS = 100;
   private static final int TEXTS = 20_000;
@@ -144,7 +144,7 @@ final class TextCosts {
   }
 
   /** Runs the reads in turns, and prints the median of each. */
-  private static void print(Map<String, Runnable> reads) {
+  public static void print(Map<String, Runnable> reads) {
     Map<String, List<Long>> nanos = new LinkedHashMap<>();
     for (int round = 0; round < ROUNDS; round++) {
       reads.forEach(
