@@ -881,6 +881,11 @@ public sealed interface Command {
       return new EditPost(author, index, text, more, removed, newTimeMs);
     }
 
+    /** Returns how many bytes the text and its additions take in the log. */
+    public int textBytes() {
+      return ByteString.copyFromUtf8(text).size() + more.size();
+    }
+
     /** Returns the edit as it is once the log has lost its text. */
     public EditPost withoutText() {
       return new EditPost(author, index, "", ByteString.EMPTY, true, timeMs);

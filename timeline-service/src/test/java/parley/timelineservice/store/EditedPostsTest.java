@@ -133,7 +133,8 @@ class EditedPostsTest {
         List<List<Long>> listed = replica.reads.lists(new Lists(keys, behind, upTo, 3, oldest));
         List<Long> page = present(listed);
         List<Long> whole = present(model.lists(new Lists(keys, behind, upTo, 1_000, oldest)));
-        assertThat(page).isEqualTo(listed.get(0).size() < 3 ? whole : whole.subList(0, page.size()));
+        assertThat(page)
+            .isEqualTo(listed.get(0).size() < 3 ? whole : whole.subList(0, page.size()));
       }
     }
   }

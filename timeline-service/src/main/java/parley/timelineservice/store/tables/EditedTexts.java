@@ -1,6 +1,5 @@
 package parley.timelineservice.store.tables;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -46,7 +45,7 @@ public final class EditedTexts {
 
   /** Returns the most bytes that the text of an edit adds to an entry. */
   public static int growth(Command.EditPost edit) {
-    return edit.text().getBytes(StandardCharsets.UTF_8).length + edit.more().size() + FRAME_BYTES;
+    return edit.textBytes() + FRAME_BYTES;
   }
 
   /**
