@@ -17,6 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.call.AccessControl;
@@ -57,6 +59,7 @@ import parley.frontend.v1.ClusterMethods;
 import parley.frontend.v1.HomeTimelineMessages;
 import parley.frontend.v1.ParleyService;
 import parley.frontend.v1.pictures.PictureUploads;
+import parley.frontend.v1.push.PushSender;
 import parley.frontend.web.Web;
 import parley.frontend.web.WebSettings;
 
@@ -85,6 +88,7 @@ public final class Frontend implements AutoCloseable {
   private final AppliedTimeline timeline;
   private final CommandProducer producer;
   private final PrimaryLink primaryLink;
+  private final PushSender pushSender;
   private final PublicServer server;
   private final ClusterTime clusterTime;
   private final Listener listener;
@@ -213,7 +217,10 @@ public final class Frontend implements AutoCloseable {
             openCalls,
             fairRateLimit,
             settings.historyPosts());
-    ClusterWatch cluster = new ClusterWatch(loop, replicas, timeline::posts, ownHost, tls::warning);
+    PushSettings pushSettings = new PushSettings(settings.push(), settings.pushLocal());
+    pushSender = new PushSender(loop, services, replicas, pushSettings);
+    ClusterWatch cluster =
+        new ClusterWatch(loop, replicas, timeline::posts, ownHost, nowMs -> warning(tls, nowMs));
     Map<Integer, String> addresses = new TreeMap<>();
     Map<Integer, String> pages = new TreeMap<>();
     stores.forEach(
@@ -232,7 +239,8 @@ public final class Frontend implements AutoCloseable {
                 transcoder,
                 new PictureSender(loop, replicas),
                 (long) settings.picturesDayMb() << 20),
-            new PushSettings(settings.push(), settings.pushLocal()));
+            pushSettings,
+            pushSender);
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());
@@ -305,6 +313,13 @@ public final class Frontend implements AutoCloseable {
     loop.every(TOKENS_MS, access::endExpired);
     listener.onWaiting("a primary");
     loop.start();
+  }
+
+  /** Returns what an operator should mend, although the host serves; empty if there is nothing. */
+  private String warning(Tls tls, long nowMs) {
+    return Stream.of(tls.warning(nowMs), pushSender.problem())
+        .filter(line -> !line.isEmpty())
+        .collect(Collectors.joining("; "));
   }
 
   /** Returns what this host lacks to keep a closed community secret. */
@@ -383,6 +398,7 @@ public final class Frontend implements AutoCloseable {
     }
     server.close();
     loop.close();
+    pushSender.close();
     transcoder.close();
     pictures.close();
     channels.close();

@@ -151,6 +151,12 @@ public final class ReaderQuestions {
         callback);
   }
 
+  /** Reads the names of all users who have a push subscription, as {@link #users} does. */
+  public void usersWithPush(
+      long asOfIndex, long from, int limit, ReplicaCallback<UserPage> callback) {
+    users(UsersRequest.newBuilder().setWithPush(true), asOfIndex, from, limit, callback);
+  }
+
   /** Reads the users whom a user has muted, in pages like those of {@link #usersWith}. */
   public void muted(
       String user, long asOfIndex, long from, int limit, ReplicaCallback<UserPage> callback) {

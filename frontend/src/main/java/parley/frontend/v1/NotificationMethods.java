@@ -2,9 +2,12 @@ package parley.frontend.v1;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.pages.PageSize;
@@ -16,6 +19,7 @@ import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.push.NotificationPages;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.talks.TalkNews;
@@ -28,8 +32,10 @@ import parley.proto.v1.Notification;
 import parley.proto.v1.Notification.Kind;
 import parley.proto.v1.Post;
 
-/** Answers ListNotifications. Owned by the loop. */
+/** Answers ListNotifications, and reads the same for phones. Owned by the loop. */
 final class NotificationMethods {
+  private static final int FOR_PHONES_AT_ONCE = 99;
+
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final Pages pages;
@@ -119,6 +125,33 @@ final class NotificationMethods {
               .with(news.commands())
               .read(stretch);
         });
+  }
+
+  /** See {@link NotificationPages#read}. */
+  void readForPhones(
+      PendingCall call,
+      String user,
+      PrivateAccount account,
+      Stretch stretch,
+      ObjLongConsumer<List<Notification>> then) {
+    Stretch uncleared = stretch.after(account.clearedIndex());
+    Consumer<TalkNews.Page> read =
+        news -> {
+          PostingPage.Selection all =
+              new PostingPage.Selection(
+                  List.of(PostingKind.NOTICES.key(account.id())),
+                  call.reader().withoutMutedBy(user),
+                  posting -> true,
+                  news.size(),
+                  PageSize.BYTES_MAX);
+          Function<Posting, Notification> plain = one -> encode(one, user, post -> post, news);
+          PostingPage.Receiver found =
+              (postings, next) -> then.accept(postings.stream().map(plain).toList(), next);
+          new PostingPage(services, call::isPending, all, found)
+              .with(news.commands())
+              .read(uncleared);
+        };
+    talkNews.read(call, new NamedUser("user", user), account, uncleared, FOR_PHONES_AT_ONCE, read);
   }
 
   private void reply(

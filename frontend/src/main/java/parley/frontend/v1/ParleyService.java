@@ -27,6 +27,7 @@ import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.push.PushKeys;
 import parley.frontend.v1.push.PushMethods;
+import parley.frontend.v1.push.PushSender;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.PostSender;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -49,6 +50,7 @@ public final class ParleyService {
   private final ClusterMethods cluster;
   private final PictureUploads uploads;
   private final PushSettings pushSettings;
+  private final PushSender pushSender;
   private final ReadBarrier readings;
   private final PushKeys pushKeys;
   private final UserNames userNames;
@@ -60,12 +62,14 @@ public final class ParleyService {
       FrontendServices services,
       ClusterMethods cluster,
       PictureUploads uploads,
-      PushSettings pushSettings) {
+      PushSettings pushSettings,
+      PushSender pushSender) {
     this.loop = loop;
     this.services = services;
     this.cluster = cluster;
     this.uploads = uploads;
     this.pushSettings = pushSettings;
+    this.pushSender = pushSender;
     this.readings = new ReadBarrier(services);
     this.pushKeys = new PushKeys(services, readings, pushSettings);
     this.userNames = new UserNames(services, readings);
@@ -116,7 +120,7 @@ public final class ParleyService {
     ServiceBuilder service = new ServiceBuilder(ParleyGrpc.getServiceDescriptor(), loop, services);
     addCommunity(service, community, pages, profiles, relations, talks);
     addTalks(service, talks, pages, uploadedPictures, postSender);
-    addPush(service);
+    addPush(service, notificationMethods);
     return service
         .anybody()
         .unary(ParleyGrpc.getCreateUserMethod(), refusing(signUp::create))
@@ -181,7 +185,8 @@ public final class ParleyService {
         .build();
   }
 
-  private void addPush(ServiceBuilder service) {
+  private void addPush(ServiceBuilder service, NotificationMethods notifications) {
+    pushSender.start(notifications::readForPhones);
     PushMethods push = new PushMethods(services, readings, pushKeys, pushSettings);
     service
         .unary(ParleyGrpc.getSetPushMethod(), refusing(push::set))

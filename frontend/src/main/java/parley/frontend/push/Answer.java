@@ -1,0 +1,73 @@
+package parley.frontend.push;
+
+import java.time.DateTimeException;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What has become of one attempt to send a message.
+ *
+ * @param waitMs how long the push service wants to be left alone; from a second to an hour
+ * @param why a few words for the log. They never have the endpoint's path, which is a secret
+ */
+public record Answer(Kind kind, OptionalLong waitMs, String why) {
+  private static final long WAIT_MS_MIN = TimeUnit.SECONDS.toMillis(1);
+  private static final long WAIT_MS_MAX = TimeUnit.HOURS.toMillis(1);
+
+  /** The kinds of answers, by what the sender should do next. */
+  public enum Kind {
+    /** The push service has taken the message. */
+    ACCEPTED,
+    /** The subscription no longer exists. */
+    GONE,
+    /** The push service may take the message later. */
+    LATER,
+    /** The push service will never take this message. Redirects count as this. */
+    REFUSED,
+    /** Parley has sent nothing, and will never send this message: the address is not public. */
+    UNSENT,
+    /** No answer has come. The message may have arrived all the same. */
+    SILENCE
+  }
+
+  /** Creates an answer without a wait. */
+  public Answer(Kind kind, String why) {
+    this(kind, OptionalLong.empty(), why);
+  }
+
+  /**
+   * @param retryAfter the header of this name; empty if there is none
+   * @param nowMs the cluster's time
+   */
+  static Answer of(int status, String retryAfter, long nowMs) {
+    String why = "status " + status;
+    if (status == 429 || status == 503) {
+      return new Answer(Kind.LATER, waitMs(retryAfter, nowMs), why);
+    } else if (status == 404 || status == 410) {
+      return new Answer(Kind.GONE, why);
+    } else if (status / 100 == 5) {
+      return new Answer(Kind.LATER, why);
+    }
+    return new Answer(status / 100 == 2 ? Kind.ACCEPTED : Kind.REFUSED, why);
+  }
+
+  private static OptionalLong waitMs(String retryAfter, long nowMs) {
+    try {
+      long wanted =
+          retryAfter.matches("\\d{1,18}")
+              ? TimeUnit.SECONDS.toMillis(Long.parseLong(retryAfter))
+              : dateMs(retryAfter) - nowMs;
+      return OptionalLong.of(Math.max(WAIT_MS_MIN, Math.min(wanted, WAIT_MS_MAX)));
+    } catch (DateTimeException neitherSecondsNorDate) {
+      return OptionalLong.empty();
+    }
+  }
+
+  private static long dateMs(String date) {
+    return ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)
+        .toInstant()
+        .toEpochMilli();
+  }
+}

@@ -1,0 +1,120 @@
+package parley.frontend.v1.push;
+
+import com.google.protobuf.ByteString;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.Principal;
+import parley.frontend.push.Answer;
+import parley.frontend.push.ClusterPushKey;
+import parley.frontend.push.Endpoint;
+import parley.frontend.push.PushClient;
+import parley.frontend.push.PushRequest;
+import parley.frontend.push.PushSettings;
+import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReplicaCallback;
+
+/** Takes messages to push services, and acts on their answers. Owned by the loop. */
+final class Courier {
+  private static final Logger LOG = LoggerFactory.getLogger(Courier.class);
+
+  private final Executor loop;
+  private final FrontendServices services;
+  private final SteadyTime time;
+  private final PushSettings settings;
+  private final PushClient client;
+  private final Reachability reachability;
+  private Optional<ClusterPushKey> key = Optional.empty();
+  private long triedIndex;
+
+  Courier(
+      Executor loop,
+      FrontendServices services,
+      SteadyTime time,
+      PushSettings settings,
+      PushClient client,
+      Reachability reachability) {
+    this.loop = loop;
+    this.services = services;
+    this.time = time;
+    this.settings = settings;
+    this.client = client;
+    this.reachability = reachability;
+  }
+
+  /** Returns the highest index of all news that it has tried to send. */
+  long triedIndex() {
+    return triedIndex;
+  }
+
+  /** Returns from when on the push service of this phone may be tried. */
+  long readyMs(Recipient recipient) {
+    return reachability.readyMs(service(recipient));
+  }
+
+  /** Makes one attempt, and continues when the phone has learned the answer. */
+  void send(Recipient recipient, Ring ring, Runnable then) {
+    reachability.onAttempt(service(recipient), time.nowMs());
+    Runnable go =
+        () ->
+            client.send(
+                request(recipient, ring),
+                answer -> loop.execute(() -> onAnswer(recipient, ring, answer, then)));
+    if (key.isPresent()) {
+      go.run();
+    } else {
+      // The key is older than every subscription.
+      readCommunity(recipient.subscribed().index(), view -> go.run());
+    }
+  }
+
+  /** Reads the mark, and remembers the key if there is one. */
+  void readCommunity(long asOfIndex, Consumer<CommunityView> then) {
+    Consumer<CommunityView> found =
+        view -> {
+          key = key.or(() -> view.pushKey().map(ClusterPushKey::new));
+          then.accept(view);
+        };
+    services
+        .replicas()
+        .as(Reader.HOST)
+        .community(ByteString.EMPTY, asOfIndex, new ReplicaCallback<>(() -> true, found));
+  }
+
+  private PushRequest request(Recipient recipient, Ring ring) {
+    return new PushRequest(
+        key.orElseThrow(),
+        recipient.subscription(),
+        recipient.subscribed().accessToken(),
+        ring.message(),
+        time.nowMs());
+  }
+
+  private void onAnswer(Recipient recipient, Ring ring, Answer answer, Runnable then) {
+    long nowMs = time.nowMs();
+    String service = service(recipient);
+    Phone phone = recipient.phone();
+    triedIndex = Math.max(triedIndex, ring.index());
+    reachability.onAnswer(service, answer, nowMs);
+    boolean wasRefused = phone.isRefused();
+    if (phone.onAnswer(ring, answer, nowMs)) {
+      LOG.info("A subscription of {} at {} ends: {}", recipient.user(), service, answer.why());
+      // Each outcome means that this subscription is over.
+      services.commands(Principal.OPERATOR, (end, outcome, index) -> {}).add(recipient.end());
+    } else if (phone.isRefused() && !wasRefused) {
+      LOG.warn("A phone of {} at {} stays silent: {}", recipient.user(), service, answer.why());
+    }
+    then.run();
+  }
+
+  private String service(Recipient recipient) {
+    return settings
+        .endpoint(recipient.subscription().endpoint())
+        .map(Endpoint::service)
+        .orElse("a former push service");
+  }
+}

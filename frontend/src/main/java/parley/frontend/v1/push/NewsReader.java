@@ -1,0 +1,112 @@
+package parley.frontend.v1.push;
+
+import com.google.common.collect.Maps;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.PendingCall;
+import parley.frontend.push.PushRequest;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.PublicProfile;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Stretch;
+import parley.log.PostingKind;
+import parley.proto.v1.Notification;
+import parley.proto.v1.Post;
+
+/**
+ * Reads the news of one user, as that user would read them. Leaves out those that are older than
+ * two days. Owned by the loop.
+ *
+ * @param call has a token of the user
+ */
+record NewsReader(
+    FrontendServices services,
+    NotificationPages pages,
+    PendingCall call,
+    String user,
+    PrivateAccount account) {
+
+  /** Reads the newest announcements between two indexes, newest first. Mutes do not hide them. */
+  void announcements(long behind, long upTo, Consumer<List<Ring>> then) {
+    PostingPage.Selection newest =
+        new PostingPage.Selection(
+            List.of(PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY)),
+            call.reader(),
+            posting -> true,
+            Phone.URGENT_MAX,
+            PageSize.BYTES_MAX);
+    PostingPage.Receiver found = (postings, next) -> word(PostingPage.posts(postings), then);
+    new PostingPage(services, call::isPending, newest, found).read(behind, upTo, false);
+  }
+
+  private void word(List<Post> announcements, Consumer<List<Ring>> then) {
+    List<Post> fresh = announcements.stream().filter(it -> isFresh(it.getCreateTime())).toList();
+    profiles(
+        fresh.stream().map(Post::getAuthor),
+        known ->
+            then.accept(
+                fresh.stream()
+                    .filter(post -> known.containsKey(post.getAuthor()))
+                    .map(post -> Ring.announcement(post, known.get(post.getAuthor())))
+                    .toList()));
+  }
+
+  /**
+   * Reads the newest page of notifications between two indexes.
+   *
+   * @param then see {@link NotificationPages#read}
+   */
+  void notifications(long behind, long upTo, ObjLongConsumer<List<Ring>> then) {
+    Stretch stretch =
+        new Stretch(
+            ResumeToken.NOTIFICATIONS, services.timeline().cluster(), behind, upTo, false, upTo);
+    pages.read(call, user, account, stretch, (page, next) -> word(page, next, then));
+  }
+
+  private void word(List<Notification> page, long next, ObjLongConsumer<List<Ring>> then) {
+    List<Notification> fresh = page.stream().filter(it -> isFresh(it.getTime())).toList();
+    profiles(
+        fresh.stream().map(this::actor),
+        known ->
+            then.accept(
+                fresh.stream()
+                    .filter(notification -> known.containsKey(actor(notification)))
+                    .map(notification -> Ring.of(notification, known.get(actor(notification))))
+                    .toList(),
+                fresh.size() < page.size() ? 0 : next));
+  }
+
+  private String actor(Notification notification) {
+    return notification.getUser().isEmpty() ? user : notification.getUser();
+  }
+
+  private boolean isFresh(Timestamp time) {
+    return Timestamps.toMillis(time) > services.time().nowMs() - PushRequest.KEPT_MS;
+  }
+
+  /** Reads users by name. A user may have been deleted or blocked since the news were read. */
+  private void profiles(Stream<String> users, Consumer<Map<String, PublicProfile>> then) {
+    List<String> names = users.distinct().toList();
+    if (names.isEmpty()) {
+      then.accept(Map.of());
+      return;
+    }
+    services
+        .replicas()
+        .as(call.reader())
+        .profiles(
+            names,
+            List.of(),
+            user,
+            services.timeline().appliedIndex(),
+            call.callback(found -> then.accept(Maps.uniqueIndex(found, PublicProfile::name))));
+  }
+}

@@ -1,0 +1,24 @@
+package parley.frontend.v1.push;
+
+import java.util.List;
+import java.util.function.ObjLongConsumer;
+import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.pages.Stretch;
+import parley.proto.v1.Notification;
+
+/** Reads notifications as ListNotifications does with messages, but without counts. */
+public interface NotificationPages {
+  /**
+   * Reads one page. Ends the call instead, unless it has a token of this user.
+   *
+   * @param then takes the notifications, newest first, and the index before which the next page
+   *     begins; 0 if there is none
+   */
+  void read(
+      PendingCall call,
+      String user,
+      PrivateAccount account,
+      Stretch stretch,
+      ObjLongConsumer<List<Notification>> then);
+}

@@ -1,0 +1,102 @@
+package parley.frontend.v1.push;
+
+import java.util.Optional;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.delivery.NoticeListener;
+import parley.frontend.loop.FrontendLoop;
+import parley.frontend.push.PushClient;
+import parley.frontend.push.PushSettings;
+import parley.frontend.replicas.Replicas;
+import parley.log.EntryCodec;
+
+/**
+ * Lets phones ring while this host is the primary. It has one {@link Shift} for each epoch in which
+ * its host serves. A shift goes on until another one can begin. If two hosts both believe that they
+ * lead, phones ring twice. Owned by the loop.
+ */
+public final class PushSender implements NoticeListener, AutoCloseable {
+  private static final int TICK_MS = 200;
+
+  private final FrontendLoop loop;
+  private final FrontendServices services;
+  private final Replicas replicas;
+  private final PushSettings settings;
+  private final PushClient client;
+  private Optional<Shift> shift = Optional.empty();
+
+  /** The newest epoch in which a primary has served. */
+  private long epoch;
+
+  /** Creates a sender that does nothing yet. */
+  public PushSender(
+      FrontendLoop loop, FrontendServices services, Replicas replicas, PushSettings settings) {
+    this.loop = loop;
+    this.services = services;
+    this.replicas = replicas;
+    this.settings = settings;
+    this.client = new PushClient(settings);
+  }
+
+  /** Begins to listen, unless push is off. Call it before the loop starts, or on the loop. */
+  public void start(NotificationPages pages) {
+    if (settings.isOn()) {
+      services.timeline().onNotices(this);
+      loop.every(TICK_MS, () -> tick(pages));
+    }
+  }
+
+  private void tick(NotificationPages pages) {
+    if (services.timeline().isStarted() && services.knows(EntryCodec.TALK_FORMAT)) {
+      replicas
+          .primary()
+          .filter(primary -> primary.serving() && primary.epoch() > epoch)
+          .ifPresent(primary -> onNewPrimary(primary, pages));
+      shift.ifPresent(Shift::tick);
+    }
+  }
+
+  private void onNewPrimary(Replicas.Primary primary, NotificationPages pages) {
+    epoch = primary.epoch();
+    shift.ifPresent(Shift::end);
+    shift = Optional.empty();
+    if (primary.host() == replicas.ownHost()) {
+      shift = Optional.of(new Shift(loop, services, pages, settings, client));
+      shift.get().begin();
+    }
+  }
+
+  /** Returns why phones stay silent, in one line for operators; empty if nothing is wrong. */
+  public String problem() {
+    return shift.map(Shift::problem).orElse("");
+  }
+
+  @Override
+  public void onNoticed(String user) {
+    shift.ifPresent(present -> present.onNews(user));
+  }
+
+  @Override
+  public void onTalkChanged(String user) {
+    onNoticed(user);
+  }
+
+  @Override
+  public void onAnnounced(long index) {
+    shift.ifPresent(present -> present.onAnnounced(index));
+  }
+
+  @Override
+  public void onPushChanged(String user) {
+    shift.ifPresent(present -> present.onPushChanged(user));
+  }
+
+  /** Needs to do nothing, because each round reads its news again. */
+  @Override
+  public void onRemoved(String author, long post) {}
+
+  /** Ends all connections to push services. Call it after the loop has ended. */
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,172 @@
+package parley.frontend.v1.push;
+
+import com.google.common.net.UrlEscapers;
+import java.util.Optional;
+import parley.frontend.push.PushMessage;
+import parley.frontend.push.Subscription;
+import parley.frontend.replicas.PublicProfile;
+import parley.log.Picture;
+import parley.proto.v1.Notification;
+import parley.proto.v1.Post;
+import parley.proto.v1.TalkMessage;
+
+/**
+ * One reason for a phone to ring, with the words that people read.
+ *
+ * @param alert the name by which a subscription asks for it; empty if it always rings
+ * @param from the user whom a policy judges; empty if only the policy "none" silences it
+ */
+record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
+  private static final int BODY_CHARS_MAX = 140;
+  private static final String MENTION = "mention";
+  private static final String FAVOURITE = "favourite";
+  private static final String REBLOG = "reblog";
+  private static final String FOLLOW = "follow";
+
+  long index() {
+    return message.id();
+  }
+
+  boolean isWantedBy(Subscription subscription) {
+    if (alert.isEmpty()) {
+      return true;
+    }
+    return subscription.alerts().contains(alert)
+        && switch (subscription.policy()) {
+          case "none" -> false;
+          case "followed" -> from.map(PublicProfile::followedByViewer).orElse(true);
+          case "follower" -> from.map(PublicProfile::followsViewer).orElse(true);
+          default -> true;
+        };
+  }
+
+  /**
+   * Words a notification.
+   *
+   * @param actor the user who has acted, as the notified user sees them. For a moderated post, the
+   *     notified user
+   */
+  static Ring of(Notification notification, PublicProfile actor) {
+    Words words = new Words(notification.getIndex(), actor);
+    Post post = notification.getPost();
+    return switch (notification.getKind()) {
+      case REPLY -> words.mention("replied to you", post);
+      case MENTION -> words.mention("mentioned you", post);
+      case MESSAGE -> words.message(notification.getMessage());
+      case LIKED -> words.reaction(FAVOURITE, "liked your post", post);
+      case BOOSTED -> words.reaction(REBLOG, "boosted your post", post);
+      case FOLLOWED -> words.follow();
+      case WAITS -> words.official("admin.sign_up", actor.name() + " wants to join");
+      case REPORTED ->
+          words.official("admin.report", actor.name() + " reported " + notification.getAbout());
+      case MODERATED -> words.official(MENTION, "An administrator deleted a post of yours");
+      case KIND_UNSPECIFIED, UNRECOGNIZED ->
+          throw new IllegalArgumentException("notification %d has no kind".formatted(words.index));
+    };
+  }
+
+  static Ring announcement(Post post, PublicProfile author) {
+    String title = "Announcement from " + author.name();
+    return always(
+        new PushMessage(
+            post.getIndex(), MENTION, title, body(post), icon(author), url(post), "", true));
+  }
+
+  /** Shows that the subscription at this index works. */
+  static Ring greeting(long index, String user) {
+    return own(index, user, "Notifications are on", "This device will ring from now on.", "");
+  }
+
+  /** Warns that the token of the subscription at this index ends within a day. */
+  static Ring farewell(long index, String user) {
+    String body = "Sign in again, or this phone will stay silent from tomorrow on.";
+    return own(index, user, "Your sign-in ends soon", body, "sign-in1");
+  }
+
+  private static Ring own(long index, String user, String title, String body, String topic) {
+    return always(
+        new PushMessage(index, MENTION, title, body, letter(user), "/settings", topic, true));
+  }
+
+  private static Ring always(PushMessage message) {
+    return new Ring(message, "", Optional.empty());
+  }
+
+  /** Words what one user has done at one index. */
+  private record Words(long index, PublicProfile actor) {
+    Ring mention(String deed, Post post) {
+      return ring(MENTION, deed, body(post), url(post), "");
+    }
+
+    Ring message(TalkMessage message) {
+      String body = body(message.getWarning(), message.getText(), message.getPicturesCount());
+      return ring(MENTION, "sent you a message", body, "/messages/" + message.getTalk(), "");
+    }
+
+    Ring reaction(String type, String deed, Post post) {
+      return ring(type, deed, body(post), url(post), topic(post));
+    }
+
+    Ring follow() {
+      return ring(FOLLOW, "followed you", cut(actor.own().about()), url(actor.name()), "");
+    }
+
+    private Ring ring(String type, String deed, String body, String url, String topic) {
+      String title = actor.name() + " " + deed;
+      return new Ring(
+          new PushMessage(index, type, title, body, icon(actor), url, topic, type.equals(MENTION)),
+          type,
+          Optional.of(actor));
+    }
+
+    /** A matter of administration does not depend on who follows whom. */
+    Ring official(String alert, String title) {
+      return new Ring(
+          new PushMessage(index, MENTION, title, "", icon(actor), "/notifications", "", false),
+          alert,
+          Optional.empty());
+    }
+  }
+
+  /** RFC 8030 writes topics in base64url. With a multiple of four characters, they decode. */
+  private static String topic(Post post) {
+    return "post-%019d".formatted(post.getIndex());
+  }
+
+  private static String body(Post post) {
+    return body(post.getWarning(), post.getText(), post.getPicturesCount());
+  }
+
+  /** A warning stands in place of the text, because everybody sees a phone's locked screen. */
+  private static String body(String warning, String text, int pictures) {
+    if (!warning.isEmpty()) {
+      return cut(warning);
+    } else if (text.isBlank() && pictures > 0) {
+      return pictures == 1 ? "A picture" : pictures + " pictures";
+    }
+    return cut(text);
+  }
+
+  private static String cut(String text) {
+    return text.codePointCount(0, text.length()) <= BODY_CHARS_MAX
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, BODY_CHARS_MAX - 1)) + "…";
+  }
+
+  private static String icon(PublicProfile user) {
+    Picture picture = user.own().picture();
+    return picture.isNone() ? letter(user.name()) : "/media/" + picture.name() + "/small";
+  }
+
+  private static String letter(String user) {
+    return "/avatars/" + UrlEscapers.urlPathSegmentEscaper().escape(user);
+  }
+
+  private static String url(Post post) {
+    return url(post.getAuthor()) + "/" + post.getIndex();
+  }
+
+  private static String url(String user) {
+    return "/@" + UrlEscapers.urlPathSegmentEscaper().escape(user);
+  }
+}

@@ -1,0 +1,221 @@
+package parley.frontend.v1.push;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.PendingCall;
+import parley.frontend.call.Principal;
+import parley.frontend.push.Subscription;
+import parley.frontend.replicas.PushAccount;
+import parley.frontend.replicas.ReplicaCallback;
+
+/**
+ * Reads the news of one user, and sends each phone as much as it takes now. It sends one message at
+ * a time, so a user's endpoints can hold up only one thread. Use it once, on the loop.
+ */
+final class Round implements PendingCall {
+  private static final Logger LOG = LoggerFactory.getLogger(Round.class);
+
+  /**
+   * The parts that all rounds of a shift share.
+   *
+   * @param markIndex the mark at the beginning of the shift
+   * @param isOn whether the shift goes on
+   */
+  record Tools(
+      FrontendServices services,
+      NotificationPages pages,
+      Courier courier,
+      SteadyTime time,
+      long markIndex,
+      BooleanSupplier isOn) {}
+
+  /**
+   * What a round has left to do.
+   *
+   * @param againMs when the user needs another round, even without further news
+   * @param isStalled whether news may wait because a push service does not answer
+   */
+  record Rest(long againMs, boolean isStalled) {}
+
+  private final Tools tools;
+  private final String user;
+  private final Map<ByteString, Phone> phones;
+  private final Consumer<Rest> then;
+  private final long upTo;
+
+  /** The phones that this round has still to serve. */
+  private final Deque<Recipient> ready = new ArrayDeque<>();
+
+  private Principal caller = Principal.ANYBODY;
+  private long againMs = Phone.NEVER;
+  private boolean isStalled;
+  private boolean isDone;
+
+  /**
+   * @param phones those of the user, by the digests of their tokens. The round keeps them current
+   */
+  Round(Tools tools, String user, Map<ByteString, Phone> phones, Consumer<Rest> then) {
+    this.tools = tools;
+    this.user = user;
+    this.phones = phones;
+    this.then = then;
+    this.upTo = tools.services().timeline().appliedIndex();
+  }
+
+  /**
+   * @param announcedIndex no announcement is newer than this
+   */
+  void begin(long announcedIndex) {
+    Runnable onDeleted =
+        () -> {
+          phones.clear();
+          end();
+        };
+    Consumer<PushAccount> found = account -> onAccount(account, announcedIndex);
+    tools
+        .services()
+        .replicas()
+        .pushAccount(user, upTo, new ReplicaCallback<>(this::isPending, found, onDeleted));
+  }
+
+  private void onAccount(PushAccount account, long announcedIndex) {
+    Set<ByteString> living = new HashSet<>();
+    for (PushAccount.Subscribed subscribed : account.subscriptions()) {
+      Optional<Subscription> subscription = Subscription.decode(subscribed.subscription());
+      if (subscription.isPresent() && subscribed.token().expiresMs() > nowMs()) {
+        living.add(subscribed.token().digest());
+        admit(subscribed, subscription.get());
+      }
+    }
+    phones.keySet().retainAll(living);
+    if (ready.isEmpty()) {
+      end();
+      return;
+    }
+    caller = ready.getFirst().principal(account.account().standing());
+    NewsReader reader =
+        new NewsReader(tools.services(), tools.pages(), this, user, account.account());
+    long behind = ready.stream().mapToLong(one -> one.phone().behind()).min().orElseThrow();
+    Consumer<List<Ring>> onAnnouncements =
+        announcements -> {
+          offer(announcements);
+          read(reader, behind, upTo);
+        };
+    if (announcedIndex > behind) {
+      reader.announcements(behind, upTo, onAnnouncements);
+    } else {
+      onAnnouncements.accept(List.of());
+    }
+  }
+
+  private void admit(PushAccount.Subscribed subscribed, Subscription subscription) {
+    long expiresMs = subscribed.token().expiresMs();
+    Phone phone =
+        phones.computeIfAbsent(
+            subscribed.token().digest(),
+            first -> new Phone(tools.markIndex(), expiresMs, ThreadLocalRandom.current()));
+    phone.learn(subscribed);
+    Recipient recipient = new Recipient(user, subscribed, subscription, phone);
+    if (!isReady(recipient)) {
+      return;
+    }
+    phone.begin(user, subscription, nowMs());
+    // A phone that may hang again must not delay the others.
+    if (phone.isUnheard()) {
+      ready.addLast(recipient);
+    } else {
+      ready.addFirst(recipient);
+    }
+  }
+
+  /** Returns whether the phone may get a message now. If not, notes when to look again. */
+  private boolean isReady(Recipient recipient) {
+    long serviceMs = tools.courier().readyMs(recipient);
+    long readyMs = Math.max(serviceMs, recipient.phone().readyMs());
+    if (readyMs <= nowMs()) {
+      return true;
+    }
+    againMs = Math.min(againMs, readyMs);
+    isStalled |= serviceMs > nowMs() || recipient.phone().isUnheard();
+    return false;
+  }
+
+  /** Reads on through a flood of likes, because a mention may be behind it. */
+  private void read(NewsReader reader, long behind, long newest) {
+    reader.notifications(
+        behind,
+        newest,
+        (rings, next) -> {
+          offer(rings);
+          if (next != 0 && ready.stream().anyMatch(one -> one.phone().takesOlder(next))) {
+            read(reader, behind, next - 1);
+          } else {
+            sendNext();
+          }
+        });
+  }
+
+  private void offer(List<Ring> rings) {
+    for (Recipient recipient : ready) {
+      rings.forEach(ring -> recipient.phone().offer(ring, recipient.subscription()));
+    }
+  }
+
+  private void sendNext() {
+    while (isPending() && !ready.isEmpty()) {
+      Recipient recipient = ready.getFirst();
+      Optional<Ring> next = recipient.phone().next();
+      if (next.isPresent() && isReady(recipient)) {
+        tools.courier().send(recipient, next.get(), this::sendNext);
+        return;
+      } else if (next.isEmpty()) {
+        againMs = Math.min(againMs, recipient.phone().farewellMs());
+      }
+      ready.removeFirst().phone().end(upTo);
+    }
+    end();
+  }
+
+  private void end() {
+    if (isPending()) {
+      isDone = true;
+      then.accept(new Rest(againMs, isStalled));
+    }
+  }
+
+  private long nowMs() {
+    return tools.time().nowMs();
+  }
+
+  @Override
+  public boolean isPending() {
+    return !isDone && tools.isOn().getAsBoolean();
+  }
+
+  @Override
+  public Principal caller() {
+    return caller;
+  }
+
+  /** A replica has refused the user, who was suspended or deleted during the round. */
+  @Override
+  public void fail(Status status, Metadata details) {
+    LOG.debug("the news of {} cannot be read: {}", user, status);
+    ready.forEach(recipient -> recipient.phone().forget());
+    end();
+  }
+}

@@ -1,0 +1,253 @@
+package parley.frontend.v1.push;
+
+import com.google.protobuf.ByteString;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.Principal;
+import parley.frontend.loop.FrontendLoop;
+import parley.frontend.push.PushClient;
+import parley.frontend.push.PushSettings;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.UserPage;
+import parley.log.Command;
+
+/**
+ * The work of one sender during one epoch. It gives rounds to the users who have news, and moves
+ * the mark in the log, from which the next shift goes on. Owned by the loop.
+ *
+ * <p>The mark passes news once their round has ended. It does not wait for a phone that has just
+ * rung five times, or whose push service wants it later. Such a phone would make all others ring
+ * twice after a crash. It does wait while no push service answers, because another host may reach
+ * them. Example ({@code PushSenderTest}):
+ *
+ * <ol>
+ *   <li>The mark is 90. Bob is mentioned at index 100, and Carol at 101.
+ *   <li>Bob's phone rings. Carol's push service does not answer, so the mark moves only to 100.
+ *   <li>The host dies. The next shift looks for news behind 100, and only Carol's phone rings.
+ * </ol>
+ */
+final class Shift {
+  private static final int USERS_AT_ONCE = 1_000;
+  private static final long ROUND_PAUSE_MS = 1_000;
+  private static final long MARK_PAUSE_MS = 2_000;
+  private static final long NEVER = Phone.NEVER;
+
+  private final FrontendLoop loop;
+  private final FrontendServices services;
+  private final SteadyTime time;
+  private final NotificationPages pages;
+  private final Courier courier;
+  private final Reachability reachability;
+
+  /** All users who have a subscription, and some who had one. */
+  private final Map<String, Owner> owners = new HashMap<>();
+
+  /** The idle owners who need a round now, in the order in which they came. */
+  private final Set<Owner> due = new LinkedHashSet<>();
+
+  /** The idle owners who need one later, even without further news. */
+  private final NavigableSet<Owner> schedule =
+      new TreeSet<>(
+          Comparator.<Owner>comparingLong(owner -> owner.dueMs).thenComparing(owner -> owner.name));
+
+  /** Empty until the mark and all owners are read. */
+  private Optional<Round.Tools> tools = Optional.empty();
+
+  private boolean isOn = true;
+  private int rounds;
+
+  /** The applied index at the last tick. News that come now are behind it. */
+  private long heardIndex;
+
+  /** No announcement is newer than this. */
+  private long announcedIndex;
+
+  private long markIndex;
+
+  /** Whether a mark is under way, or the pause behind it lasts. */
+  private boolean isMarking;
+
+  private enum State {
+    IDLE,
+    IN_ROUND,
+    RESTING
+  }
+
+  /** A user with phones. Each index is one behind which the user has news, or {@link #NEVER}. */
+  private static final class Owner {
+    final String name;
+    final Map<ByteString, Phone> phones = new HashMap<>(2);
+    long dueMs = NEVER;
+    State state = State.IDLE;
+
+    /** For news that no round has read yet. */
+    long unreadBehind = NEVER;
+
+    /** For the news of the present round. Between rounds, for those that got no answer. */
+    long unsentBehind = NEVER;
+
+    Owner(String name) {
+      this.name = name;
+    }
+  }
+
+  Shift(
+      FrontendLoop loop,
+      FrontendServices services,
+      NotificationPages pages,
+      PushSettings settings,
+      PushClient client) {
+    this.loop = loop;
+    this.services = services;
+    this.pages = pages;
+    this.time = new SteadyTime(services.time());
+    this.reachability = new Reachability(ThreadLocalRandom.current());
+    this.courier = new Courier(loop, services, time, settings, client, reachability);
+  }
+
+  /** Reads the mark, and the names of all users with subscriptions. */
+  void begin() {
+    services
+        .access()
+        .whenCurrent(
+            () -> isOn,
+            () -> {
+              announcedIndex = appliedIndex();
+              courier.readCommunity(appliedIndex(), view -> onMark(view.pushedIndex()));
+            });
+  }
+
+  private void onMark(long index) {
+    markIndex = index;
+    readOwners(0);
+  }
+
+  private void readOwners(long from) {
+    ReplicaCallback<UserPage> then = new ReplicaCallback<>(() -> isOn, this::onOwners);
+    services.replicas().as(Reader.HOST).usersWithPush(appliedIndex(), from, USERS_AT_ONCE, then);
+  }
+
+  private void onOwners(UserPage page) {
+    page.names().forEach(name -> wake(owners.computeIfAbsent(name, Owner::new), markIndex));
+    if (page.more()) {
+      readOwners(page.next());
+    } else {
+      tools = Optional.of(new Round.Tools(services, pages, courier, time, markIndex, () -> isOn));
+    }
+  }
+
+  /** Sends nothing more. Messages that are under way may still arrive. */
+  void end() {
+    isOn = false;
+  }
+
+  void onNews(String user) {
+    Optional.ofNullable(owners.get(user)).ifPresent(owner -> wake(owner, heardIndex));
+  }
+
+  void onPushChanged(String user) {
+    wake(owners.computeIfAbsent(user, Owner::new), heardIndex);
+  }
+
+  void onAnnounced(long index) {
+    announcedIndex = index;
+    owners.values().forEach(owner -> wake(owner, index - 1));
+  }
+
+  private void wake(Owner owner, long behind) {
+    owner.unreadBehind = Math.min(owner.unreadBehind, behind);
+    if (owner.state == State.IDLE) {
+      schedule.remove(owner);
+      due.add(owner);
+    }
+  }
+
+  /** Begins the rounds that are due, and moves the mark. Call it several times a second. */
+  void tick() {
+    heardIndex = appliedIndex();
+    while (!schedule.isEmpty() && schedule.first().dueMs <= time.nowMs()) {
+      due.add(schedule.pollFirst());
+    }
+    if (tools.isPresent()) {
+      beginRounds();
+      maybeMark();
+    }
+  }
+
+  private void beginRounds() {
+    while (rounds < PushClient.AT_ONCE && !due.isEmpty()) {
+      Owner owner = due.iterator().next();
+      due.remove(owner);
+      rounds++;
+      owner.state = State.IN_ROUND;
+      owner.unsentBehind = Math.min(owner.unsentBehind, owner.unreadBehind);
+      owner.unreadBehind = NEVER;
+      new Round(tools.orElseThrow(), owner.name, owner.phones, rest -> onRoundEnded(owner, rest))
+          .begin(announcedIndex);
+    }
+  }
+
+  private void onRoundEnded(Owner owner, Round.Rest rest) {
+    rounds--;
+    owner.state = State.RESTING;
+    owner.dueMs = rest.againMs();
+    if (!rest.isStalled()) {
+      owner.unsentBehind = NEVER;
+    }
+    loop.after(ROUND_PAUSE_MS, () -> onRested(owner));
+    beginRounds();
+  }
+
+  private void onRested(Owner owner) {
+    owner.state = State.IDLE;
+    if (owner.unreadBehind != NEVER) {
+      due.add(owner);
+    } else if (owner.phones.isEmpty()) {
+      owners.remove(owner.name);
+    } else if (owner.dueMs != NEVER) {
+      schedule.add(owner);
+    }
+  }
+
+  /** Only an attempt behind the mark makes a new one necessary. So a mark causes no other. */
+  private void maybeMark() {
+    if (isMarking || courier.triedIndex() <= markIndex) {
+      return;
+    }
+    isMarking = true;
+    Runnable pause = () -> loop.after(MARK_PAUSE_MS, () -> isMarking = false);
+    long index = owners.values().stream().mapToLong(this::holds).reduce(appliedIndex(), Math::min);
+    if (index > markIndex) {
+      markIndex = index;
+      services
+          .commands(Principal.OPERATOR, (mark, outcome, at) -> pause.run())
+          .add(new Command.MarkPushed(index));
+    } else {
+      pause.run();
+    }
+  }
+
+  /** Returns the index that the mark must not pass because of this user. */
+  private long holds(Owner owner) {
+    boolean waitsForUnsent = owner.state == State.IN_ROUND || reachability.isSilent();
+    return Math.min(owner.unreadBehind, waitsForUnsent ? owner.unsentBehind : NEVER);
+  }
+
+  /** See {@link Reachability#problem}. */
+  String problem() {
+    return reachability.problem(time.nowMs());
+  }
+
+  private long appliedIndex() {
+    return services.timeline().appliedIndex();
+  }
+}

@@ -1,0 +1,228 @@
+package parley.frontend.push;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import parley.frontend.fake.PemFiles;
+import parley.frontend.push.Answer.Kind;
+
+/**
+ * The client survives whatever the other end of its connection does. The test plays that end, at a
+ * loopback port of its own. It looks up no name.
+ */
+@Timeout(120)
+class PushClientTest {
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+  private static final int PATIENT_MS = 60_000;
+  private static final String CREATED = "HTTP/1.1 201 Created\r\nContent-Length: 2\r\n\r\nok";
+
+  @AutoClose private final ServerSocket server = new ServerSocket(0, 10, LOOPBACK);
+  private final String own = "127.0.0.1:" + server.getLocalPort();
+  private final String named = "ntfy.example.net:" + server.getLocalPort();
+  private final ClusterPushKey key = new ClusterPushKey(ClusterPushKey.draw());
+  private Proxy proxy = Proxy.NO_PROXY;
+  private SSLSocketFactory trust = (SSLSocketFactory) SSLSocketFactory.getDefault();
+  private Dialer.Names names = name -> List.of(LOOPBACK);
+
+  PushClientTest() throws IOException {
+    server.setSoTimeout(PATIENT_MS);
+  }
+
+  private Dialer dialer() {
+    return new Dialer(names, any -> proxy, () -> trust);
+  }
+
+  private PushClient client(int deadlineMs) {
+    Set<String> local = Set.of("http://" + own, "https://" + own, "https://" + named);
+    return new PushClient(new PushSettings(true, local), dialer(), deadlineMs);
+  }
+
+  private CompletableFuture<Answer> send(PushClient client, String endpoint) {
+    Subscription subscription =
+        new Subscription(
+            endpoint,
+            ClusterPushKey.draw().publicKey(),
+            ByteString.copyFrom(new byte[Subscription.AUTH_BYTES]),
+            true,
+            List.of(),
+            "all",
+            "https://talk.example.org",
+            false);
+    PushMessage message = new PushMessage(1, "mention", "Hello", "", "/", "/", "", true);
+    CompletableFuture<Answer> answer = new CompletableFuture<>();
+    client.send(new PushRequest(key, subscription, "", message, 0), answer::complete);
+    return answer;
+  }
+
+  /** Reads a whole request, answers it, and returns its first line. */
+  private static String answer(Socket socket, String answer) throws IOException {
+    socket.setSoTimeout(PATIENT_MS);
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1));
+    String first = in.readLine();
+    int length = 0;
+    for (String line = in.readLine(); !line.isEmpty(); line = in.readLine()) {
+      if (line.startsWith("Content-Length: ")) {
+        length = Integer.parseInt(line.substring(line.indexOf(' ') + 1));
+      }
+    }
+    assertThat(in.skip(length)).isEqualTo(length);
+    socket.getOutputStream().write(answer.getBytes(ISO_8859_1));
+    return first;
+  }
+
+  @Test
+  void connectionIsUsedAgainAndReplacedWhenItHasEnded() throws Exception {
+    try (PushClient client = client(PATIENT_MS)) {
+      CompletableFuture<Answer> first = send(client, "http://" + own + "/a?b");
+      try (Socket socket = server.accept()) {
+        assertThat(answer(socket, "HTTP/1.1 100 Continue\r\n\r\n" + CREATED))
+            .isEqualTo("POST /a?b HTTP/1.1");
+        assertThat(first.get().kind()).isEqualTo(Kind.ACCEPTED);
+        CompletableFuture<Answer> second = send(client, "http://" + own + "/a");
+        answer(socket, "HTTP/1.1 429 \r\nretry-after: 7\r\nContent-Length: 0\r\n\r\n");
+        assertThat(second.get().waitMs()).hasValue(7_000);
+      }
+      CompletableFuture<Answer> third = send(client, "http://" + own + "/a");
+      try (Socket socket = server.accept()) {
+        answer(socket, CREATED);
+        assertThat(third.get().kind()).isEqualTo(Kind.ACCEPTED);
+      }
+    }
+  }
+
+  @Test
+  void endlessAndWrongAnswersAreNotReadToTheirEnd() throws Exception {
+    assertThat(answered("HTTP/1.1 201 x\r\nContent-Length: 9999999999\r\n\r\n").kind())
+        .isEqualTo(Kind.ACCEPTED);
+    assertThat(answered("HTTP/1.1 400 x\r\nTransfer-Encoding: chunked\r\n\r\n").kind())
+        .isEqualTo(Kind.REFUSED);
+    assertThat(answered("HTTP/1.1 201 x\r\n" + "a: b\r\n".repeat(3_000)).why())
+        .contains("too many headers");
+    assertThat(answered("220 mail ready\r\n").why()).contains("no HTTP");
+  }
+
+  private Answer answered(String text) throws Exception {
+    try (PushClient client = client(PATIENT_MS)) {
+      CompletableFuture<Answer> answer = send(client, "http://" + own + "/");
+      try (Socket socket = server.accept()) {
+        answer(socket, text);
+        return answer.get(PATIENT_MS / 2, TimeUnit.MILLISECONDS);
+      }
+    }
+  }
+
+  @Test
+  void silenceEndsAtTheDeadlineAlsoInTheHandshake() throws Exception {
+    try (PushClient client = client(300)) {
+      for (String scheme : List.of("http://", "https://")) {
+        Answer answer = send(client, scheme + own + "/secret").get();
+
+        assertThat(answer.kind()).isEqualTo(Kind.SILENCE);
+        assertThat(answer.why()).contains("Timeout").doesNotContain("secret");
+      }
+    }
+  }
+
+  @Test
+  void certificateMustBeTrustedAndHaveTheName(@TempDir Path folder) throws Exception {
+    PemFiles files = PemFiles.write(folder, "first");
+    SSLContext shown =
+        context(SslContextBuilder.forServer(files.certificate().toFile(), files.key().toFile()));
+
+    assertThat(overTls(shown, own).why()).contains("certification path");
+    trust =
+        context(SslContextBuilder.forClient().trustManager(files.certificate().toFile()))
+            .getSocketFactory();
+    assertThat(overTls(shown, named).why()).contains("ntfy.example.net");
+    assertThat(overTls(shown, own).kind()).isEqualTo(Kind.ACCEPTED);
+  }
+
+  private static SSLContext context(SslContextBuilder builder) throws IOException {
+    return ((JdkSslContext) builder.sslProvider(SslProvider.JDK).build()).context();
+  }
+
+  private Answer overTls(SSLContext shown, String service) throws Exception {
+    try (PushClient client = client(PATIENT_MS)) {
+      CompletableFuture<Answer> answer = send(client, "https://" + service + "/");
+      try (Socket plain = server.accept();
+          SSLSocket socket = (SSLSocket) shown.getSocketFactory().createSocket(plain, null, true)) {
+        socket.startHandshake();
+        answer(socket, CREATED);
+        return answer.get();
+      } catch (IOException refused) {
+        assertThat(answer.get().kind()).as("%s", refused).isEqualTo(Kind.SILENCE);
+        return answer.get();
+      }
+    }
+  }
+
+  @Test
+  void nameThatLeadsToALoopbackAddressIsNotConnected() {
+    Endpoint endpoint = new Endpoint(true, "push.example.net", server.getLocalPort(), "/", false);
+    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENT_MS);
+
+    assertThatThrownBy(() -> dialer().connect(endpoint, deadlineNanos))
+        .isInstanceOf(Dialer.NotPublicException.class);
+  }
+
+  @Test
+  void serviceThatPushLocalNoLongerNamesIsNotCalled() throws Exception {
+    try (PushClient client = new PushClient(new PushSettings(true, Set.of()), dialer(), 300)) {
+      assertThat(send(client, "http://" + own + "/").get().kind()).isEqualTo(Kind.UNSENT);
+    }
+  }
+
+  @Test
+  void proxyGetsTheNameAndDecides() throws Exception {
+    proxy = new Proxy(Proxy.Type.HTTP, new InetSocketAddress(LOOPBACK, server.getLocalPort()));
+    names =
+        name -> {
+          throw new UnknownHostException("only the proxy knows names");
+        };
+    try (PushClient client = client(PATIENT_MS)) {
+      CompletableFuture<Answer> answer = send(client, "https://push.example.net/a");
+      try (Socket socket = server.accept()) {
+        assertThat(answer(socket, "HTTP/1.1 200 OK\r\n\r\n"))
+            .isEqualTo("CONNECT push.example.net:443 HTTP/1.1");
+        assertThat(socket.getInputStream().read()).as("a handshake of TLS").isEqualTo(22);
+      }
+      assertThat(answer.get().kind()).isEqualTo(Kind.SILENCE);
+    }
+  }
+
+  @Test
+  void waitsComeFromSecondsOrDatesAndEndWithinAnHour() {
+    assertThat(Answer.of(503, "Thu, 01 Jan 1970 00:02:00 GMT", 20_000).waitMs()).hasValue(100_000);
+    assertThat(Answer.of(429, "999999999999999999", 0).waitMs()).hasValue(3_600_000);
+    assertThat(Answer.of(429, "0", 0).waitMs()).hasValue(1_000);
+    assertThat(Answer.of(429, "soon", 0).waitMs()).isEmpty();
+    assertThat(Answer.of(500, "7", 0).waitMs()).isEmpty();
+  }
+}

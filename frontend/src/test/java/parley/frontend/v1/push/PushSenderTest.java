@@ -1,0 +1,454 @@
+package parley.frontend.v1.push;
+
+import static java.util.concurrent.TimeUnit.DAYS;
+import static java.util.concurrent.TimeUnit.HOURS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
+import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
+import static parley.proto.v1.ParleyGrpc.getCreateUserMethod;
+import static parley.proto.v1.ParleyGrpc.getGetClusterMethod;
+import static parley.proto.v1.ParleyGrpc.getGetPushMethod;
+import static parley.proto.v1.ParleyGrpc.getSendMessageMethod;
+import static parley.proto.v1.ParleyGrpc.getSetPushMethod;
+import static parley.proto.v1.ParleyGrpc.getSignOutMethod;
+
+import com.google.gson.JsonParser;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import parley.frontend.call.AccessToken;
+import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakePhone;
+import parley.frontend.fake.FakePhone.Ring;
+import parley.frontend.fake.FakePushService;
+import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.ParleyClient;
+import parley.log.Command;
+import parley.log.Command.React;
+import parley.log.CommunitySettings.Joiners;
+import parley.log.More;
+import parley.log.Standing;
+import parley.proto.v1.TalkMessage;
+
+/**
+ * Phones ring for what their users would read, whatever push services answer and whichever host
+ * sends. The cluster's time stands still unless a test moves it.
+ */
+class PushSenderTest {
+  private static final long START_MS = DAYS.toMillis(20_000);
+  private static final String ALL = "alerts: ['mention', 'favourite', 'reblog', 'follow']";
+
+  @AutoClose private final FakePushService service = new FakePushService();
+  @AutoClose private final FakeCluster cluster = service.cluster();
+  private final FakeStore store = cluster.store();
+  private long nowMs = START_MS;
+  private ParleyClient alice;
+
+  /** A phone with the client of its token. */
+  private record Device(String user, ParleyClient client, FakePhone phone) {
+    List<Long> ids() {
+      return phone.rings().stream().map(Ring::id).toList();
+    }
+
+    List<String> titles() {
+      return phone.rings().stream().map(ring -> ring.text("title")).toList();
+    }
+
+    void awaitId(long index) {
+      await().until(() -> ids().contains(index));
+    }
+
+    void awaitAttempts(int count) {
+      await().until(() -> phone.attempts().size() >= count);
+    }
+
+    boolean isSubscribed() {
+      try {
+        return client.call(getGetPushMethod(), "user: '%s'".formatted(user)).getId() > 0;
+      } catch (StatusRuntimeException e) {
+        assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.NOT_FOUND);
+        return false;
+      }
+    }
+  }
+
+  @BeforeEach
+  void start() {
+    store.setTime(nowMs);
+    alice = cluster.parleyClient(1, "Bearer " + store.signUp("alice"));
+    store.signUp("bob");
+    store.signUp("carol");
+  }
+
+  private Device device(String user, String wishes) {
+    return device(user, store.signIn(user), wishes);
+  }
+
+  private Device device(String user, String token, String wishes) {
+    Device device = new Device(user, cluster.parleyClient(1, "Bearer " + token), service.phone());
+    device.client.call(
+        getSetPushMethod(),
+        device.phone.request(user) + " origin: 'https://talk.example.org' " + wishes);
+    return device;
+  }
+
+  private long mention(String author, String... users) {
+    return post(author, "hello", new More(0, "", List.of(users), ""));
+  }
+
+  private long post(String author, String text, More more) {
+    return store.commit(new Command.Post(author, text, 0, 0, false).with(more).at(nowMs));
+  }
+
+  private void pass(long ms) {
+    nowMs += ms;
+    store.setTime(nowMs);
+  }
+
+  /** Lets time pass in steps. A pause begins only when the sender has read the last answer. */
+  private void passUntil(long stepMs, Callable<Boolean> condition) {
+    await()
+        .until(
+            () -> {
+              pass(stepMs);
+              return condition.call();
+            });
+  }
+
+  private long mark() {
+    return LongStream.rangeClosed(1, store.index())
+        .map(index -> store.command(index) instanceof Command.MarkPushed mark ? mark.index() : 0)
+        .max()
+        .orElse(0);
+  }
+
+  /** Waits until the sender has done all that it does for news up to this index. */
+  private void awaitMark(long index) {
+    await().until(() -> mark() >= index);
+  }
+
+  @Test
+  void replyRingsInBothEncodings() {
+    String token = store.signIn("bob");
+    Device app = device("bob", token, ALL + " with_token: true");
+    Device browser = device("bob", ALL + " standard: true");
+    long own = store.post("bob", "tea?");
+
+    long reply = post("alice", "ü".repeat(141), new More(own, "bob", List.of(), ""));
+
+    Ring old = app.phone.await(1).get(0);
+    assertThat(old.json())
+        .isEqualTo(
+            JsonParser.parseString(
+                """
+                {"access_token": "%s", "preferred_locale": "en", "notification_id": %d,
+                 "notification_type": "mention", "icon": "https://talk.example.org/avatars/alice",
+                 "title": "alice replied to you", "body": "%s…", "url": "/@alice/%d"}\
+                """
+                    .formatted(token, reply, "ü".repeat(139), reply)));
+    assertThat(old.headers())
+        .containsAllEntriesOf(
+            Map.of("content-encoding", "aesgcm", "ttl", "172800", "urgency", "high"))
+        .doesNotContainKey("topic");
+    assertThat(old.claims().get("sub").getAsString()).isEqualTo("https://talk.example.org");
+    assertThat(old.claims().get("exp").getAsLong() * 1_000).isEqualTo(nowMs + HOURS.toMillis(12));
+    assertThat(old.serverKey())
+        .isEqualTo(app.client.call(getGetPushMethod(), "user: 'bob'").getServerKey());
+    Ring standard = browser.phone.await(1).get(0);
+    assertThat(standard.headers()).containsEntry("content-encoding", "aes128gcm");
+    assertThat(standard.text("access_token")).isEmpty();
+    assertThat(standard.id()).isEqualTo(reply);
+  }
+
+  @Test
+  void eachKindHasItsWordsAndItsAlert() {
+    Device all = device("bob", ALL);
+    Device follows = device("bob", "alerts: 'follow' ring: true");
+    long own = store.post("bob", "tea?");
+
+    post("alice", "the butler did it", new More(0, "", List.of("bob"), "spoiler"));
+    store.react("alice", React.Kind.LIKE, own);
+    store.react("carol", React.Kind.BOOST, own);
+    store.commit(new Command.Follow("carol", "bob").at(nowMs));
+
+    List<Ring> rings = all.phone.await(4);
+    assertThat(rings)
+        .extracting(
+            ring ->
+                String.join(
+                    "|",
+                    ring.text("notification_type"),
+                    ring.text("title"),
+                    ring.text("body"),
+                    ring.headers().get("urgency")))
+        .containsExactly(
+            "mention|alice mentioned you|spoiler|high",
+            "favourite|alice liked your post|tea?|normal",
+            "reblog|carol boosted your post|tea?|normal",
+            "follow|carol followed you||normal");
+    assertThat(rings.get(1).headers().get("topic"))
+        .endsWith("0" + own)
+        .isEqualTo(rings.get(2).headers().get("topic"));
+    assertThat(follows.phone.await(2).get(0).text("body"))
+        .isEqualTo("This device will ring from now on.");
+    assertThat(follows.titles()).containsExactly("Notifications are on", "carol followed you");
+  }
+
+  @Test
+  void policiesMutesAndEndedTokensKeepPhonesSilent() {
+    store.signUp("dave");
+    store.follow("bob", "alice");
+    store.follow("carol", "bob");
+    store.commit(new Command.Mute("bob", "dave", false));
+    mention("alice", "bob");
+    Device all = device("bob", ALL);
+    Device followed = device("bob", ALL + " policy: 'followed'");
+    Device follower = device("bob", ALL + " policy: 'follower'");
+    Device none = device("bob", ALL + " policy: 'none'");
+    Device ended = device("bob", ALL);
+    ended.client.call(getSignOutMethod(), "name: 'bob'");
+
+    mention("dave", "bob");
+    long byAlice = mention("alice", "bob");
+    long byCarol = mention("carol", "bob");
+
+    awaitMark(byCarol);
+    assertThat(all.ids()).containsExactly(byAlice, byCarol);
+    assertThat(followed.ids()).containsExactly(byAlice);
+    assertThat(follower.ids()).containsExactly(byCarol);
+    assertThat(none.ids()).isEmpty();
+    assertThat(ended.ids()).isEmpty();
+  }
+
+  @Test
+  void messageRingsOnlyForItsPeople() {
+    Device bob = device("bob", ALL);
+    Device carol = device("carol", ALL);
+    Device own = device("alice", ALL);
+
+    TalkMessage message =
+        alice.call(
+            getSendMessageMethod(),
+            "author: 'alice' people: 'bob' text: 'psst @carol' request_id: '1'");
+
+    awaitMark(message.getIndex());
+    assertThat(bob.titles()).containsExactly("alice sent you a message");
+    assertThat(bob.phone.rings().get(0).text("body")).isEqualTo("psst @carol");
+    assertThat(bob.phone.rings().get(0).text("url")).isEqualTo("/messages/" + message.getTalk());
+    assertThat(carol.ids()).isEmpty();
+    assertThat(own.ids()).isEmpty();
+  }
+
+  @Test
+  void announcementRingsEachPhoneOnce() {
+    store.setStanding("alice", Standing.ADMINISTRATOR);
+    store.commit(new Command.Mute("carol", "alice", false));
+    List<Device> devices = List.of(device("bob", ALL), device("carol", "policy: 'none'"));
+
+    String request = "author: 'alice' text: 'closed today, @bob' announce: true request_id: '1'";
+    awaitMark(alice.call(getCreatePostMethod(), request).getIndex());
+
+    assertThat(devices)
+        .allSatisfy(one -> assertThat(one.titles()).containsExactly("Announcement from alice"));
+  }
+
+  @Test
+  void mattersOfAdministrationRing() {
+    store.setStanding("carol", Standing.ADMINISTRATOR);
+    store.setCommunity(true, Joiners.APPROVED);
+    Device carol = device("carol", "alerts: ['admin.sign_up', 'admin.report'] policy: 'followed'");
+    Device bob = device("bob", ALL);
+
+    cluster.parleyClient(1).call(getCreateUserMethod(), "name: 'dave' password: '12345678'");
+    alice.call(getAddReportMethod(), "user: 'alice' about: 'bob'");
+    awaitMark(store.commitDeed(new Command.RemovePost("bob", store.post("bob", "rude")), 0));
+
+    assertThat(carol.titles()).containsExactly("dave wants to join", "alice reported bob");
+    assertThat(bob.titles()).containsExactly("An administrator deleted a post of yours");
+  }
+
+  @Test
+  void floodOfLikesHidesNoMention() {
+    Device bob = device("bob", ALL);
+    long own = store.post("bob", "tea?");
+    like(own, 0, 10);
+    bob.phone.await(5);
+
+    long mention = mention("alice", "bob");
+    List<Long> likes = like(own, 10, 250);
+    Device carol = device("carol", ALL);
+    awaitMark(mention("alice", "carol"));
+
+    assertThat(carol.ids()).hasSize(1);
+    assertThat(bob.ids()).as("five at once").hasSize(5);
+    pass(15_000);
+    assertThat(bob.phone.await(6).get(5).id()).isEqualTo(mention);
+    pass(60_000);
+    bob.phone.await(11);
+    assertThat(bob.ids().subList(6, 11)).isEqualTo(likes.subList(likes.size() - 5, likes.size()));
+  }
+
+  private List<Long> like(long post, int from, int to) {
+    IntStream.range(from, to).forEach(fan -> store.createUsers("fan" + fan));
+    return IntStream.range(from, to)
+        .mapToObj(fan -> store.react("fan" + fan, React.Kind.LIKE, post))
+        .toList();
+  }
+
+  @Test
+  void eachAnswerHasItsConsequence() {
+    Device refused = answering(400, Map.of());
+    Device redirected = answering(307, Map.of("Location", service.origin() + "/elsewhere"));
+    Device unknown = answering(404, Map.of());
+    Device gone = answering(410, Map.of());
+    Device busy = answering(429, Map.of("Retry-After", "600"));
+    Device broken = answering(500, Map.of());
+
+    long first = mention("alice", "bob");
+    awaitMark(first);
+
+    await().until(() -> !unknown.isSubscribed() && !gone.isSubscribed());
+    List.of(refused, redirected, busy, broken).forEach(one -> one.phone.answer(201));
+    pass(60_000);
+    broken.awaitId(first);
+    long second = mention("alice", "bob");
+    awaitMark(second);
+    assertThat(refused.ids()).containsExactly(second);
+    assertThat(redirected.ids()).containsExactly(second);
+    assertThat(busy.phone.attempts()).hasSize(1);
+    assertThat(gone.phone.attempts()).hasSize(1);
+    pass(600_000);
+    busy.awaitId(second);
+    assertThat(busy.ids()).containsExactly(first, second);
+  }
+
+  private Device answering(int status, Map<String, String> headers) {
+    Device device = device("bob", ALL);
+    device.phone.answer(status, headers);
+    return device;
+  }
+
+  @Test
+  void waitingNewsEndWithTheirPostOrAfterTwoDaysAndRefusedPhonesAfterThree() {
+    Device refused = answering(403, Map.of());
+    Device broken = answering(500, Map.of());
+    awaitMark(mention("alice", "bob"));
+
+    pass(DAYS.toMillis(3) - HOURS.toMillis(2));
+    long deleted = mention("alice", "bob");
+    awaitMark(deleted);
+    assertThat(refused.isSubscribed()).isTrue();
+    store.commit(new Command.RemovePost("alice", deleted));
+    broken.phone.answer(201);
+    pass(HOURS.toMillis(3));
+    long last = mention("alice", "bob");
+
+    broken.awaitId(last);
+    assertThat(broken.ids()).containsExactly(last);
+    await().until(() -> !refused.isSubscribed());
+  }
+
+  @Test
+  void phoneLearnsOnceThatItsTokenEnds() {
+    AccessToken token = AccessToken.draw("bob");
+    long endMs = nowMs + DAYS.toMillis(90);
+    store.commit(new Command.AddToken("bob", new Command.Token(token.digest(), "", nowMs, endMs)));
+    Device ending = device("bob", token.text(), "");
+    Device other = device("bob", ALL);
+    awaitMark(mention("alice", "bob"));
+    assertThat(ending.ids()).isEmpty();
+
+    pass(DAYS.toMillis(89) + 1);
+
+    assertThat(ending.phone.await(1).get(0).text("body")).startsWith("Sign in again");
+    awaitMark(mention("alice", "bob"));
+    assertThat(ending.ids()).hasSize(1);
+    assertThat(other.ids()).hasSize(2);
+  }
+
+  @Test
+  void nextSenderGoesOnBehindTheMark() {
+    Device bob = device("bob", ALL);
+    Device carol = device("carol", ALL);
+    long rung = mention("alice", "bob");
+    awaitMark(rung);
+    carol.phone.hang();
+    long hanging = mention("alice", "carol");
+    carol.awaitAttempts(1);
+
+    cluster.stop(1);
+    long unseen = mention("alice", "bob");
+    carol.phone.answer(201);
+    cluster.frontend(3);
+    cluster.frontend(2);
+    store.changePrimary(2);
+
+    awaitMark(unseen);
+    assertThat(bob.ids()).containsExactly(rung, unseen);
+    assertThat(carol.ids()).containsExactly(hanging);
+  }
+
+  @Test
+  void formerPrimarySendsNoMore() {
+    Device bob = device("bob", ALL);
+    long before = mention("alice", "bob");
+    awaitMark(before);
+
+    store.changePrimary(2);
+    cluster.frontend(2);
+    // The first frontend can commit this post only when it knows the new primary.
+    long after = alice.post("alice", "hello @bob", "1").getIndex();
+
+    awaitMark(after);
+    assertThat(bob.ids()).containsExactly(before, after);
+  }
+
+  @Test
+  void withoutInternetTheMarkStaysAndTheStatusSaysWhy() {
+    Device bob = device("bob", ALL);
+    service.vanish();
+    long waiting = mention("alice", "bob");
+
+    passUntil(1_000, () -> !problem().isEmpty());
+
+    assertThat(problem())
+        .isEqualTo(
+            "phones stay silent: this host can't reach %s; name a proxy, or set push=no",
+            service.origin().replace("http://", ""));
+    assertThat(mark()).isLessThan(waiting);
+    service.comeBack();
+    passUntil(10_000, () -> bob.ids().contains(waiting));
+    awaitMark(waiting);
+    assertThat(problem()).isEmpty();
+  }
+
+  private String problem() {
+    return alice.call(getGetClusterMethod(), "").getHosts(0).getProblem();
+  }
+
+  @Test
+  void onlyMessagesToPhonesMoveTheMark() {
+    long before = store.index();
+    mention("alice", "bob");
+    Device bob = device("bob", ALL);
+    mention("alice", "carol");
+    long rung = mention("alice", "bob");
+    awaitMark(rung);
+    long marked = store.index();
+
+    await().during(Duration.ofSeconds(3)).until(() -> store.index() == marked);
+
+    assertThat(bob.ids()).containsExactly(rung);
+    assertThat(service.requests()).isOne();
+    assertThat(marked - before).as("three posts, a token, the key, a phone, a mark").isEqualTo(7);
+  }
+}
