@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +52,7 @@ record AppRequest(Request http, WebSettings settings, String user) {
 
   /** The name of a field of an object in a list. */
   private static final Pattern IN_LIST =
-      Pattern.compile("(?<list>.+)\\[(?<position>\\d+)]\\[(?<field>\\w+)]");
+      Pattern.compile("(?<list>.+)\\[(?<position>\\d*)]\\[(?<field>\\w+)]");
 
   /** The texts that mean false in Mastodon, in small letters. Any other text means true. */
   private static final Set<String> FALSE = Set.of("0", "f", "false", "off");
@@ -152,8 +153,11 @@ record AppRequest(Request http, WebSettings settings, String user) {
    * @throws io.grpc.StatusRuntimeException if the field has a NUL, which no app can show
    */
   Optional<String> field(String name) {
-    Optional<String> value = http.value(name);
-    if (value.orElse("").indexOf('\0') >= 0) {
+    return http.value(name).map(value -> checked(name, value));
+  }
+
+  private static String checked(String name, String value) {
+    if (value.indexOf('\0') >= 0) {
       throw Status.INVALID_ARGUMENT
           .withDescription(
               "the field %s has the character U+0000, which can't be stored".formatted(name))
@@ -181,16 +185,27 @@ record AppRequest(Request http, WebSettings settings, String user) {
         .toList();
   }
 
-  /** Returns the fields of each object in a list. */
+  /**
+   * Returns the fields of each object in a list. A form may leave out the positions, as in {@code
+   * list[][id]}. Each object must then have all fields, because only their order tells them apart.
+   */
   Collection<Map<String, String>> objects(String name) {
     Map<String, Map<String, String>> objects = new LinkedHashMap<>();
+    Set<Integer> counts = new HashSet<>();
     for (String each : http.values().keySet()) {
       Matcher part = IN_LIST.matcher(each);
       if (part.matches() && part.group("list").equals(name)) {
-        objects
-            .computeIfAbsent(part.group("position"), first -> new HashMap<>())
-            .put(part.group("field"), value(each));
+        List<String> values = http.values(each);
+        counts.add(values.size());
+        for (int i = 0; i < values.size(); i++) {
+          objects
+              .computeIfAbsent(part.group("position") + "/" + i, first -> new HashMap<>())
+              .put(part.group("field"), checked(each, values.get(i)));
+        }
       }
+    }
+    if (counts.size() > 1) {
+      throw impossible("send the same fields for each of the " + name);
     }
     return objects.values();
   }

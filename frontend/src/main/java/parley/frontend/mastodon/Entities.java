@@ -24,16 +24,24 @@ import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
 import parley.proto.v1.Report;
 import parley.proto.v1.Standing;
+import parley.proto.v1.Talk;
+import parley.proto.v1.TalkMessage;
 import parley.proto.v1.User;
 
 /**
- * Converts users, posts and notifications into Mastodon's objects. They have every field, because
- * many apps refuse a whole page if one is missing.
+ * Converts users, posts, messages and notifications into Mastodon's objects. They have every field,
+ * because many apps refuse a whole page if one is missing.
  *
  * @param origin the address of this host's page, such as {@code http://host1:8055}
  * @param users the users in the posts, by name
  */
 record Entities(String origin, Map<String, User> users) {
+  /** The visibility of messages. */
+  static final String DIRECT = "direct";
+
+  /** Begins the key of a notification's group, which ends with its id. */
+  static final String GROUP = "ungrouped-";
+
   /** Always includes milliseconds, because some apps read no other form. */
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
@@ -287,6 +295,26 @@ record Entities(String origin, Map<String, User> users) {
         .filter(name -> !name.isEmpty());
   }
 
+  /** Returns the names of all users in a message. */
+  static Stream<String> names(TalkMessage message) {
+    return Stream.concat(
+            Stream.of(message.getAuthor(), message.getReplyToAuthor()),
+            message.getPeopleList().stream())
+        .filter(name -> !name.isEmpty());
+  }
+
+  /** Returns the names of the others in a talk, and those in its last message. */
+  static Stream<String> names(Talk talk) {
+    return Stream.concat(talk.getPeopleList().stream(), names(talk.getLastMessage()));
+  }
+
+  /** Returns the user whom a name means, whichever of its letters are capitals. */
+  Optional<String> user(String name) {
+    return users.containsKey(name)
+        ? Optional.of(name)
+        : users.keySet().stream().filter(name::equalsIgnoreCase).findFirst();
+  }
+
   /** Returns the index of a post in a list, which may be that of its boost. */
   static long index(Post post) {
     return post.hasBoost() ? post.getBoost().getIndex() : post.getIndex();
@@ -387,7 +415,7 @@ record Entities(String origin, Map<String, User> users) {
         "language",
         post.getLanguage().isEmpty() ? null : post.getLanguage(),
         "edited_at",
-        null,
+        post.hasEditTime() ? time(post.getEditTime()) : null,
         "favourited",
         post.getViewerReactionsList().contains(Reaction.LIKE),
         "reblogged",
@@ -400,6 +428,121 @@ record Entities(String origin, Map<String, User> users) {
         false,
         "filtered",
         List.of());
+  }
+
+  /** Returns the boosted Status, or this one if it is no boost. */
+  static JsonObject unboosted(JsonObject status) {
+    return status.get("reblog") instanceof JsonObject boosted ? boosted : status;
+  }
+
+  /** Converts a Status into the StatusEdit for its present version. */
+  static JsonObject version(JsonObject found) {
+    JsonObject status = unboosted(found);
+    JsonObject version =
+        Json.part(
+            status,
+            "content",
+            "spoiler_text",
+            "sensitive",
+            "account",
+            "media_attachments",
+            "emojis");
+    boolean isEdited = !status.get("edited_at").isJsonNull();
+    version.add("created_at", status.get(isEdited ? "edited_at" : "created_at"));
+    return version;
+  }
+
+  /** Converts messages, and leaves out those whose authors are unknown. */
+  JsonArray messages(List<TalkMessage> messages) {
+    return Json.array(messages.stream().filter(this::isKnown).map(this::status).toList());
+  }
+
+  private boolean isKnown(TalkMessage message) {
+    return users.containsKey(message.getAuthor());
+  }
+
+  /**
+   * Converts a message into a Status. Its people stand before its text and in its mentions, because
+   * apps begin an answer with these. It answers the post that it refers to, or else the first
+   * message of its talk.
+   */
+  private JsonObject status(TalkMessage message) {
+    List<String> people = message.getPeopleList().stream().filter(users::containsKey).toList();
+    long first = message.getTalk() == message.getIndex() ? 0 : message.getTalk();
+    Post post =
+        Post.newBuilder()
+            .setIndex(message.getIndex())
+            .setAuthor(message.getAuthor())
+            .setCreateTime(message.getCreateTime())
+            .setText(AddressedText.join(people, message.getText()))
+            .addAllMentions(people)
+            .setWarning(message.getWarning())
+            .addAllPictures(message.getPicturesList())
+            .setSensitive(message.getSensitive())
+            .setLanguage(message.getLanguage())
+            .setReplyTo(message.getReplyTo() == 0 ? first : message.getReplyTo())
+            .setReplyToAuthor(message.getReplyToAuthor())
+            .build();
+    JsonObject status = status(post, null);
+    String url = origin + "/messages/" + message.getIndex();
+    status.addProperty("url", url);
+    status.addProperty("uri", url);
+    status.addProperty("visibility", DIRECT);
+    // The author of a post that it refers to may be none of its people.
+    status.add("mentions", Json.array(people.stream().map(users::get).map(this::mention).toList()));
+    return status;
+  }
+
+  /**
+   * Converts a talk into a Conversation. If the user is left alone in it, it has the user's own
+   * account, because apps need one.
+   */
+  JsonObject conversation(Talk talk, String self) {
+    List<String> others = talk.getPeopleList().stream().filter(users::containsKey).toList();
+    return object(
+        "id",
+        id(talk.getId()),
+        "unread",
+        talk.getUnread(),
+        "accounts",
+        (others.isEmpty() ? List.of(self) : others)
+            .stream().map(users::get).filter(Objects::nonNull).map(this::account).toList(),
+        "last_status",
+        isKnown(talk.getLastMessage()) ? status(talk.getLastMessage()) : null);
+  }
+
+  /**
+   * Converts posts into Announcements, and leaves out those whose authors are unknown.
+   *
+   * @param readIndex the user has read those up to this index
+   */
+  JsonArray announcements(List<Post> posts, long readIndex) {
+    return Json.array(
+        posts.stream().filter(this::isKnown).map(post -> announcement(post, readIndex)).toList());
+  }
+
+  /** An Announcement has neither a warning nor pictures. So it leads to a post that has them. */
+  private JsonObject announcement(Post post, long readIndex) {
+    JsonObject status = status(post);
+    String link = "\n" + status.get("url").getAsString();
+    String text =
+        !post.getWarning().isEmpty()
+            ? post.getWarning() + link
+            : post.getText() + (post.getPicturesCount() > 0 ? link : "");
+    return object(
+        "id", status.get("id"),
+        "content", Html.of(text.strip(), origin, this::user),
+        "starts_at", null,
+        "ends_at", null,
+        "all_day", false,
+        "published_at", status.get("created_at"),
+        "updated_at", version(status).get("created_at"),
+        "read", post.getIndex() <= readIndex,
+        "mentions", status.get("mentions"),
+        "statuses", List.of(),
+        "tags", status.get("tags"),
+        "emojis", List.of(),
+        "reactions", List.of());
   }
 
   /** Converts a hashtag into a Tag. */
@@ -459,12 +602,14 @@ record Entities(String origin, Map<String, User> users) {
     JsonObject entity =
         object(
             "id", id(notification.getIndex()),
-            "group_key", "ungrouped-" + notification.getIndex(),
+            "group_key", GROUP + notification.getIndex(),
             "type", type(notification.getKind()),
             "created_at", time(notification.getTime()),
             "account", account(users.get(notification.getUser())));
     if (notification.hasPost()) {
       entity.add("status", status(notification.getPost()));
+    } else if (notification.hasMessage()) {
+      entity.add("status", status(notification.getMessage()));
     }
     if (notification.getKind() == Notification.Kind.REPORTED) {
       long index = notification.getIndex();

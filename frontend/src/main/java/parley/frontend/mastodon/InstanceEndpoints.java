@@ -184,6 +184,14 @@ final class InstanceEndpoints {
   }
 
   private static JsonObject configuration(AppRequest request, Community community) {
+    JsonObject configuration = limits(request, community);
+    if (!community.getPushKey().isEmpty()) {
+      configuration.add("vapid", object("public_key", community.getPushKey()));
+    }
+    return configuration;
+  }
+
+  private static JsonObject limits(AppRequest request, Community community) {
     return object(
         "urls",
         object("streaming", streaming(request)),

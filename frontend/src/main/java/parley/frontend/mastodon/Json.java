@@ -24,6 +24,15 @@ final class Json {
     return object;
   }
 
+  /** Copies some fields of an object. */
+  static JsonObject part(JsonObject whole, String... names) {
+    JsonObject part = new JsonObject();
+    for (String name : names) {
+      part.add(name, whole.get(name));
+    }
+    return part;
+  }
+
   static JsonArray array(List<?> elements) {
     JsonArray array = new JsonArray();
     elements.forEach(each -> array.add(element(each)));

@@ -14,32 +14,39 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import parley.frontend.web.Response;
+import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
 import parley.proto.v1.Range;
+import parley.proto.v1.Talk;
+import parley.proto.v1.TalkMessage;
+import parley.proto.v1.User;
 import parley.proto.v1.WatchHomeTimelineRequest;
 import parley.proto.v1.WatchHomeTimelineResponse;
 
 /**
- * Sends an app posts and notifications as they come, as server-sent events or as messages of a web
- * socket. One object for each connection, on its thread only.
+ * Sends an app posts, messages and notifications as they come, as server-sent events or as messages
+ * of a web socket. One object for each connection, on its thread only.
  *
  * <p>{@code parley.v1} streams home timelines, but not the public one. So this class asks for new
  * public posts whenever the home timeline sends a message. It sends one at least every 5 s. A slow
  * client gets fewer such messages, and so fewer public posts, too. The home timeline also tells of
- * all deleted posts, and when there are new notifications, which this class reads.
+ * all deleted and edited posts, of messages, and when there are new notifications, which this class
+ * reads.
  *
  * <p>Each read has the app's token. All streams of a connection end with its home timeline, and so
  * when its user is out.
  */
 final class LiveTimelines {
   private static final String HOME = "user";
+  private static final String TALKS = "direct";
   private static final List<String> NOTIFICATIONS = List.of(HOME, "user:notification");
 
   /** These streams stay silent, because Parley lacks them. */
-  private static final List<String> SILENT =
-      List.of("direct", "public:remote", "public:remote:media");
+  private static final List<String> SILENT = List.of("public:remote", "public:remote:media");
 
   /** Apps show a stream in each column, and have not more columns. */
   private static final int PUBLIC_STREAMS_MAX = 20;
@@ -80,30 +87,35 @@ final class LiveTimelines {
    */
   static CompletionStage<Response> open(AppRequest request, String stream) {
     LiveTimelines live = new LiveTimelines(request);
-    String self = request.self();
+    request.self();
     if (!stream.isEmpty()) {
       live.subscribe(stream, request.value("tag"));
     } else if (!request.http().opensSocket()) {
       live.subscribe(HOME, "");
     }
     // Read the newest notification before the answer begins, so that the app gets all later ones.
-    return NotificationEndpoints.read(request, Range.getDefaultInstance(), 1)
+    return NotificationEndpoints.readWithoutMessages(request, Range.getDefaultInstance(), 1)
         .thenCompose(
             newest -> {
               newest.getNotificationsList().forEach(live::begin);
-              return request.http().stream(
-                  ParleyGrpc.getWatchHomeTimelineMethod(),
-                  WatchHomeTimelineRequest.newBuilder()
-                      .setUser(self)
-                      .setWithBoosts(true)
-                      .setFewerReplies(true)
-                      .setWithOwn(true)
-                      .setWithInbox(true)
-                      .build(),
-                  TYPE,
-                  live::onHomeEvent);
+              return MessageEndpoints.withThemIfAllowed(live::watch);
             })
         .thenApply(events -> Response.live(TYPE, client -> live.begin(events, client)));
+  }
+
+  private CompletionStage<Response> watch(boolean withMessages) {
+    return request.http().stream(
+        ParleyGrpc.getWatchHomeTimelineMethod(),
+        WatchHomeTimelineRequest.newBuilder()
+            .setUser(request.self())
+            .setWithBoosts(true)
+            .setFewerReplies(true)
+            .setWithOwn(true)
+            .setWithInbox(true)
+            .setWithMessages(withMessages)
+            .build(),
+        TYPE,
+        this::onHomeEvent);
   }
 
   private void begin(Notification newest) {
@@ -131,12 +143,12 @@ final class LiveTimelines {
       }
       publicStreams.computeIfAbsent(
           name(stream, tag), name -> new PublicStream(request, stream, tag));
-    } else if (SILENT.contains(stream) || NOTIFICATIONS.contains(stream)) {
+    } else if (SILENT.contains(stream) || NOTIFICATIONS.contains(stream) || stream.equals(TALKS)) {
       streams.add(stream);
     } else {
       throw AppRequest.impossible(
-          "there is no live stream '%s', only '%s', 'public' and 'hashtag'"
-              .formatted(stream, HOME));
+          "there is no live stream '%s', only '%s', '%s', 'public' and 'hashtag'"
+              .formatted(stream, HOME, TALKS));
     }
   }
 
@@ -194,6 +206,12 @@ final class LiveTimelines {
     tellPublic();
     newestNotification = Math.max(newestNotification, event.getInbox().getNewestIndex());
     tellNotifications();
+    if (event.hasMessage() && client != null) {
+      return tellMessage(event.getMessage()).thenApply(done -> "");
+    }
+    if (event.hasEdited() && client != null) {
+      return tellEdit(event.getEdited()).thenApply(done -> "");
+    }
     long removed = event.getRemoved().getIndex();
     if (removed != 0 && client != null) {
       publicStreams.keySet().forEach(name -> tell("delete", new JsonPrimitive(removed), name));
@@ -208,6 +226,78 @@ final class LiveTimelines {
     }
     return CompletableFuture.completedStage(
         removed == 0 ? "" : text("delete", new JsonPrimitive(removed), List.of(HOME)));
+  }
+
+  /**
+   * Sends a message as a conversation and as a notification. It reads no list for this, because a
+   * list has only the newest message of a talk.
+   */
+  private CompletionStage<?> tellMessage(TalkMessage message) {
+    if (message.getKind() == TalkMessage.Kind.DELETED) {
+      tellEach("delete", new JsonPrimitive(message.getIndex()), List.of(HOME, TALKS));
+    }
+    if (message.getKind() != TalkMessage.Kind.TEXT || streams.isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    String self = request.self();
+    Talk talk = TalkEndpoints.after(message, self);
+    return request
+        .naming(Entities.names(message))
+        .thenAccept(
+            entities -> {
+              tellEach("conversation", entities.conversation(talk, self), List.of(TALKS));
+              entities
+                  .notifications(NotificationEndpoints.of(message, self), Map.of())
+                  .forEach(each -> tellEach("notification", each, NOTIFICATIONS));
+            });
+  }
+
+  /** Reads an edited post, and sends it to the streams that may have brought it. */
+  private CompletionStage<?> tellEdit(WatchHomeTimelineResponse.Removal edited) {
+    if (!streams.contains(HOME) && publicStreams.isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    return request
+        .users(
+            BatchGetUsersRequest.newBuilder()
+                .addNames(edited.getAuthor())
+                .setViewer(request.self()))
+        .thenCompose(
+            authors ->
+                authors.isEmpty() || authors.get(0).getMutedByViewer()
+                    ? CompletableFuture.completedStage(null)
+                    : request
+                        .findPost(edited.getIndex())
+                        .thenCompose(one -> tellEdit(one, authors.get(0))));
+  }
+
+  /**
+   * @param one the post; empty if it was deleted meanwhile
+   */
+  private CompletionStage<Void> tellEdit(List<Post> one, User author) {
+    return request
+        .statuses(one)
+        .thenAccept(
+            statuses ->
+                statuses.forEach(
+                    status ->
+                        streamsWith(one.get(0), author)
+                            .forEach(name -> tell("status.update", status, name))));
+  }
+
+  /**
+   * Returns the names of the streams that may have brought a post. A boost can bring any post home.
+   * But users must not come across an unlisted one that does not concern them.
+   */
+  private Stream<List<String>> streamsWith(Post post, User author) {
+    String self = request.self();
+    boolean mayBeHome =
+        !post.getUnlisted()
+            || author.getFollowedByViewer()
+            || Entities.names(List.of(post)).anyMatch(self::equals);
+    return Stream.concat(
+        mayBeHome && streams.contains(HOME) ? Stream.of(List.of(HOME)) : Stream.empty(),
+        publicStreams.keySet().stream().filter(name -> publicStreams.get(name).brings(post)));
   }
 
   /** Reads and sends new public posts. */
@@ -235,16 +325,13 @@ final class LiveTimelines {
     readingNotifications = true;
     long newest = newestNotification;
     Range range = Range.newBuilder().setAfter(knownNotification).setBefore(newest + 1).build();
-    NotificationEndpoints.read(request, range, NOTIFICATIONS_AT_ONCE)
-        .thenCompose(found -> NotificationEndpoints.entities(request, found))
+    NotificationEndpoints.readWithoutMessages(request, range, NOTIFICATIONS_AT_ONCE)
+        .thenCompose(found -> NotificationEndpoints.entities(request, found.getNotificationsList()))
         .thenAccept(
             found -> {
               knownNotification = newest;
               for (int i = found.size() - 1; i >= 0; i--) {
-                JsonElement notification = found.get(i);
-                NOTIFICATIONS.stream()
-                    .filter(streams::contains)
-                    .forEach(stream -> tell("notification", notification, List.of(stream)));
+                tellEach("notification", found.get(i), NOTIFICATIONS);
               }
             })
         .whenComplete(
@@ -254,6 +341,11 @@ final class LiveTimelines {
                 tellNotifications(); // further ones may have come meanwhile
               } // after a failure, the next event reads the same ones again
             });
+  }
+
+  /** Sends an event to those of some streams to which the app has subscribed. */
+  private void tellEach(String event, JsonElement data, List<String> some) {
+    some.stream().filter(streams::contains).forEach(stream -> tell(event, data, List.of(stream)));
   }
 
   private void tell(String event, JsonElement data, List<String> name) {

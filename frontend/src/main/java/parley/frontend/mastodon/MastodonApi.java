@@ -122,7 +122,8 @@ public final class MastodonApi {
     add("PUT /api/v1/statuses/{id}", StatusEndpoints::edit);
     add("DELETE /api/v1/statuses/{id}", StatusEndpoints::remove);
     add("GET /api/v1/statuses/{id}/source", StatusEndpoints::source);
-    add("GET /api/v1/statuses/{id}/context", StatusEndpoints::thread);
+    add("GET /api/v1/statuses/{id}/context", StatusEndpoints::context);
+    add("GET /api/v1/statuses/{id}/history", StatusEndpoints::history);
     addUpload("POST /api/v1/media", MediaEndpoints::create);
     addUpload("POST /api/v2/media", MediaEndpoints::create);
     add("GET /api/v1/media/{id}", MediaEndpoints::one);
@@ -137,11 +138,29 @@ public final class MastodonApi {
     add("GET /api/v1/bookmarks", request -> ReactionEndpoints.posts(request, Reaction.BOOKMARK));
     add("GET /api/v1/tags/{tag}", TagEndpoints::one);
 
+    add("GET /api/v1/conversations", TalkEndpoints::list);
+    // Mastodon.py ends this path with a slash.
+    add("GET /api/v1/conversations/", TalkEndpoints::list);
+    add("POST /api/v1/conversations/{id}/read", TalkEndpoints::markRead);
+    add("DELETE /api/v1/conversations/{id}", TalkEndpoints::remove);
+
+    add("POST /api/v1/push/subscription", PushEndpoints::create);
+    add("GET /api/v1/push/subscription", PushEndpoints::one);
+    add("PUT /api/v1/push/subscription", PushEndpoints::update);
+    add("DELETE /api/v1/push/subscription", PushEndpoints::remove);
+    add("GET /api/v1/announcements", AnnouncementEndpoints::list);
+    add("POST /api/v1/announcements/{id}/dismiss", AnnouncementEndpoints::dismiss);
+
     add("GET /api/v1/notifications", NotificationEndpoints::list);
     add("GET /api/v1/notifications/unread_count", NotificationEndpoints::countUnread);
     add("POST /api/v1/notifications/clear", NotificationEndpoints::clear);
     add("GET /api/v1/notifications/{id}", NotificationEndpoints::one);
-    add("POST /api/v1/notifications/{id}/dismiss", NotificationEndpoints::dismiss);
+    add("POST /api/v1/notifications/{id}/dismiss", r -> NotificationEndpoints.dismiss(r, r.id()));
+    add("GET /api/v2/notifications", NotificationGroups::list);
+    add("GET /api/v2/notifications/unread_count", NotificationEndpoints::countUnread);
+    add("GET /api/v2/notifications/{id}", NotificationGroups::one);
+    add("GET /api/v2/notifications/{id}/accounts", NotificationGroups::accounts);
+    add("POST /api/v2/notifications/{id}/dismiss", NotificationGroups::dismiss);
     add("GET /api/v1/markers", notificationEndpoints::markers);
     add("POST /api/v1/markers", notificationEndpoints::mark);
     add("GET /api/v2/search", MastodonApi::search);

@@ -17,8 +17,6 @@ final class MissingFeatures {
   private static final List<String> LISTS =
       List.of(
           "/api/v1/accounts/familiar_followers",
-          "/api/v1/announcements",
-          "/api/v1/conversations",
           "/api/v1/custom_emojis",
           "/api/v1/domain_blocks",
           "/api/v1/endorsements",
@@ -47,6 +45,8 @@ final class MissingFeatures {
           Map.entry(
               "/api/v1/accounts/{id}/remove_from_followers",
               "Followers can't be removed here. You can block people."),
+          Map.entry(
+              "/api/v1/conversations/{id}/unread", "Conversations can't be marked as unread here."),
           Map.entry("/api/v1/domain_blocks", "This server shows no posts of other servers."),
           Map.entry(
               "/api/v1/emails/confirmations",
@@ -55,7 +55,6 @@ final class MissingFeatures {
           Map.entry("/api/v1/filters", "Posts can't be filtered here. You can mute people."),
           Map.entry("/api/v2/filters", "Posts can't be filtered here. You can mute people."),
           Map.entry("/api/v1/lists", "Parley has no lists of people."),
-          Map.entry("/api/v1/push/subscription", "Parley can't send push notifications."),
           Map.entry(
               "/api/v1/statuses/{id}/mute",
               "Conversations can't be muted here. You can mute people."),

@@ -3,11 +3,13 @@ package parley.frontend.mastodon;
 import static parley.frontend.mastodon.Json.object;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
@@ -20,6 +22,7 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.Report;
+import parley.proto.v1.TalkMessage;
 
 /** Lists a user's notifications, and stores how far the user has read. */
 final class NotificationEndpoints {
@@ -33,6 +36,7 @@ final class NotificationEndpoints {
       List.of(
           Notification.Kind.REPLY,
           Notification.Kind.MENTION,
+          Notification.Kind.MESSAGE,
           Notification.Kind.LIKED,
           Notification.Kind.BOOSTED,
           Notification.Kind.FOLLOWED,
@@ -52,29 +56,86 @@ final class NotificationEndpoints {
   }
 
   static CompletionStage<Response> list(AppRequest request) {
+    return list(request, all -> all);
+  }
+
+  /**
+   * Answers with a page of notifications.
+   *
+   * @param form makes the body of the answer from them
+   */
+  static CompletionStage<Response> list(AppRequest request, Function<JsonArray, JsonElement> form) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
     return read(request, pageLinks.range(), pageLinks.limit(), kinds(request))
         .thenCompose(
             found -> {
               List<Long> indexes =
                   found.getNotificationsList().stream().map(Notification::getIndex).toList();
-              return entities(request, found)
+              return entities(request, found.getNotificationsList())
                   .thenApply(
-                      all -> pageLinks.answer(indexes, all, !found.getNextPageToken().isEmpty()));
+                      all ->
+                          pageLinks.answer(
+                              indexes, form.apply(all), !found.getNextPageToken().isEmpty()));
             });
   }
 
   static CompletionStage<Response> one(AppRequest request) {
-    long id = request.id();
-    return read(request, Range.newBuilder().setAfter(id - 1).setBefore(id + 1).build(), 1)
-        .thenCompose(found -> entities(request, found))
+    return find(request, request.id()).thenApply(Response::json);
+  }
+
+  /**
+   * Reads one notification. An app asks for it when its phone rings. So this also finds those that
+   * no list has: announcements, and messages that are no longer the newest of their talks.
+   */
+  static CompletionStage<JsonObject> find(AppRequest request, long id) {
+    String self = request.self();
+    CompletionStage<JsonObject> listed =
+        readWithoutMessages(request, PageLinks.only(id), 1)
+            .thenCompose(
+                found ->
+                    found.getNotificationsCount() > 0
+                        ? CompletableFuture.completedStage(found.getNotificationsList())
+                        : AnnouncementEndpoints.find(request, id)
+                            .thenApply(posts -> posts.stream().map(post -> of(post)).toList()))
+            .thenCompose(found -> entity(request, id, found));
+    return MessageEndpoints.orMessage(
+        request, id, listed, found -> entity(request, id, of(found.message(), self)));
+  }
+
+  private static CompletionStage<JsonObject> entity(
+      AppRequest request, long id, List<Notification> found) {
+    return entities(request, found)
         .thenApply(
-            found -> {
-              if (found.isEmpty()) {
+            one -> {
+              if (one.isEmpty()) {
                 throw unknown(id);
               }
-              return Response.json(found.get(0));
+              return one.get(0).getAsJsonObject();
             });
+  }
+
+  private static Notification of(Post announcement) {
+    return Notification.newBuilder()
+        .setKind(Notification.Kind.MENTION)
+        .setIndex(announcement.getIndex())
+        .setUser(announcement.getAuthor())
+        .setTime(announcement.getCreateTime())
+        .setPost(announcement)
+        .build();
+  }
+
+  /** Returns the notification of a message; none for the user's own one. */
+  static List<Notification> of(TalkMessage message, String self) {
+    return message.getAuthor().equals(self)
+        ? List.of()
+        : List.of(
+            Notification.newBuilder()
+                .setKind(Notification.Kind.MESSAGE)
+                .setIndex(message.getIndex())
+                .setUser(message.getAuthor())
+                .setTime(message.getCreateTime())
+                .setMessage(message)
+                .build());
   }
 
   private static RuntimeException unknown(long id) {
@@ -97,31 +158,44 @@ final class NotificationEndpoints {
   }
 
   /** Reads the newest notifications of a range, or its oldest. */
-  static CompletionStage<ListNotificationsResponse> read(
+  static CompletionStage<ListNotificationsResponse> readWithoutMessages(
       AppRequest request, Range range, int limit) {
-    return read(request, range, limit, KINDS);
+    return read(
+        request,
+        range,
+        limit,
+        KINDS.stream().filter(kind -> kind != Notification.Kind.MESSAGE).toList());
   }
 
   private static CompletionStage<ListNotificationsResponse> read(
       AppRequest request, Range range, int limit, List<Notification.Kind> kinds) {
-    return kinds.isEmpty()
-        ? CompletableFuture.completedStage(ListNotificationsResponse.getDefaultInstance())
-        : request.call(
-            ParleyGrpc.getListNotificationsMethod(),
-            ListNotificationsRequest.newBuilder()
-                .setUser(request.self())
-                .setPageSize(limit)
-                .setRange(range)
-                .addAllKinds(kinds)
-                .build());
+    if (kinds.isEmpty()) {
+      return CompletableFuture.completedStage(ListNotificationsResponse.getDefaultInstance());
+    }
+    ListNotificationsRequest.Builder question =
+        ListNotificationsRequest.newBuilder()
+            .setUser(request.self())
+            .setPageSize(limit)
+            .setRange(range)
+            .addAllKinds(kinds);
+    return MessageEndpoints.withThemIfAllowed(
+        allowed ->
+            request.call(
+                ParleyGrpc.getListNotificationsMethod(),
+                question
+                    .setWithMessages(allowed && kinds.contains(Notification.Kind.MESSAGE))
+                    .build()));
   }
 
   /** Converts notifications for apps. */
-  static CompletionStage<JsonArray> entities(AppRequest request, ListNotificationsResponse found) {
-    List<Notification> all = found.getNotificationsList();
+  static CompletionStage<JsonArray> entities(AppRequest request, List<Notification> all) {
     Stream<String> users =
         all.stream()
-            .flatMap(each -> Stream.of(each.getUser(), each.getAbout()))
+            .flatMap(
+                each ->
+                    Stream.concat(
+                        Stream.of(each.getUser(), each.getAbout()),
+                        Entities.names(each.getMessage())))
             .filter(name -> !name.isEmpty());
     List<Post> posts =
         all.stream().filter(Notification::hasPost).map(Notification::getPost).toList();
@@ -134,29 +208,38 @@ final class NotificationEndpoints {
         .thenCombine(reports, (entities, byIndex) -> entities.notifications(all, byIndex));
   }
 
-  /** Counts by reading, because the count of {@code parley.v1} includes kinds that apps lack. */
+  /**
+   * Counts by reading, because the count of {@code parley.v1} includes kinds that apps lack, and no
+   * messages.
+   */
   static CompletionStage<Response> countUnread(AppRequest request) {
     List<Notification.Kind> kinds = kinds(request);
-    return newest(request)
+    return notificationsRead(request)
         .thenCompose(
-            newest ->
-                newest.getUnread() == 0
-                    ? CompletableFuture.completedStage(0)
-                    : read(
-                            request,
-                            Range.newBuilder().setAfter(newest.getReadIndex()).build(),
-                            UNREAD_MAX,
-                            kinds)
-                        .thenApply(ListNotificationsResponse::getNotificationsCount))
-        .thenApply(count -> Response.json(object("count", count)));
+            index -> read(request, Range.newBuilder().setAfter(index).build(), UNREAD_MAX, kinds))
+        .thenApply(unread -> Response.json(object("count", unread.getNotificationsCount())));
   }
 
-  private static CompletionStage<ListNotificationsResponse> newest(AppRequest request) {
-    return read(request, Range.getDefaultInstance(), 1);
+  private static CompletionStage<Long> notificationsRead(AppRequest request) {
+    return readWithoutMessages(request, Range.getDefaultInstance(), 1)
+        .thenApply(ListNotificationsResponse::getReadIndex);
+  }
+
+  private static CompletionStage<Long> homeRead(AppRequest request) {
+    return request
+        .call(
+            ParleyGrpc.getListHomeTimelineMethod(),
+            ListHomeTimelineRequest.newBuilder().setUser(request.self()).setPageSize(1).build())
+        .thenApply(found -> found.getReadIndex());
+  }
+
+  /** Reads the higher one of the user's two markers. */
+  static CompletionStage<Long> furthestRead(AppRequest request) {
+    return homeRead(request).thenCombine(notificationsRead(request), Math::max);
   }
 
   static CompletionStage<Response> clear(AppRequest request) {
-    return newest(request)
+    return read(request, Range.getDefaultInstance(), 1, KINDS)
         .thenCompose(
             newest ->
                 newest.getNotificationsCount() == 0
@@ -176,9 +259,8 @@ final class NotificationEndpoints {
    * Hides the oldest notification. Others cannot be hidden alone, because Parley only stores an
    * index up to which all are hidden.
    */
-  static CompletionStage<Response> dismiss(AppRequest request) {
-    long id = request.id();
-    return read(request, Range.newBuilder().setBefore(id + 1).build(), 2)
+  static CompletionStage<Response> dismiss(AppRequest request, long id) {
+    return read(request, Range.newBuilder().setBefore(id + 1).build(), 2, KINDS)
         .thenCompose(
             found -> {
               if (found.getNotificationsCount() == 0
@@ -201,19 +283,10 @@ final class NotificationEndpoints {
 
   private CompletionStage<Response> markers(AppRequest request, List<String> timelines) {
     CompletionStage<Long> home =
-        timelines.contains(HOME)
-            ? request
-                .call(
-                    ParleyGrpc.getListHomeTimelineMethod(),
-                    ListHomeTimelineRequest.newBuilder()
-                        .setUser(request.self())
-                        .setPageSize(1)
-                        .build())
-                .thenApply(found -> found.getReadIndex())
-            : CompletableFuture.completedStage(0L);
+        timelines.contains(HOME) ? homeRead(request) : CompletableFuture.completedStage(0L);
     CompletionStage<Long> notifications =
         timelines.contains(NOTIFICATIONS)
-            ? newest(request).thenApply(ListNotificationsResponse::getReadIndex)
+            ? notificationsRead(request)
             : CompletableFuture.completedStage(0L);
     return home.thenCombine(
         notifications,

@@ -45,7 +45,7 @@ final class OAuth {
   private static final long CODE_MS = TimeUnit.MINUTES.toMillis(10);
 
   /** The scopes of all tokens. */
-  private static final List<String> SCOPES = List.of("read", "write", "follow");
+  private static final List<String> SCOPES = List.of("read", "write", "follow", "push");
 
   /** The text in a code. */
   private static final Pattern CODE =
@@ -115,18 +115,21 @@ final class OAuth {
             .flatMap(uris -> Arrays.stream(uris.strip().split("\\s+")))
             .toList();
     App.Registration registration = App.register(request.value("client_name"), redirects);
-    return done(
-        Response.json(
-            Json.object(
-                "id", "1",
-                "name", registration.app().name(),
-                "website", request.has("website") ? request.value("website") : null,
-                "scopes", List.of(scope(request).split(" ")),
-                "redirect_uri", String.join("\n", redirects),
-                "redirect_uris", redirects,
-                "client_id", registration.app().id(),
-                "client_secret", registration.secret(),
-                "vapid_key", "")));
+    return request
+        .community()
+        .thenApply(
+            community ->
+                Response.json(
+                    Json.object(
+                        "id", "1",
+                        "name", registration.app().name(),
+                        "website", request.has("website") ? request.value("website") : null,
+                        "scopes", List.of(scope(request).split(" ")),
+                        "redirect_uri", String.join("\n", redirects),
+                        "redirect_uris", redirects,
+                        "client_id", registration.app().id(),
+                        "client_secret", registration.secret(),
+                        "vapid_key", community.getPushKey())));
   }
 
   /** Describes these calls, as RFC 8414 says. Some apps use {@code code_challenge} only then. */
@@ -353,7 +356,7 @@ final class OAuth {
    * its scopes for its own token, which does not keep them. Libraries check for all four.
    */
   CompletionStage<Response> welcome(AppRequest request, App app) {
-    return signIn(request, app.name()).thenApply(token -> token(token, granted("push")));
+    return signIn(request, app.name()).thenApply(token -> token(token, String.join(" ", SCOPES)));
   }
 
   private static String device(Client client) {
@@ -379,29 +382,35 @@ final class OAuth {
   CompletionStage<Response> verify(AppRequest request) {
     return request
         .app()
-        .map(app -> done(Response.json(application(app.name(), app.redirects()))))
+        .map(app -> application(request, app.name(), app.redirects()))
         .orElseGet(
             () ->
                 AccountEndpoints.token(request)
-                    .thenApply(token -> Response.json(application(token.getDevice(), List.of()))));
+                    .thenCompose(token -> application(request, token.getDevice(), List.of())));
   }
 
-  private static JsonObject application(String name, List<String> redirects) {
-    return Json.object(
-        "id",
-        "1",
-        "name",
-        name,
-        "website",
-        null,
-        "scopes",
-        SCOPES,
-        "redirect_uri",
-        String.join("\n", redirects),
-        "redirect_uris",
-        redirects,
-        "vapid_key",
-        "");
+  private static CompletionStage<Response> application(
+      AppRequest request, String name, List<String> redirects) {
+    return request
+        .community()
+        .thenApply(
+            community ->
+                Response.json(
+                    Json.object(
+                        "id",
+                        "1",
+                        "name",
+                        name,
+                        "website",
+                        null,
+                        "scopes",
+                        SCOPES,
+                        "redirect_uri",
+                        String.join("\n", redirects),
+                        "redirect_uris",
+                        redirects,
+                        "vapid_key",
+                        community.getPushKey())));
   }
 
   private Response redeem(AppRequest request) {

@@ -1,6 +1,7 @@
 package parley.frontend.mastodon;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,11 @@ record PageLinks(AppRequest request, int limit) {
         .setAfter(Math.max(id(NEWER), id(NEWEST)))
         .setOldest(has(NEWER))
         .build();
+  }
+
+  /** Returns the range that has only this index. */
+  static Range only(long index) {
+    return Range.newBuilder().setAfter(index - 1).setBefore(index + 1).build();
   }
 
   private boolean has(String name) {
@@ -97,7 +103,7 @@ record PageLinks(AppRequest request, int limit) {
    * @param indexes the indexes in the answer of {@code parley.v1}, newest first
    * @param more whether there are older ones
    */
-  Response answer(List<Long> indexes, JsonArray elements, boolean more) {
+  Response answer(List<Long> indexes, JsonElement elements, boolean more) {
     if (indexes.isEmpty()) {
       return Response.json(elements);
     }
@@ -123,10 +129,12 @@ record PageLinks(AppRequest request, int limit) {
         page.next().isEmpty() ? newer : link(OLDER, number(page.next()), "next") + ", " + newer);
   }
 
-  private static Response linked(JsonArray elements, String links) {
+  private static Response linked(JsonElement elements, String links) {
     Response answer = Response.json(elements);
     // If there is a link, Mastodon.py reads the first item without a check for an empty list.
-    return elements.isEmpty() ? answer : answer.with("link", links);
+    return elements instanceof JsonArray list && list.isEmpty()
+        ? answer
+        : answer.with("link", links);
   }
 
   private String link(String parameter, String id, String rel) {

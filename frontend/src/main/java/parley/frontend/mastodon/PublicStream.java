@@ -90,6 +90,13 @@ final class PublicStream {
         .whenComplete((done, why) -> reading = false);
   }
 
+  /** Returns whether this stream would bring a post, apart from mutes. */
+  boolean brings(Post post) {
+    return !post.getUnlisted()
+        && isWanted(post)
+        && (tag.isEmpty() || post.getTagsList().contains(tag));
+  }
+
   private boolean isWanted(Post post) {
     return !isAlbum || post.getPicturesCount() > 0;
   }

@@ -1,21 +1,15 @@
 package parley.frontend.mastodon;
 
 import com.google.gson.JsonArray;
-import java.nio.charset.StandardCharsets;
+import com.google.gson.JsonObject;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
-import parley.log.More;
 import parley.proto.v1.BatchGetUsersRequest;
-import parley.proto.v1.CreatePostRequest;
-import parley.proto.v1.CreatePostRequest.ShownPicture;
 import parley.proto.v1.DeletePostRequest;
 import parley.proto.v1.GetThreadRequest;
 import parley.proto.v1.ListHomeTimelineRequest;
@@ -27,11 +21,9 @@ import parley.proto.v1.Reaction;
 import parley.proto.v1.SearchPostsRequest;
 import parley.proto.v1.Standing;
 
-/** Reads, writes and deletes posts. */
+/** Reads, writes, edits and deletes posts. It hands messages on to {@link MessageEndpoints}. */
 final class StatusEndpoints {
   private static final int PAGE_MAX = 40;
-
-  private static final int KEY_BYTES_MAX = 64;
 
   private static final int TAGS_MAX = 4;
 
@@ -219,7 +211,18 @@ final class StatusEndpoints {
   }
 
   static CompletionStage<Response> one(AppRequest request) {
-    return request.post(request.id()).thenCompose(post -> answer(request, post));
+    return inPath(request, Response::json);
+  }
+
+  /** Answers with something of the post or the message whose id is in the path. */
+  private static CompletionStage<Response> inPath(
+      AppRequest request, Function<JsonObject, Response> answer) {
+    return MessageEndpoints.orMessage(
+            request,
+            request.id(),
+            request.post(request.id()).thenCompose(post -> status(request, post)),
+            found -> MessageEndpoints.status(request, found.message()))
+        .thenApply(answer);
   }
 
   /** Reads some posts by their ids, and leaves out those that do not exist. */
@@ -241,8 +244,16 @@ final class StatusEndpoints {
     return all.thenCompose(request::statuses).thenApply(Response::json);
   }
 
+  static CompletionStage<Response> context(AppRequest request) {
+    return MessageEndpoints.orMessage(
+        request,
+        request.id(),
+        thread(request),
+        found -> MessageEndpoints.context(request, found.message()));
+  }
+
   /** Reads the posts above a post, and the replies below it. */
-  static CompletionStage<Response> thread(AppRequest request) {
+  private static CompletionStage<Response> thread(AppRequest request) {
     return request
         .call(
             ParleyGrpc.getGetThreadMethod(),
@@ -266,15 +277,19 @@ final class StatusEndpoints {
 
   /** Answers with one post. */
   static CompletionStage<Response> answer(AppRequest request, Post post) {
-    return request
-        .statuses(List.of(post))
-        .thenApply(
-            statuses -> {
-              if (statuses.isEmpty()) {
-                throw AppRequest.notFound("the account %s was deleted".formatted(post.getAuthor()));
-              }
-              return Response.json(statuses.get(0));
-            });
+    return status(request, post).thenApply(Response::json);
+  }
+
+  private static CompletionStage<JsonObject> status(AppRequest request, Post post) {
+    return request.statuses(List.of(post)).thenApply(one -> only(one, post.getAuthor()));
+  }
+
+  /** Returns the status in a list of one. The list is empty if its author was removed meanwhile. */
+  static JsonObject only(JsonArray statuses, String author) {
+    if (statuses.isEmpty()) {
+      throw AppRequest.notFound("the account %s was deleted".formatted(author));
+    }
+    return statuses.get(0).getAsJsonObject();
   }
 
   /**
@@ -288,95 +303,84 @@ final class StatusEndpoints {
     }
   }
 
-  /** Answers with the text of a post as its author has written it. */
+  /** Answers with the text as its author has written it. */
   static CompletionStage<Response> source(AppRequest request) {
-    return request
-        .post(request.id())
-        .thenApply(
-            post ->
-                Response.json(
-                    Json.object(
-                        "id", Long.toString(post.getIndex()),
-                        "text", post.getText(),
-                        "spoiler_text", post.getWarning())));
+    return inPath(
+        request,
+        status ->
+            Response.json(Json.part(Entities.unboosted(status), "id", "text", "spoiler_text")));
   }
 
+  /** Answers with the present version alone, because hosts erase all others. */
+  static CompletionStage<Response> history(AppRequest request) {
+    return inPath(request, status -> Response.json(Json.array(List.of(Entities.version(status)))));
+  }
+
+  /** Edits a post of the app's user. Other users find no such post of their own. */
   static CompletionStage<Response> edit(AppRequest request) {
-    return CompletableFuture.failedFuture(
-        AppRequest.impossible("to change a post, delete it and write it anew"));
-  }
-
-  static CompletionStage<Response> create(AppRequest request) {
-    checkVisibility(request);
+    request.self();
     MissingFeatures.refuseSettings(request);
-    String text = request.value("status");
-    String warning = request.value("spoiler_text");
-    List<ShownPicture> pictures = pictures(request);
-    if (isBlank(text) && pictures.isEmpty()) {
-      text = warning;
-      warning = "";
-    }
-    if (isBlank(text) && pictures.isEmpty()) {
-      throw AppRequest.impossible("The post is empty. Write something, or add a picture.");
-    }
-    String replyTo = request.value("in_reply_to_id");
-    return request
-        .call(
-            ParleyGrpc.getCreatePostMethod(),
-            CreatePostRequest.newBuilder()
-                .setAuthor(request.self())
-                .setText(text)
-                .setWarning(isBlank(warning) ? "" : warning)
-                .setSensitive(request.flag("sensitive"))
-                .setUnlisted(request.value("visibility").equals("unlisted"))
-                .setLanguage(language(request))
-                .setReplyTo(replyTo.isEmpty() ? 0 : AppRequest.id(replyTo))
-                .setRequestId(requestId(request))
-                .addAllPictures(pictures)
-                .build())
+    long index = request.id();
+    return MessageEndpoints.orMessage(
+            request,
+            index,
+            request.post(index),
+            message -> {
+              throw AppRequest.impossible(
+                  "Messages can't be edited. You can delete yours, and write it anew.");
+            })
+        .thenApply(old -> Draft.edit(request, old).setIndex(index).build())
+        .thenCompose(edit -> request.call(ParleyGrpc.getUpdatePostMethod(), edit))
+        // Only a post that is read has its numbers, and the user's own reactions.
+        .thenCompose(edited -> request.post(index))
         .thenCompose(post -> answer(request, post));
   }
 
-  /** Reads the pictures of a post. An app may send their descriptions again. */
-  private static List<ShownPicture> pictures(AppRequest request) {
-    Map<String, String> descriptions = new HashMap<>();
-    for (Map<String, String> attributes : request.objects("media_attributes")) {
-      descriptions.put(attributes.get("id"), attributes.get("description"));
+  /**
+   * Writes a post or a message. An answer can only become a post after the answered post was read.
+   * So no failure makes an answer to a message public.
+   */
+  static CompletionStage<Response> create(AppRequest request) {
+    request.self();
+    MissingFeatures.refuseSettings(request);
+    String answered = request.value("in_reply_to_id");
+    if (answered.isEmpty()) {
+      return write(request, 0);
     }
-    return request.all("media_ids").stream()
-        .map(
-            id -> {
-              ShownPicture.Builder picture = ShownPicture.newBuilder().setId(AppRequest.id(id));
-              Optional.ofNullable(descriptions.get(id)).ifPresent(picture::setDescription);
-              return picture.build();
-            })
-        .toList();
+    long index = AppRequest.id(answered);
+    return MessageEndpoints.orMessage(
+        request,
+        index,
+        request.post(index).thenCompose(post -> write(request, post.getIndex())),
+        found -> MessageEndpoints.answer(request, found.talk()));
   }
 
-  /** Reads the language of a post. Apps send what the phone is set to, such as "en_US". */
-  private static String language(AppRequest request) {
-    String language = request.value("language").replace('_', '-');
-    return More.isLanguage(language) ? language : "";
+  /**
+   * @param replyTo the index of a post; 0 for none
+   */
+  private static CompletionStage<Response> write(AppRequest request, long replyTo) {
+    if (request.value("visibility").equals(Entities.DIRECT)) {
+      return MessageEndpoints.write(request, replyTo);
+    }
+    checkVisibility(request);
+    return request
+        .call(ParleyGrpc.getCreatePostMethod(), Draft.post(request).setReplyTo(replyTo).build())
+        .thenCompose(post -> answer(request, post));
   }
 
-  private static boolean isBlank(String text) {
-    return text.codePoints().allMatch(c -> Character.isWhitespace(c) || Character.isSpaceChar(c));
-  }
-
-  /** Shortens the app's key, because {@code parley.v1} takes only short ones. */
-  private static String requestId(AppRequest request) {
-    String key = request.http().header("idempotency-key").orElse("");
-    byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
-    return key.isEmpty()
-        ? UUID.randomUUID().toString()
-        : bytes.length > KEY_BYTES_MAX ? App.encode(App.digest(bytes)) : key;
+  static CompletionStage<Response> remove(AppRequest request) {
+    return MessageEndpoints.orMessage(
+        request,
+        request.id(),
+        removePost(request),
+        found -> MessageEndpoints.remove(request, found.message()));
   }
 
   /**
    * Deletes a post, or takes back the user's boost. Answers with the post, so that the app can
    * offer to write it anew, with the same pictures.
    */
-  static CompletionStage<Response> remove(AppRequest request) {
+  private static CompletionStage<Response> removePost(AppRequest request) {
     String self = request.self();
     return request
         .post(request.id())

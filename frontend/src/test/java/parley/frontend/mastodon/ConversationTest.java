@@ -329,7 +329,6 @@ class ConversationTest extends MastodonTest {
     assertThat(statuses("GET /api/v2/search?q=tea")).isEmpty();
   }
 
-  /** Apps that can edit posts ask for it, and show why it does not work. */
   @Test
   void thePostsTextIsThereToWriteItAnew() throws Exception {
     String post =

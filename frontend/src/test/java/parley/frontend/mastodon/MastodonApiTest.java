@@ -460,7 +460,7 @@ class MastodonApiTest extends MastodonTest {
       textBlock =
           """
           POST /api/v1/statuses?status=x&visibility=private    | 422 | cannot be private
-          POST /api/v1/statuses?status=x&visibility=direct     | 422 | cannot be direct
+          POST /api/v1/statuses?status=x&visibility=direct     | 422 | Begin with the names
           POST /api/v1/statuses?status=x&poll[options][]=a     | 422 | Parley has no polls.
           POST /api/v1/statuses?status=x&quoted_status_id=1    | 422 | Posts can't be quoted here.
           POST /api/v1/statuses?status=x&scheduled_at=2030     | 422 | Posts can't be scheduled here.
@@ -480,7 +480,7 @@ class MastodonApiTest extends MastodonTest {
           POST /api/v1/accounts/1/block                        | 422 | This is your own account.
           POST /api/v1/accounts/2/mute?duration=soon           | 422 | Duration must be a number, not soon
           POST /api/v1/accounts/2/mute?notifications=false     | 422 | A muted person sends no
-          PUT /api/v1/statuses/1?status=new                    | 422 | To change a post, delete it and write it anew.
+          PUT /api/v1/statuses/1?status=new                    | 404 | no post at index 1
           GET /api/v1/notifications?account_id=2               | 422 | for one account_id
           POST /api/v1/accounts/1/follow                       | 422 | This is your own account.
           POST /api/v1/accounts/2/follow?notify=true           | 422 | Parley can't notify you of each post
@@ -691,7 +691,7 @@ class MastodonApiTest extends MastodonTest {
             PASSWORD,
             "scope",
             "a b");
-    assertThat(fields(given, "scope", "token_type")).isEqualTo("a b read write follow Bearer");
+    assertThat(fields(given, "scope", "token_type")).isEqualTo("a b read write follow push Bearer");
     String token = fields(given, "access_token");
     json(token, "GET /api/v1/accounts/verify_credentials");
     json(token, "POST /oauth/revoke", "token", token);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.BufferedReader;
 import java.io.InputStream;
@@ -34,15 +35,26 @@ abstract class MastodonTest {
   private static final String FORM = "application/x-www-form-urlencoded";
   static final Pattern NEXT = Pattern.compile("^<http://[^/]+(/[^>]+)>; rel=\"next\"");
 
-  @AutoClose final FakeCluster cluster = new FakeCluster();
-  final Browser http = cluster.browser(1);
+  @AutoClose final FakeCluster cluster;
+  final Browser http;
 
   /** Tokens. */
-  final String alice = newUser("alice");
+  final String alice;
 
-  final String bob = newUser("bob");
+  final String bob;
 
-  String newUser(String name) {
+  MastodonTest() {
+    this(new FakeCluster());
+  }
+
+  MastodonTest(FakeCluster cluster) {
+    this.cluster = cluster;
+    http = cluster.browser(1);
+    alice = newUser("alice");
+    bob = newUser("bob");
+  }
+
+  final String newUser(String name) {
     String token = cluster.store().signUp(name);
     Command.Profile profile = new Command.Profile("", "I am\n" + name);
     cluster.store().commit(new Command.SetProfile(name, profile));
@@ -93,6 +105,20 @@ abstract class MastodonTest {
 
   String post(String token, String text) throws Exception {
     return fields(json(token, "POST /api/v1/statuses", "status", text), "id");
+  }
+
+  /** Returns the key for push from each place where apps look for it; empty where it is missing. */
+  List<String> pushKeys() throws Exception {
+    return List.of(
+        fields(json("", "POST /api/v1/apps", "redirect_uris", App.BY_HAND), "vapid_key"),
+        fields(json(bob, "GET /api/v1/apps/verify_credentials"), "vapid_key"),
+        pushKey(json("", "GET /api/v1/instance")),
+        pushKey(json("", "GET /api/v2/instance")));
+  }
+
+  private static String pushKey(JsonElement instance) {
+    JsonObject configuration = instance.getAsJsonObject().getAsJsonObject("configuration");
+    return configuration.has("vapid") ? fields(configuration, "vapid.public_key") : "";
   }
 
   static List<String> ids(String page) {

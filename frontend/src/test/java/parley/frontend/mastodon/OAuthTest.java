@@ -130,7 +130,7 @@ class OAuthTest {
     JsonObject token =
         JsonParser.parseString(send(elsewhere, "/oauth/token", exchange(code)).body())
             .getAsJsonObject();
-    assertThat(fields(token, "scope")).isEqualTo("read write follow");
+    assertThat(fields(token, "scope")).isEqualTo("read write follow push");
     String bearer = "Bearer " + fields(token, "access_token");
     assertThat(
             fields(

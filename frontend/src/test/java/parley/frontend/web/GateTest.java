@@ -167,9 +167,14 @@ class GateTest {
       400 400 400 400 400 POST /oauth/token
       200 200 200 200 200 POST /oauth/revoke
       200 200 200 200 200 GET /api/v1/accounts/familiar_followers ?id=1
-      200 200 200 200 200 GET /api/v1/announcements
+      200 401 403 200 200 GET /api/v1/announcements
+      401 401 403 200 200 POST /api/v1/announcements/{id}/dismiss
       401 401 403 200 200 GET /api/v1/blocks
-      200 200 200 200 200 GET /api/v1/conversations
+      401 401 403 200 200 GET /api/v1/conversations
+      401 401 403 200 200 GET /api/v1/conversations/
+      401 401 403 404 404 POST /api/v1/conversations/{id}/read
+      422 422 422 422 422 POST /api/v1/conversations/{id}/unread
+      422 422 422 422 422 DELETE /api/v1/conversations/{id}
       200 200 200 200 200 GET /api/v1/custom_emojis
       200 200 200 200 200 GET /api/v1/domain_blocks
       200 200 200 200 200 GET /api/v1/endorsements
@@ -194,7 +199,10 @@ class GateTest {
       422 422 422 422 422 POST /api/v1/accounts/{id}/pin
       422 422 422 422 422 POST /api/v1/statuses/{id}/translate
       401 401 403 200 200 POST /api/v1/reports {"account_id":"1"}
-      422 422 422 422 422 POST /api/v1/push/subscription
+      401 401 403 422 422 POST /api/v1/push/subscription {"subscription":{"endpoint":"x"}}
+      401 401 403 404 404 GET /api/v1/push/subscription
+      401 401 403 422 422 PUT /api/v1/push/subscription
+      401 401 403 200 200 DELETE /api/v1/push/subscription
       422 422 422 422 422 POST /api/v1/domain_blocks
       422 422 422 422 422 POST /api/v1/featured_tags
       422 422 422 422 422 POST /api/v1/accounts/{id}/remove_from_followers
@@ -239,7 +247,8 @@ class GateTest {
       401 401 403 200 200 POST /api/v1/statuses {"status":"x"}
       200 401 403 200 200 GET /api/v1/statuses/{id}
       401 401 403 200 200 DELETE /api/v1/statuses/{id}
-      422 422 422 422 422 PUT /api/v1/statuses/{id}
+      401 401 403 200 200 PUT /api/v1/statuses/{id} {"status":"x"}
+      200 401 403 200 200 GET /api/v1/statuses/{id}/history
       200 401 403 200 200 GET /api/v1/statuses/{id}/source
       200 401 403 200 200 GET /api/v1/statuses/{id}/context
       401 401 403 422 422 POST /api/v1/media FORM
@@ -263,6 +272,11 @@ class GateTest {
       401 401 403 200 200 POST /api/v1/notifications/clear
       401 401 403 404 404 GET /api/v1/notifications/{id}
       401 401 403 404 404 POST /api/v1/notifications/{id}/dismiss
+      401 401 403 200 200 GET /api/v2/notifications
+      401 401 403 200 200 GET /api/v2/notifications/unread_count
+      401 401 403 404 404 GET /api/v2/notifications/{id}
+      401 401 403 404 404 GET /api/v2/notifications/{id}/accounts
+      401 401 403 404 404 POST /api/v2/notifications/{id}/dismiss
       401 401 403 200 200 GET /api/v1/markers
       401 401 403 200 200 POST /api/v1/markers
       200 401 403 200 200 GET /api/v2/search ?q=tea

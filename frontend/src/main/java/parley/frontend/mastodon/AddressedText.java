@@ -1,0 +1,133 @@
+package parley.frontend.mastodon;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import parley.log.TextLinks;
+
+/**
+ * Decides who gets a message, because apps name its people only in its text. When in doubt it
+ * refuses, so that nobody reads a message whom the author has not meant.
+ *
+ * <p>Example: "@bob @carol Hi" goes to Bob and Carol as "Hi". "@bob, @dora is ill" is refused,
+ * because the comma ends the names at the beginning. No list has the author.
+ *
+ * @param first the users whose names stand at the beginning
+ * @param further the users whom the rest names
+ * @param text the rest
+ */
+record AddressedText(List<String> first, List<String> further, String text) {
+  private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}]*+");
+  private static final Pattern WORD = Pattern.compile("[@\\uFF20][^\\s\\p{Z}]++");
+
+  /** Matches what follows a name at the beginning. After a stop, no further one follows. */
+  private static final Pattern GAP = Pattern.compile("(?<stop>[,:;.!])?(?:[\\s\\p{Z}]++|$)");
+
+  /** Reads the text of a request, and looks its names up. */
+  static CompletionStage<AddressedText> read(AppRequest request) {
+    String written = request.value("status");
+    String host = request.http().origin().replaceFirst("^https?://", "");
+    return request
+        .naming(
+            TextLinks.names(written).stream()
+                .flatMap(name -> TextLinks.local(name, host).stream())
+                .filter(request::mayBeName))
+        .thenApply(
+            known ->
+                of(
+                    written,
+                    request.self(),
+                    name -> TextLinks.local(name, host).flatMap(known::user)));
+  }
+
+  /**
+   * Splits a text. Refuses it if a name at its beginning is nobody's, because the author would not
+   * notice a typing error.
+   *
+   * @param users see {@link TextLinks#in}
+   */
+  static AddressedText of(String written, String author, Function<String, Optional<String>> users) {
+    List<String> first = new ArrayList<>();
+    List<String> further = new ArrayList<>();
+    Matcher spaces = SPACES.matcher(written);
+    int rest = spaces.lookingAt() ? spaces.end() : 0;
+    boolean mayGoOn = true;
+    for (TextLinks.Link link : TextLinks.in(written, users)) {
+      if (!link.isName()) {
+        continue;
+      }
+      Matcher gap =
+          GAP.matcher(written).region(link.start() + link.text().length(), written.length());
+      boolean isNext = mayGoOn && link.start() == rest;
+      if (isNext && gap.lookingAt()) {
+        first.add(link.user());
+        rest = gap.end();
+        mayGoOn = gap.group("stop") == null;
+      } else {
+        further.add(link.user());
+        mayGoOn &= !isNext;
+      }
+    }
+    Matcher unknown = WORD.matcher(written).region(rest, written.length());
+    if (mayGoOn && unknown.lookingAt()) {
+      throw AppRequest.impossible(
+          "There is no %.80s here. Correct the name, or write it without @."
+              .formatted(unknown.group()));
+    }
+    return new AddressedText(
+        without(author, first), without(author, further), written.substring(rest));
+  }
+
+  private static List<String> without(String author, List<String> names) {
+    return names.stream().filter(name -> !name.equals(author)).distinct().toList();
+  }
+
+  /** Does the opposite of {@link #of}, so that "delete and redraft" reaches the same people. */
+  static String join(List<String> people, String text) {
+    String names = people.stream().map(name -> "@" + name).collect(Collectors.joining(" "));
+    String gap = WORD.matcher(text.strip()).lookingAt() ? ": " : " ";
+    return names.isEmpty() || text.isEmpty() ? names + text : names + gap + text;
+  }
+
+  /** Returns the people of a message that answers no message. */
+  List<String> people() {
+    List<String> people = first.isEmpty() ? further : first;
+    if (people.isEmpty()) {
+      throw AppRequest.impossible(
+          "Begin with the names of those who should read this, such as @bob.");
+    }
+    refuseOthers(further, people, "Write %1$s without @, or put @%1$s at the beginning.");
+    return people;
+  }
+
+  /**
+   * Refuses an answer whose author expects other readers than the talk has.
+   *
+   * @param people the others in the talk
+   */
+  void checkAnswerTo(List<String> people) {
+    String advice = "Write %1$s without @, or begin a new conversation.";
+    refuseOthers(first, people, advice);
+    refuseOthers(further, people, advice);
+    if (!first.isEmpty() && !first.containsAll(people)) {
+      throw AppRequest.impossible(
+          "Everybody in this conversation reads an answer. Begin it with %s, or write a new message."
+              .formatted(join(people, "")));
+    }
+  }
+
+  private static void refuseOthers(List<String> named, List<String> people, String advice) {
+    for (String name : named) {
+      if (!people.contains(name)) {
+        // The @ keeps the name's first letter from becoming a capital.
+        throw AppRequest.impossible(
+            "@%s won't get this message. %s".formatted(name, advice.formatted(name)));
+      }
+    }
+  }
+}

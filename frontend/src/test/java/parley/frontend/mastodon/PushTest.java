@@ -1,0 +1,140 @@
+package parley.frontend.mastodon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static parley.frontend.fake.Browser.fields;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import parley.frontend.fake.FakePhone;
+import parley.frontend.fake.FakePushService;
+import parley.log.Standing;
+import parley.proto.v1.ParleyGrpc;
+
+/** Apps subscribe to push, and find what their phones have rung for. */
+class PushTest extends MastodonTest {
+  private static final String SUBSCRIPTION = " /api/v1/push/subscription";
+
+  @AutoClose private static final FakePushService SERVICE = new FakePushService();
+
+  private final FakePhone phone = SERVICE.phone();
+
+  PushTest() {
+    super(SERVICE.cluster());
+    cluster.store().setStanding("alice", Standing.ADMINISTRATOR);
+  }
+
+  private String[] subscription() {
+    return new String[] {
+      "subscription[endpoint]", phone.endpoint(),
+      "subscription[keys][p256dh]", phone.p256dh(),
+      "subscription[keys][auth]", phone.auth(),
+      "data[alerts][mention]", "1",
+      "data[alerts][follow]", "0"
+    };
+  }
+
+  private static List<String> alerts(JsonElement subscription) {
+    JsonObject alerts = subscription.getAsJsonObject().getAsJsonObject("alerts");
+    return alerts.keySet().stream().filter(name -> alerts.get(name).getAsBoolean()).toList();
+  }
+
+  @Test
+  void aSubscriptionIsMadeReadChangedAndEnded() throws Exception {
+    assertThat(as(bob, "GET" + SUBSCRIPTION).statusCode()).isEqualTo(404);
+    assertThat(as(bob, "PUT" + SUBSCRIPTION, "policy", "none").statusCode()).isEqualTo(404);
+    String body =
+        """
+        {"subscription": {"endpoint": "%s", "keys": {"p256dh": "%s", "auth": "%s"}, "standard": true},
+         "data": {"alerts": {"mention": true, "follow": false, "admin.report": true, "quote": true}, "policy": "followed"}}
+        """
+            .formatted(phone.endpoint(), phone.p256dh(), phone.auth());
+
+    JsonObject made =
+        http.json(
+            "POST" + SUBSCRIPTION,
+            body,
+            "authorization",
+            "Bearer " + bob,
+            "content-type",
+            "application/json");
+
+    assertThat(fields(made, "endpoint", "standard", "policy", "alerts.poll"))
+        .isEqualTo(phone.endpoint() + " true followed false");
+    assertThat(made.getAsJsonPrimitive("id").isNumber()).isTrue();
+    assertThat(alerts(made)).containsExactly("mention", "admin.report", "quote");
+    assertThat(fields(made, "server_key")).isNotEmpty();
+    assertThat(pushKeys()).containsOnly(fields(made, "server_key"));
+    assertThat(json(bob, "GET" + SUBSCRIPTION)).isEqualTo(made);
+    assertThat(as(cluster.store().signIn("bob"), "GET" + SUBSCRIPTION).statusCode()).isEqualTo(404);
+    assertThat(refusal(as(bob, "POST" + SUBSCRIPTION, "policy", "none")))
+        .startsWith("422 Name the address");
+
+    JsonElement changed =
+        json(bob, "PUT" + SUBSCRIPTION, "data[alerts][reblog]", "true", "policy", "follower");
+
+    assertThat(fields(changed, "endpoint", "policy")).isEqualTo(phone.endpoint() + " follower");
+    assertThat(alerts(changed)).containsExactly("reblog");
+    assertThat(json(bob, "DELETE" + SUBSCRIPTION)).hasToString("{}");
+    assertThat(as(bob, "GET" + SUBSCRIPTION).statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void anAppFindsTheNotificationForWhichItsPhoneRings() throws Exception {
+    json(bob, "POST" + SUBSCRIPTION, subscription());
+    String mention = post(alice, "Hi @bob");
+    phone.await(1);
+    String message =
+        fields(
+            json(alice, "POST /api/v1/statuses", "status", "@bob Psst", "visibility", "direct"),
+            "id");
+    phone.await(2);
+    String announcement = announce("text: 'No school today'");
+
+    List<String> rungFor = List.of(mention, message, announcement);
+    List<FakePhone.Ring> rings = phone.await(rungFor.size());
+    for (int i = 0; i < rungFor.size(); i++) {
+      FakePhone.Ring ring = rings.get(i);
+      assertThat(ring.text("icon")).startsWith("http://127.0.0.1:" + http.port());
+      JsonElement found = json(ring.text("access_token"), "GET /api/v1/notifications/" + ring.id());
+      assertThat(fields(found, "type", "account.acct", "status.id"))
+          .isEqualTo("mention alice " + rungFor.get(i));
+    }
+  }
+
+  private String announce(String fields) {
+    String request = "author: 'alice' announce: true request_id: '%d' %s";
+    return Long.toString(
+        cluster
+            .parleyClient(1, "Bearer " + alice)
+            .call(
+                ParleyGrpc.getCreatePostMethod(),
+                request.formatted(cluster.store().index(), fields))
+            .getIndex());
+  }
+
+  @Test
+  void announcementsAreListedAndCountAsReadBehindAMarker() throws Exception {
+    String first = announce("text: 'No <school> today'");
+    String post = post(alice, "An ordinary post");
+    String second = announce("text: 'The details' warning: 'Bad news'");
+    json(bob, "POST /api/v1/markers", "home[last_read_id]", post);
+    String list = "GET /api/v1/announcements";
+
+    assertThat(json(bob, "POST /api/v1/announcements/%s/dismiss".formatted(second)))
+        .hasToString("{}");
+
+    assertThat(fieldsOfEach(json(bob, list), "id", "read"))
+        .containsExactly(first + " true", second + " false");
+    assertThat(fieldsOfEach(json("", list), "content"))
+        .satisfiesExactly(
+            text -> assertThat(text).isEqualTo("<p>No &lt;school&gt; today</p>"),
+            text ->
+                assertThat(text)
+                    .contains("Bad news", "/@alice/" + second)
+                    .doesNotContain("details"));
+    assertThat(as(bob, "GET /api/v1/notifications/" + post).statusCode()).isEqualTo(404);
+  }
+}
