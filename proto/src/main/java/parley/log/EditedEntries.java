@@ -1,5 +1,6 @@
 package parley.log;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
@@ -31,9 +32,6 @@ final class EditedEntries {
   }
 
   private static byte[] with(byte[] oneEntry, Command.EditPost edit) {
-    if (edit.removed()) {
-      return EntryCodec.withoutTexts(oneEntry, (position, user) -> true);
-    }
     Entries.Builder batch;
     try {
       batch = Entries.newBuilder().mergeFrom(oneEntry);
@@ -43,13 +41,21 @@ final class EditedEntries {
     parley.proto.store.Entry.Builder entry = batch.getEntriesBuilder(0);
     if (entry.hasPost()) {
       Post.Builder post = entry.getPostBuilder().clearRemovedText().clearRemovedMore().clearMore();
-      post.setText(edit.text()).setEditedMs(edit.timeMs());
+      if (edit.removed()) {
+        post.clearText().setRemovedText(ByteString.EMPTY);
+      } else {
+        post.setText(edit.text()).setEditedMs(edit.timeMs());
+      }
       if (!edit.more().isEmpty()) {
         post.setMore(edit.more());
       }
     } else if (entry.hasEditPost()) {
       EditPost.Builder older = entry.getEditPostBuilder().clearRemovedText().clearRemovedMore();
-      older.setText(edit.text()).setMore(edit.more()).setTimeMs(edit.timeMs());
+      if (edit.removed()) {
+        older.clearText().clearMore().setRemovedText(ByteString.EMPTY);
+      } else {
+        older.setText(edit.text()).setMore(edit.more()).setTimeMs(edit.timeMs());
+      }
     }
     return batch.build().toByteArray();
   }

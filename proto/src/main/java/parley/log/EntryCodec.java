@@ -219,7 +219,7 @@ public final class EntryCodec {
 
   /**
    * Returns a batch in which some posts and edits have the text, the additions and the time of an
-   * edit, also if their own were erased. An edit without a text erases theirs. Returns the given
+   * edit, also if their own were erased. An edit without a text takes theirs out. Returns the given
    * array if there is no edit.
    *
    * @param edits by position in the batch, from 0

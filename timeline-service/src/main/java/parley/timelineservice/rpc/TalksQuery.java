@@ -30,6 +30,12 @@ final class TalksQuery {
    */
   private static final int COUNTED_MAX = 1_000;
 
+  /**
+   * A page ends after so many commands were read. Others can give the caller any number of seats,
+   * in talks that show nothing.
+   */
+  static final int READ_MAX = COUNTED_MAX * LOOKED_AT_MAX;
+
   /** A seat of the caller, and the index of the newest command in its talk; 0 for none. */
   private record Seat(long talk, long readIndex, long lastIndex) {}
 
@@ -43,6 +49,8 @@ final class TalksQuery {
   /** The talk with the newest command comes first. */
   private final List<Seat> seats = new ArrayList<>();
 
+  private int commandsRead;
+
   TalksQuery(LookupRequest request, TimelineReads reads, Visibility visibility) {
     this.request = request;
     this.reads = reads;
@@ -50,12 +58,20 @@ final class TalksQuery {
     graph = reads.graph();
     caller = graph.id(request.getCaller());
     appliedIndex = reads.appliedIndex();
-    List<Long> talks = asksForOne() ? List.of() : graph.talks().of(caller);
+    List<Long> talks = asksForOne() ? List.of() : ownTalks();
     List<List<Long>> newest = newest(talks, 1);
     for (int i = 0; i < talks.size(); i++) {
       seats.add(seat(talks.get(i), newest.get(i).isEmpty() ? 0 : newest.get(i).get(0)));
     }
     seats.sort(Comparator.comparingLong(Seat::lastIndex).reversed());
+  }
+
+  /**
+   * Leaves out talks of the slot that is being applied. Their people get their seats one by one, so
+   * a talk of three could pass for a talk of two, and get a message that is meant for two.
+   */
+  private List<Long> ownTalks() {
+    return graph.talks().of(caller).stream().filter(talk -> talk <= appliedIndex).toList();
   }
 
   private boolean asksForOne() {
@@ -71,7 +87,7 @@ final class TalksQuery {
     if (!asksForOne()) {
       return page();
     }
-    return graph.talks().of(caller).stream()
+    return ownTalks().stream()
         .filter(this::isNamed)
         .max(Comparator.naturalOrder())
         .map(talk -> read(seat(talk, appliedIndex)))
@@ -95,7 +111,7 @@ final class TalksQuery {
           !request.getOldest()
               && page.size() == request.getLimit()
               && position(page.last()) > seat.lastIndex();
-      if (isFull || seat.lastIndex() <= request.getBehindIndex()) {
+      if (isFull || seat.lastIndex() <= request.getBehindIndex() || commandsRead >= READ_MAX) {
         break;
       }
       Talk talk = read(seat);
@@ -140,6 +156,7 @@ final class TalksQuery {
       if (talk.getNewsIndex() != 0 || talk.getNewestIndex() != 0 && index <= newsBehind) {
         break;
       }
+      commandsRead++;
       for (TimelineReads.IndexedEntry found : reads.commands(new TreeSet<>(Set.of(index)))) {
         if (found.entry().command() instanceof Command.TalkMessage message
             && visibility.mayRead(index, found.entry())) {

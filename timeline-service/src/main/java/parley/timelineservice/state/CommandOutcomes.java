@@ -336,7 +336,10 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     return isUnheard ? Outcome.INVALID_USER : Outcome.DONE;
   }
 
-  /** Only the author's own seats count. Otherwise others could fill those of a user. */
+  /**
+   * Only the talks that the author has opened count. Otherwise others could keep a user from
+   * beginning a talk, or from getting a new one.
+   */
   private Outcome beginning(String author, List<String> others) {
     if (others.isEmpty()
         || others.stream()
@@ -346,9 +349,9 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (!hasPassword(author) || !others.stream().allMatch(this::hasPassword)) {
       return Outcome.NOT_PROVEN;
     }
-    return graph.talks().seatsOf(graph.id(author)) < SEATS_EACH_MAX
-        ? Outcome.DONE
-        : Outcome.TOO_MANY;
+    return graph.talks().hasOpened(graph.id(author), SEATS_EACH_MAX)
+        ? Outcome.TOO_MANY
+        : Outcome.DONE;
   }
 
   private boolean hasPassword(String user) {

@@ -61,9 +61,12 @@ public final class Talks {
     return own == null ? List.of() : own.keySet().stream().sorted().toList();
   }
 
-  synchronized int seatsOf(int user) {
+  /** Returns whether a user has written or read in at least so many talks, and not left them. */
+  synchronized boolean hasOpened(int user, int talks) {
     Long2LongHashMap own = seats.get(user);
-    return own == null ? 0 : own.size();
+    return own != null
+        && own.size() >= talks
+        && own.values().stream().filter(readIndex -> readIndex > 0).count() >= talks;
   }
 
   /** Returns about how much memory the talks take. */

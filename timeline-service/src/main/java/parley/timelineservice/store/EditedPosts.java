@@ -81,7 +81,7 @@ final class EditedPosts {
 
   /**
    * Returns the edit whose text readers must see in an entry, if that is not the entry's own. An
-   * edit that no longer counts gets no text. May block on the disk.
+   * edit that no longer counts gets no text, nor does a removed post. May block on the disk.
    *
    * @param entry read before this call
    */
@@ -93,14 +93,16 @@ final class EditedPosts {
               && !removals.hasText(edit.index());
       return counts ? Optional.empty() : Optional.of(edit.withoutText());
     }
-    if (!entry.isPost()
-        || !has(index)
-        || removals.hasText(index)
-        || graph.id(entry.command().user()) == SocialGraph.UNKNOWN) {
+    if (!entry.isPost() || !has(index)) {
       return Optional.empty();
     }
     // Ask memory first. An edit that is not there, or no longer, is in the tables by then.
-    return unstored(index).map(Change.PostEdited::edit).or(() -> database.newestEdit(index));
+    Optional<Command.EditPost> newest =
+        unstored(index).map(Change.PostEdited::edit).or(() -> database.newestEdit(index));
+    // If the removal came after the caller's read, the entry may still have its first text.
+    boolean isRemoved =
+        removals.hasText(index) || graph.id(entry.command().user()) == SocialGraph.UNKNOWN;
+    return isRemoved ? newest.map(Command.EditPost::withoutText) : newest;
   }
 
   private synchronized Optional<Change.PostEdited> unstored(long post) {

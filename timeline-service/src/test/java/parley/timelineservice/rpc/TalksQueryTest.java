@@ -2,6 +2,8 @@ package parley.timelineservice.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,6 +15,7 @@ import parley.proto.store.IndexedEntry;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Talk;
+import parley.timelineservice.state.Change;
 import parley.timelineservice.state.ClosedCommunity;
 
 /** What a replica tells each caller of talks and their messages. */
@@ -31,9 +34,12 @@ class TalksQueryTest {
   }
 
   private long send(String author, long talk, String... others) {
-    return commit(
-        new Command.TalkMessage(
-            author, talk, List.of(others), "hi", More.NONE, Command.PostKey.NONE));
+    return commit(message(author, talk, others));
+  }
+
+  private static Command message(String author, long talk, String... others) {
+    return new Command.TalkMessage(
+        author, talk, List.of(others), "hi", More.NONE, Command.PostKey.NONE);
   }
 
   private LookupRequest.Builder as(String caller) {
@@ -110,6 +116,34 @@ class TalksQueryTest {
     assertThat(talks(as("cy").setTalks(LookupRequest.Talks.newBuilder().setTalk(talk))))
         .containsExactly(talk);
     assertThat(talks(as("dee").setTalks(LookupRequest.Talks.newBuilder().setTalk(talk)))).isEmpty();
+  }
+
+  /** The state has the seats of Ann and Bob, and will have that of Cy in a moment. */
+  @Test
+  void talkIsNotFoundWhileItsPeopleGetTheirSeats() {
+    long talk = timeline.reads().appliedIndex() + 1;
+    timeline.state().restore(new Change.SeatStands(0, talk, talk));
+    timeline.state().restore(new Change.SeatStands(1, talk, 0));
+
+    assertThat(talks(as("bob").setTalks(LookupRequest.Talks.newBuilder().addOthers("ann"))))
+        .isEmpty();
+  }
+
+  @Test
+  void pageReadsABoundedNumberOfMessagesOfBlockedPeople() {
+    long older = send("ann", 0, "bob");
+    Command[] flood =
+        Collections.nCopies(TalksQuery.READ_MAX / 2, message("cy", 0, "bob"))
+            .toArray(Command[]::new);
+    timeline.commit(flood);
+    commit(new Command.Block("bob", "cy", false));
+    assertThat(talks(talksOf("bob"))).containsExactly(older);
+
+    Arrays.fill(flood, message("dee", 0, "bob"));
+    timeline.commit(flood);
+    commit(new Command.Block("bob", "dee", false));
+    long newer = send("bob", 0, "ann");
+    assertThat(talks(talksOf("bob"))).containsExactly(newer);
   }
 
   @Test

@@ -68,7 +68,7 @@ class TalksTest extends TimelineTest {
   }
 
   @Test
-  void onlyTheSeatsOfTheAuthorLimitNewTalks() {
+  void onlyTalksThatTheAuthorHasOpenedLimitNewOnes() {
     expectProven(
         Outcome.DONE,
         Stream.generate(() -> message("ann", 0, PostKey.NONE, "bob"))
@@ -76,6 +76,8 @@ class TalksTest extends TimelineTest {
             .toArray(Command[]::new));
 
     expectProven(Outcome.TOO_MANY, message("ann", 0, PostKey.NONE, "cy"));
+    // Bob has as many seats, but has opened none of these talks.
+    expectProven(Outcome.DONE, message("bob", 0, PostKey.NONE, "cy"));
     expectProven(
         Outcome.DONE,
         message("cy", 0, PostKey.NONE, "ann"),

@@ -203,6 +203,24 @@ class EditedPostsTest {
     assertThat(texts(copy.reads).stream().filter(text::equals).count()).isEqualTo(posts);
   }
 
+  /** The host has copied long texts for the last posts. Then the first posts get long ones. */
+  @Test
+  void copyOfACopyDoesNotGrowAgain() {
+    int half = 20;
+    String text = "x".repeat(200_000);
+    Command[] posts = Collections.nCopies(2 * half, post("user0", "short")).toArray(Command[]::new);
+    long first = replica.commitProven(posts).firstIndex();
+    for (long from : List.of(first + half, first)) {
+      LongStream.range(from, from + half)
+          .forEach(post -> replica.commitProven(edit("user0", post, text)));
+      replica.store();
+      copy.copy(replica, Integer.MAX_VALUE);
+    }
+    copy.store();
+    assertThat(copy.storage.committed(3, 1).get(0).batch().bytes().length)
+        .isBetween(3 << 20, 4 << 20);
+  }
+
   @Test
   void readersAndCopiesAlwaysFindATextWhileEditsAreStored() {
     long post = replica.commitProven(post("user0", "text")).lastIndex();

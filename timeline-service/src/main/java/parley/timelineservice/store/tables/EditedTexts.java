@@ -171,7 +171,8 @@ public final class EditedTexts {
    * Returns a batch for a copy of the log, with the newest texts in its erased {@link #places}. So
    * a copy is whole wherever it ends, and a host that applies it can deliver each post at its
    * index. That host erases the texts again when it comes to the edits. Texts beyond {@link
-   * #GROWTH_BYTES_MAX} stay out.
+   * #GROWTH_BYTES_MAX} stay out. So do the zeros in their places, or each copy of a copy could grow
+   * by as much again.
    */
   AcceptedBatch copy(AcceptedBatch row, Map<Integer, Long> places) throws SQLException {
     if (places.isEmpty()) {
@@ -182,10 +183,7 @@ public final class EditedTexts {
     for (Map.Entry<Integer, Long> place : places.entrySet()) {
       Command.EditPost edit = newest(place.getValue()).orElseThrow();
       grown += growth(edit);
-      if (grown > GROWTH_BYTES_MAX) {
-        break;
-      }
-      texts.put(place.getKey(), edit);
+      texts.put(place.getKey(), grown > GROWTH_BYTES_MAX ? edit.withoutText() : edit);
     }
     byte[] entries = EntryCodec.withEdits(row.batch().bytes(), texts);
     return new AcceptedBatch(row.slot(), row.epoch(), new Batch(row.batch().count(), entries));

@@ -143,8 +143,7 @@ final class Eraser {
           addNewestEdit(text.index(), positions, removed);
         } else if (change instanceof Change.PostEdited edited) {
           long post = edited.edit().index();
-          // An edit without its text does not tell which pictures the post has kept.
-          hiddenPictures.addAll(edited.edit().removed() ? List.of() : pictures.at(post));
+          hiddenPictures.addAll(pictures.leftOutBy(edited.edit()));
           Optional<SlotsTable.EntryPosition> before = addNewestEdit(post, positions, removed);
           edits.add(
               edited.index(),

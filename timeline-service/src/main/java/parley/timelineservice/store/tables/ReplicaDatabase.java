@@ -314,7 +314,7 @@ public final class ReplicaDatabase implements AutoCloseable {
     return readConnections.read(c -> new EditedTexts(c, entries).posts(edits));
   }
 
-  /** Only its newest text tells which post an edited one answers. */
+  /** Gives edited posts their newest texts, because an erased reply has lost its answered post. */
   private Stream<Entry> commandsFrom(long index) {
     List<EffectiveSlot> slots = effectiveSlots(index, true, REBUILD_BYTES);
     return slots.stream()

@@ -106,7 +106,7 @@ final class Schema {
     """
     CREATE TABLE IF NOT EXISTS community(idx BIGINT PRIMARY KEY)
     """,
-    // Who has a seat in each talk, and has read it up to which index.
+    // Each seat in a talk, and the index up to which its user has read.
     """
     CREATE TABLE IF NOT EXISTS seats(id INT, talk BIGINT, read_idx BIGINT NOT NULL,
       PRIMARY KEY(id, talk))

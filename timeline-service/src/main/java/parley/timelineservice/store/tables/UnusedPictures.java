@@ -80,6 +80,18 @@ final class UnusedPictures {
   }
 
   /**
+   * Returns the names of the pictures that a post loses through an edit, which is not stored yet.
+   * An edit without its text does not tell them.
+   */
+  List<String> leftOutBy(Command.EditPost edit) throws SQLException {
+    if (edit.removed()) {
+      return List.of();
+    }
+    List<String> kept = names(edit);
+    return at(edit.index()).stream().filter(name -> !kept.contains(name)).toList();
+  }
+
+  /**
    * Removes pictures that a command no longer shows, unless something else does.
    *
    * @param upToIndex later commands do not count, so that all replicas decide alike
