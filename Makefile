@@ -32,10 +32,10 @@ test: ## Run all checks and tests, but those of make operations
 	@scripts/install_tools.sh test
 	$(MVN) verify
 
-operations: ## Try on real hosts what design/operations.md says: backups, restoring, recovery, lost hosts, repairs, full disks, upgrades, more machines, certificates, a closed community; apps made by others; and the laboratory itself
+operations: ## Try on real hosts what design/operations.md says: backups, restoring, recovery, lost hosts, repairs, full disks, upgrades, more machines, certificates, a closed community, phones that ring; apps made by others; and the laboratory itself
 	@scripts/install_tools.sh test
 	$(MVN) verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Dit.test=AppsIT,CertificatesIT,CommunityIT,OperationsIT,ObserverIT,UpgradeIT,FullDiskIT,LabIT,LaboratoryIT -Dfailsafe.failIfNoSpecifiedTests=false
+	  -Dit.test=AppsIT,CertificatesIT,CommunityIT,PushIT,OperationsIT,ObserverIT,UpgradeIT,FullDiskIT,LabIT,LaboratoryIT -Dfailsafe.failIfNoSpecifiedTests=false
 
 evaluation: build ## Measure speed, faults and growth for design/evaluation.md in half an hour; EXPERIMENTS=latency,kills POSTS=1000000 for less, EXPERIMENTS=faults CELLS=kill-*,stop-primary REPETITIONS=3 for what each fault costs
 	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \

@@ -423,6 +423,7 @@
               <exclude>**/AppsIT.java</exclude>
               <exclude>**/CertificatesIT.java</exclude>
               <exclude>**/CommunityIT.java</exclude>
+              <exclude>**/PushIT.java</exclude>
               <exclude>**/OperationsIT.java</exclude>
               <exclude>**/ObserverIT.java</exclude>
               <exclude>**/UpgradeIT.java</exclude>

@@ -15,6 +15,7 @@ import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
@@ -52,9 +53,14 @@ public final class FakePhone {
    * @param headers by their names in lower case
    * @param serverKey the key that has signed the request, in base64url
    * @param claims the signed part of the request
+   * @param sealed the body as it came, in base64
    */
   public record Ring(
-      JsonObject json, Map<String, String> headers, String serverKey, JsonObject claims) {
+      JsonObject json,
+      Map<String, String> headers,
+      String serverKey,
+      JsonObject claims,
+      String sealed) {
     /** Returns a field of the message, such as {@code title}. */
     public String text(String field) {
       return json.get(field).getAsString();
@@ -89,6 +95,11 @@ public final class FakePhone {
   /** Returns the public key in base64url. */
   public String p256dh() {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(point());
+  }
+
+  /** Returns the private key as a hexadecimal number. */
+  public String privateKey() {
+    return "%064x".formatted(((ECPrivateKey) keys.getPrivate()).getS());
   }
 
   /** Returns the secret in base64url. */
@@ -142,7 +153,13 @@ public final class FakePhone {
     String serverKey =
         isStandard ? find(", ?k=", authorization) : find("p256ecdsa=", headers.get("crypto-key"));
     byte[] text = isStandard ? openStandard(body) : openOlder(headers, body);
-    Ring ring = new Ring(json(text), headers, serverKey, verify(proof, serverKey));
+    Ring ring =
+        new Ring(
+            json(text),
+            headers,
+            serverKey,
+            verify(proof, serverKey),
+            Base64.getEncoder().encodeToString(body));
     Reply now = reply;
     if (now.status() / 100 == 2) {
       rings.add(ring);

@@ -151,6 +151,13 @@ class ClusterConfigTest {
   }
 
   @Test
+  void ownPushServicesSpeakHttpsUnlessTheySayOtherwise() throws Exception {
+    parleyConf("push.local=Ntfy.school.lan:443, http://10.0.0.9:8080\n");
+    assertThat(ClusterConfig.load(folder).settings().pushLocal())
+        .containsExactly("https://ntfy.school.lan:443", "http://10.0.0.9:8080");
+  }
+
+  @Test
   void aSecretIsNeverShown() throws Exception {
     parleyConf("https.account.id=a\nhttps.account.secret=tooShort\n");
     assertRefusedInOneLine(
@@ -175,6 +182,7 @@ class ClusterConfigTest {
           frontend.port=            | parley.conf: frontend.port= is not a whole number
           frontend.port=3056        | parley.conf: timeline.port=3056, frontend.port=3056, web.port=8055 and tls.port=3057 must differ
           web.plaintext=true        | parley.conf: web.plaintext=true is not possible; write no or yes.
+          push.local=ntfy.lan       | parley.conf: push.local=ntfy.lan names 'ntfy.lan', which is no host with a port
           tls.key=own.pem           | parley.conf: tls.certificate= and tls.key=own.pem belong together
           https.port=443            | parley.conf: https.port=443 needs a certificate; give https.name
           https.name=https://a.net/ | parley.conf: https.name=https://a.net/ is no domain name

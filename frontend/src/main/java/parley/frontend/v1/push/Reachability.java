@@ -42,6 +42,7 @@ final class Reachability {
     long pausedUntilMs;
     boolean isProbed;
     long triedMs;
+    boolean hasAnswered;
 
     boolean isDead() {
       return silences >= SILENCES_MAX;
@@ -81,6 +82,7 @@ final class Reachability {
     }
     Service service = services.computeIfAbsent(name, first -> new Service());
     service.triedMs = nowMs;
+    service.hasAnswered |= !isSilent;
     if (isSilent && ++service.silences == SILENCES_MAX) {
       LOG.warn("The push service {} does not answer, so its phones wait: {}", name, answer.why());
     }
@@ -91,18 +93,26 @@ final class Reachability {
     }
   }
 
-  /** Returns a line for operators if this host seems to have no Internet; otherwise nothing. */
+  /**
+   * Returns a line for operators if this host seems to have no Internet; otherwise nothing. One
+   * user's wrong endpoint must not alarm them. So once a service has answered, only services that
+   * have answered count as lost.
+   */
   String problem(long nowMs) {
     Map<String, Service> lately = new LinkedHashMap<>(services);
     lately.values().removeIf(service -> service.triedMs < nowMs - LATELY_MS);
     if (lately.values().stream().anyMatch(service -> service.silences == 0)) {
       return "";
     }
-    lately.values().removeIf(service -> !service.isDead());
-    return lately.keySet().stream()
-        .findFirst()
-        .map(
-            "phones stay silent: this host can't reach %s; name a proxy, or set push=no"::formatted)
-        .orElse("");
+    boolean anyHasAnswered = services.values().stream().anyMatch(service -> service.hasAnswered);
+    lately
+        .values()
+        .removeIf(service -> !service.isDead() || anyHasAnswered && !service.hasAnswered);
+    return lately.keySet().stream().findFirst().map(Reachability::problem).orElse("");
+  }
+
+  private static String problem(String service) {
+    return "phones stay silent: this host can't reach %s; name a proxy, or set push=no"
+        .formatted(service);
   }
 }

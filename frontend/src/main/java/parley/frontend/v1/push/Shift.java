@@ -38,7 +38,7 @@ import parley.log.Command;
 final class Shift {
   private static final int USERS_AT_ONCE = 1_000;
   private static final long ROUND_PAUSE_MS = 1_000;
-  private static final long MARK_PAUSE_MS = 2_000;
+  private static final long MARK_PAUSE_MS = 1_000;
   private static final long NEVER = Phone.NEVER;
 
   private final FrontendLoop loop;
