@@ -255,7 +255,12 @@ class SecrecyTest {
           if (turn == 0) {
             awaitEqual(asked.stream().filter(Asked::differs).toList());
             assertThat(doorsThatTellTheReader(secrets))
-                .contains("ListTalks", "ListNotifications", "GET /v1/users/{user}/talks/{talk}");
+                .contains(
+                    "ListTalks",
+                    "ListNotifications",
+                    "GET /v1/users/{user}/talks/{talk}",
+                    "GET /api/v1/conversations",
+                    "GET /api/v1/statuses/{id}");
           } else {
             assertThat(asked).filteredOn(Asked::differs).isEmpty();
           }
@@ -277,7 +282,9 @@ class SecrecyTest {
   /** Shows that the messages are still there, and that the requests would find them. */
   private Stream<String> doorsThatTellTheReader(long secrets) {
     return probes(Who.READER, secrets).stream()
-        .filter(probe -> probe.route().matches("GET .*/(talks|notifications).*"))
+        .filter(
+            probe ->
+                probe.route().matches("GET .*/(talks|notifications|conversations|statuses/).*"))
         .filter(probe -> ask(Who.READER, probe).differs())
         .map(Probe::door);
   }
