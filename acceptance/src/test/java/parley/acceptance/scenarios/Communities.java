@@ -3,18 +3,14 @@ package parley.acceptance.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import parley.acceptance.cluster.LocalCluster;
-import parley.common.config.HostFolder;
-import parley.common.config.OperatorKey;
 
 /** People run a closed community on the page, by keyboard alone. */
-interface Communities extends Scenario {
+interface Communities extends Operated {
   String PASSWORD = "a good password";
   String CONFIRM = "dialog [data-action=confirm]";
   String INSULT = "You are all fools";
@@ -202,24 +198,5 @@ interface Communities extends Scenario {
       HttpRequest.Builder users = request(host, "/v1/users");
       PATIENCE.await("strangers can read at host " + host, () -> send(users).statusCode() == 200);
     }
-  }
-
-  /** Makes a call as the operator of host 1. The JSON has single quotes. */
-  private void operate(String method, String path, String json) throws Exception {
-    String key = OperatorKey.read(HostFolder.of(hosts().data(1), 1)).key();
-    HttpResponse<String> answer =
-        send(
-            request(1, path)
-                .header("authorization", "Operator " + key)
-                .method(method, HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))));
-    assertThat(answer.statusCode()).as("%s %s: %s", method, path, answer.body()).isEqualTo(200);
-  }
-
-  private HttpRequest.Builder request(int host, String path) {
-    return HttpRequest.newBuilder(URI.create("http://" + hosts().web(host) + path));
-  }
-
-  private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-    return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
   }
 }

@@ -66,6 +66,8 @@ final class Reader implements AutoCloseable {
       requestAnimationFrame(frame);
       """;
 
+  private static final int REGISTRATIONS_MAX = 5;
+
   /** Browsers that have no reader. */
   private static final Deque<ChromeDriver> FREE = new ArrayDeque<>();
 
@@ -121,11 +123,37 @@ final class Reader implements AutoCloseable {
 
   /** Lets a minute of the page's timers take a second, in pages that are loaded from now on. */
   void hurry() {
+    prepare("const set = setInterval; window.setInterval = (act, ms) => set(act, ms / 60);");
+  }
+
+  /** Runs a script before those of each page that is loaded from now on. */
+  void prepare(String script) {
+    driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+  }
+
+  /** Allows or blocks the page's notifications, as in the browser's settings. */
+  void allowNotifications(boolean allowed) {
     driver.executeCdpCommand(
-        "Page.addScriptToEvaluateOnNewDocument",
+        "Browser.setPermission",
         Map.of(
-            "source",
-            "const set = setInterval; window.setInterval = (act, ms) => set(act, ms / 60);"));
+            "origin",
+            "http://" + host,
+            "permission",
+            Map.of("name", "notifications"),
+            "setting",
+            allowed ? "granted" : "denied"));
+  }
+
+  /** Hands a decrypted message to the page's service worker, as the browser's push service does. */
+  void deliverPush(String message) {
+    driver.executeCdpCommand("ServiceWorker.enable", Map.of());
+    // Only an event tells the number of a registration, and the driver passes on no events. The
+    // browser counts from 0, and ignores numbers that this origin does not have.
+    for (int id = 0; id < REGISTRATIONS_MAX; id++) {
+      driver.executeCdpCommand(
+          "ServiceWorker.deliverPushMessage",
+          Map.of("origin", "http://" + host, "registrationId", "" + id, "data", message));
+    }
   }
 
   /** Closes the page, as one closes a tab. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -17,6 +18,7 @@ import parley.acceptance.cluster.Network;
 import parley.acceptance.cluster.ProcessCounter;
 import parley.acceptance.cluster.RealHosts;
 import parley.common.config.ProcessKind;
+import parley.frontend.fake.FakePushService;
 
 /**
  * Three hosts for all scenarios of a class, one after the other. Whatever happens in them, there
@@ -26,20 +28,32 @@ abstract class SharedHosts implements Scenario {
   private static final Duration COUNT_EVERY = Duration.ofMillis(250);
 
   static LocalCluster hosts;
+  private static FakePushService pushService;
   private ProcessCounter processCounter;
 
   @BeforeAll
   static void startHosts(TestInfo test) throws Exception {
+    Class<?> scenarios = test.getTestClass().orElseThrow();
     // Clocks that can be set make each process slower.
-    boolean setsClocks = test.getTestClass().orElseThrow().isAnnotationPresent(InLaboratory.class);
+    boolean setsClocks = scenarios.isAnnotationPresent(InLaboratory.class);
     Equipment equipment = setsClocks ? Equipment.PLAIN.withClocks() : Equipment.PLAIN;
     hosts = LocalCluster.create(RealHosts.home(), Network.ofThisProcess(), equipment);
+    pushService = Ringing.class.isAssignableFrom(scenarios) ? new FakePushService() : null;
+    if (pushService != null) {
+      Files.writeString(
+          hosts.conf().resolve("parley.conf"),
+          "push.local=" + pushService.origin() + "\n",
+          StandardOpenOption.APPEND);
+    }
     hosts.start();
   }
 
   @AfterAll
   static void stopHosts() {
     hosts.close();
+    if (pushService != null) {
+      pushService.close();
+    }
   }
 
   @BeforeEach
@@ -69,5 +83,10 @@ abstract class SharedHosts implements Scenario {
   @Override
   public final LocalCluster hosts() {
     return hosts;
+  }
+
+  /** Returns the stand-in that the hosts may call as a push service; only for {@link Ringing}. */
+  public final FakePushService pushService() {
+    return pushService;
   }
 }

@@ -4,6 +4,7 @@ import { field, form, h, say, sure } from './dom.js';
 import { checkNewPassword, explained, signIn, signOut } from './entrance.js';
 import { call, path } from './net.js';
 import { avatar, meet, peopleFeed } from './people.js';
+import { pushSettings } from './push.js';
 import { me, renewing, setSession, tell, token } from './session.js';
 import { recall, remember } from './storage.js';
 import { dayOf } from './text.js';
@@ -282,6 +283,7 @@ export async function settingsView() {
       { class: 'settings' },
       h('h1', { tabindex: '-1' }, 'Settings'),
       profile(mine),
+      pushSettings(),
       home(),
       appearance(),
       password(mine),

@@ -5,6 +5,7 @@ import { access, administers, audience, community, communityKnown, toDecide } fr
 import { communityView } from './community-view.js';
 import { write } from './composer.js';
 import { h, openDialog, soon } from './dom.js';
+import { drawEdits } from './edits.js';
 import { expired, inviteView, loginView, signupView, waitingView } from './entrance.js';
 import { homeView } from './home.js';
 import { inbox, listen } from './inbox.js';
@@ -147,6 +148,7 @@ async function show(url, { back = false, place } = {}) {
   shown = Object.assign(view, { address });
   drawPeople(view.element);
   drawReactions(view.element);
+  drawEdits(view.element);
   main.removeAttribute('aria-busy');
   main.replaceChildren(view.element);
   scrollTo({ top: y, behavior: 'instant' });
@@ -281,6 +283,7 @@ const KEYS = [
   ['b', 'Boost'],
   ['l', 'Like'],
   ['s', 'Bookmark'],
+  ['e', 'Edit your post'],
   ['p', 'Show pictures'],
   ['n', 'New post'],
   ['.', 'Show new posts'],
@@ -312,6 +315,7 @@ const ACTIONS = {
   b: () => press('boost'),
   l: () => press('like'),
   s: () => press('bookmark'),
+  e: () => press('edit'),
   p: () => press('picture'),
   j: () => step(1),
   k: () => step(-1),
@@ -398,6 +402,7 @@ document.querySelector('.skip').addEventListener('click', event => {
 bus.addEventListener('connection', drawConnection);
 bus.addEventListener('unproven', expired);
 bus.addEventListener('login', ({ detail }) => go(`/login?name=${encodeURIComponent(detail)}`));
+bus.addEventListener('open', ({ detail: address }) => go(address)); // the reader has tapped a notification
 bus.addEventListener('home', () => drop('/')); // the home timeline has other posts now
 bus.addEventListener('inbox', drawInbox);
 bus.addEventListener('outdated', () => [...views.keys()].filter(address => address !== shown?.address).forEach(drop));

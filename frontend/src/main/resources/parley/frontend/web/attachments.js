@@ -66,7 +66,7 @@ export class Attachments {
     this.#items.forEach(item => item.upload?.abort());
     this.#items = [];
     this.#list.replaceChildren();
-    for (const { description, ...picture } of pictures) {
+    for (const { description = '', ...picture } of pictures) {
       if (!(picture.time < Date.now() - KEPT_MS)) {
         this.#show({ picture, description }, image(picture, { small: true, alt: '' }));
       }

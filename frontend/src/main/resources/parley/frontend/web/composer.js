@@ -1,7 +1,7 @@
-/** The form for a new post or reply. Its draft survives a reload. */
+/** The form for a post. The draft of a new post or reply survives a reload. */
 import { Attachments } from './attachments.js';
-import { audience } from './community.js';
-import { h, icon, openDialog, say } from './dom.js';
+import { administers, audience } from './community.js';
+import { choice, h, icon, openDialog, say } from './dom.js';
 import { nameCompletion } from './names.js';
 import { send } from './outbox.js';
 import { me } from './session.js';
@@ -24,11 +24,9 @@ function draftOf(answered) {
 }
 
 /** Stores a draft. Of unsent replies, it keeps those to the 100 newest posts. */
-function keepDraft(answered, { text, warning, pictures, sensitive } = {}) {
-  remember(
-    draftName(answered),
-    warning || pictures?.length ? { text, warning: warning || undefined, pictures, sensitive } : text || null,
-  );
+function keepDraft(answered, { text, warning, pictures, sensitive, announce } = {}) {
+  const whole = { text, warning: warning || undefined, pictures, sensitive, announce };
+  remember(draftName(answered), warning || pictures?.length || announce ? whole : text || null);
   const answers = keys(`draft.${me()} `).sort((a, b) => indexIn(a) - indexIn(b));
   answers.slice(0, -ANSWERS_MAX).forEach(old => remember(old, null));
 }
@@ -49,32 +47,34 @@ function attachmentsOf(answered) {
 }
 
 /**
- * Creates a form for a post.
+ * Creates the fields and buttons with which people write or edit a post. Its `fill` shows a text and a warning, and its
+ * `written` returns them with the pictures.
  *
- * @param answered the post to which this one replies, if any
- * @param done called when a post has gone to the outbox
+ * @param action names the button that sends, and `verb` stands on it
+ * @param beginning a text that is not worth sending
+ * @param notes elements above the buttons
+ * @param buttons further buttons
+ * @param footer an element below the buttons that describes the field
+ * @param onchange called when the reader has changed something
+ * @param submit takes what was written, once its pictures are uploaded. The form waits if it returns a promise
  */
-export function composer({ answered, done = () => {} } = {}) {
-  const beginning = answered && answered.author !== me() ? `@${answered.author} ` : '';
+export function postForm(options) {
+  const { label, placeholder, action, verb, beginning = '', attachments, onchange, submit } = options;
+  const { notes, buttons, footer } = options;
   const left = h('output', {
     'aria-live': 'off',
     id: `left-${++forms}`,
     title: 'Accented letters, other alphabets and emoji count as 2 to 4 characters each',
   });
-  const button = h(
-    'button',
-    { class: 'primary', 'data-action': answered ? 'answer' : 'post' },
-    answered ? 'Reply' : 'Post',
-  );
-  const readers = h('small', { id: `audience-${forms}`, 'data-audience': true }, audience());
-  const label = answered ? `Reply to ${answered.author}` : 'Write a post';
+  const button = h('button', { class: 'primary', 'data-action': action }, verb);
+  footer?.setAttribute('id', `footer-${forms}`);
   const text = h('textarea', {
     name: 'text',
     rows: '2',
     dir: 'auto',
     'aria-label': label,
-    'aria-describedby': `${left.id} ${readers.id}`,
-    placeholder: answered ? label : 'What’s happening?',
+    'aria-describedby': [left.id, footer?.id].join(' ').trim(),
+    placeholder,
   });
   const warning = h('input', {
     name: 'warning',
@@ -84,8 +84,8 @@ export function composer({ answered, done = () => {} } = {}) {
     'aria-label': 'Content warning',
     placeholder: 'What is it about? People see this first.',
   });
-  const attachments = attachmentsOf(answered);
   let isWaiting = false; // the reader has sent the post, and its pictures are still being uploaded
+  let isSending = false;
   const tool = (action, name, label, title, onclick) =>
     h(
       'button',
@@ -98,7 +98,7 @@ export function composer({ answered, done = () => {} } = {}) {
   const warn = tool('warn', 'warning', 'Content warning', 'Hide the post behind a content warning', () => {
     fill({ text: text.value, warning: warning.hidden ? '' : undefined });
     (warning.hidden ? text : warning).focus();
-    keep();
+    onchange();
   });
 
   /** Shows a text. Shows the field for a content warning unless the warning is undefined. */
@@ -107,13 +107,21 @@ export function composer({ answered, done = () => {} } = {}) {
     warning.value = post.warning ?? '';
     warning.hidden = post.warning === undefined;
     warn.setAttribute('aria-expanded', !warning.hidden);
+    if (!form.contains(attachments.element)) {
+      text.after(attachments.element); // another form may have had it
+      attachments.onchange = () => {
+        onchange();
+        proceed();
+      };
+    }
     draw();
   }
 
-  function keep() {
-    const isNew = text.value === beginning && !warning.value && !attachments.count;
-    keepDraft(answered, isNew ? {} : { text: text.value, warning: warning.value, ...picturesIn(attachments) });
-  }
+  const written = () => ({
+    text: text.value,
+    ...(warning.value.trim() && { warning: warning.value.trim() }),
+    ...(attachments.count && picturesIn(attachments)),
+  });
 
   function draw() {
     const room = LIMIT_BYTES - bytes(text.value) - bytes(warning.value);
@@ -131,21 +139,9 @@ export function composer({ answered, done = () => {} } = {}) {
     left.textContent = problem || `${count(room, 'character')} left`;
     left.hidden = !problem && (room > NEAR_BYTES || !text.value);
     const isEmpty = isBlank(text.value) || text.value.trim() === beginning.trim();
-    button.disabled = Boolean(problem) || (isEmpty && !attachments.count) || isWaiting;
-    button.textContent = isWaiting ? 'Uploading…' : answered ? 'Reply' : 'Post';
-  }
-
-  function post() {
-    send({
-      text: text.value,
-      ...(warning.value.trim() && { warning: warning.value.trim() }),
-      ...(answered && { replyTo: String(answered.index), replyToAuthor: answered.author }),
-      ...(attachments.count && picturesIn(attachments)),
-    });
-    Object.assign(attachments, picturesIn({}));
-    keepDraft(answered);
-    fill({ text: beginning });
-    done();
+    button.disabled = Boolean(problem) || (isEmpty && !attachments.count) || isWaiting || isSending;
+    button.textContent = isWaiting ? 'Uploading…' : isSending ? 'Saving…' : verb;
+    text.readOnly = warning.readOnly = attach.disabled = warn.disabled = attachments.element.inert = isSending;
   }
 
   /** Sends the post once its pictures are uploaded. */
@@ -153,21 +149,23 @@ export function composer({ answered, done = () => {} } = {}) {
     isWaiting &&= !attachments.hasFailed;
     if (isWaiting && !attachments.isBusy) {
       isWaiting = false;
-      post();
-    } else {
-      draw();
+      const sending = submit(written());
+      isSending = Boolean(sending);
+      sending?.finally(() => {
+        isSending = false;
+        draw();
+      });
     }
+    draw();
   }
 
   const form = h(
     'form',
     {
       class: 'composer',
-      'data-composer': !answered,
-      'data-answer': answered?.index,
       oninput: () => {
         isWaiting = false; // the reader has not finished
-        keep();
+        onchange();
         draw();
       },
       onkeydown: event => {
@@ -180,7 +178,7 @@ export function composer({ answered, done = () => {} } = {}) {
         const { files, types } = event.clipboardData;
         if (files.length && !types.includes('text/plain')) {
           event.preventDefault();
-          attachments.add(files);
+          form.attach(files);
         }
       },
       onsubmit: event => {
@@ -193,19 +191,75 @@ export function composer({ answered, done = () => {} } = {}) {
     },
     warning,
     text,
-    h('div', { class: 'buttons' }, attach, warn, left, button),
-    readers,
+    notes,
+    h('div', { class: 'buttons' }, attach, warn, left, buttons, button),
+    footer,
     nameCompletion(text), // below the buttons, which must not move when it closes
   );
-  form.attach = files => attachments.add(files);
-  form.refresh = () => {
-    text.after(attachments.element); // another form may have had it
-    attachments.onchange = () => {
-      keep();
-      proceed();
-    };
-    fill({ text: beginning, ...draftOf(answered) });
-  };
+  form.attach = files => isSending || attachments.add(files);
+  return Object.assign(form, { fill, written, isSending: () => isSending });
+}
+
+/** Creates the box with which administrators make a post an announcement. */
+function announceBox() {
+  const effect = h('small', {}, 'Phones ring, and everybody sees it above Home until they have read it.');
+  const label = choice({ type: 'checkbox', name: 'announce' }, 'Announce to everybody', effect);
+  label.classList.add('announce', 'for-administrators');
+  return label;
+}
+
+/**
+ * Creates a form for a new post.
+ *
+ * @param answered the post to which this one replies, if any
+ * @param done called when a post has gone to the outbox
+ */
+export function composer({ answered, done = () => {} } = {}) {
+  const beginning = answered && answered.author !== me() ? `@${answered.author} ` : '';
+  const label = answered ? `Reply to ${answered.author}` : 'Write a post';
+  const attachments = attachmentsOf(answered);
+  const announces = () => (administers() && form.elements.announce?.checked) || undefined;
+
+  function keep() {
+    const { text, warning } = form.elements;
+    const isNew = text.value === beginning && !warning.value && !attachments.count;
+    const draft = { text: text.value, warning: warning.value, announce: announces(), ...picturesIn(attachments) };
+    keepDraft(answered, isNew ? {} : draft);
+  }
+
+  function show(draft) {
+    form.fill({ text: beginning, ...draft });
+    if (!answered) {
+      form.elements.announce.checked = Boolean(draft.announce);
+    }
+  }
+
+  function post(written) {
+    send({
+      ...written,
+      ...(answered && { replyTo: String(answered.index), replyToAuthor: answered.author }),
+      announce: announces(),
+    });
+    Object.assign(attachments, picturesIn({}));
+    keepDraft(answered);
+    show({});
+    done();
+  }
+
+  const form = postForm({
+    label,
+    placeholder: answered ? label : 'What’s happening?',
+    action: answered ? 'answer' : 'post',
+    verb: answered ? 'Reply' : 'Post',
+    beginning,
+    attachments,
+    notes: !answered && announceBox(),
+    footer: h('small', { 'data-audience': true }, audience()),
+    onchange: keep,
+    submit: post,
+  });
+  form.setAttribute(...(answered ? ['data-answer', answered.index] : ['data-composer', '']));
+  form.refresh = () => show(draftOf(answered));
   form.refresh();
   return form;
 }

@@ -25,6 +25,16 @@ const TRICKLE_MS = 10_000;
 /** Returns an item's index in the list. For a boosted post this is the index of the boost. */
 export const placeOf = post => Number(post.boost?.index ?? post.index);
 
+/** Changes the page, and keeps the first of these elements that is still there at its place on the screen. */
+export function steadily(elements, change) {
+  const seen = elements.map(element => [element, element.getBoundingClientRect().top]);
+  change();
+  const anchor = seen.find(([element]) => element.isConnected);
+  if (anchor) {
+    scrollBy({ top: anchor[0].getBoundingClientRect().top - anchor[1], behavior: 'instant' });
+  }
+}
+
 export class Feed {
   #parts = [];
   #known = new Set();
@@ -110,7 +120,7 @@ export class Feed {
         }
       } else if (isIntersecting) {
         this.#steadily(() => this.#draw(part));
-      } else if (part.drawn && !target.contains(document.activeElement)) {
+      } else if (part.drawn && !target.contains(document.activeElement) && !target.querySelector('[data-edit]')) {
         target.style.height = `${box.height}px`;
         target.replaceChildren();
         part.drawn = null;
@@ -129,14 +139,7 @@ export class Feed {
 
   /** Changes the list, and keeps the text that is being read at its place on the screen. */
   #steadily(change) {
-    const seen = this.#visible()
-      .slice(0, 3)
-      .map(element => [element, element.getBoundingClientRect().top]);
-    change();
-    const anchor = seen.find(([element]) => element.isConnected);
-    if (anchor) {
-      scrollBy({ top: anchor[0].getBoundingClientRect().top - anchor[1], behavior: 'instant' });
-    }
+    steadily(this.#visible().slice(0, 3), change);
   }
 
   #visible() {
@@ -333,7 +336,7 @@ export class Feed {
     this.#list.querySelector('article')?.focus({ preventScroll: true });
   }
 
-  /** Removes a post or a boost. If the index is 0, removes all posts by the user. */
+  /** Removes a post or a boost. If the index is 0, removes all posts by the user. A post stays while it is edited. */
   remove(user, index) {
     const gone = item =>
       (item.author === user && (!index || Number(item.index) === index)) ||
@@ -342,7 +345,10 @@ export class Feed {
     this.#waiting = this.#waiting.filter(item => !gone(item));
     this.#count -= waiting - this.#waiting.length;
     this.#drawButton();
-    this.#steadily(() => this.#remove(gone));
+    const editing = item => this.#parts.find(part => part.items?.includes(item)).drawn?.get(this.key(item)).editing;
+    const held = this.#parts.flatMap(part => part.items?.filter(gone) ?? []).filter(editing);
+    held.forEach(item => editing(item).then(() => this.remove(user, index)));
+    this.#steadily(() => this.#remove(item => gone(item) && !held.includes(item)));
     this.#drawNothing();
   }
 

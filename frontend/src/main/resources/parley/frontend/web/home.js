@@ -1,4 +1,5 @@
 /** The home timeline: posts of the reader and of followed users. New posts appear by themselves. */
+import { Announcements } from './announcements.js';
 import { composer } from './composer.js';
 import { h } from './dom.js';
 import { Feed, placeOf } from './feed.js';
@@ -39,6 +40,7 @@ export function homeView({ place, onwaiting }) {
     }),
   });
   feed.onwaiting = onwaiting;
+  const announcements = new Announcements(change => feed.above(change));
 
   const isOwn = post => (post.boost?.user ?? post.author) === name;
 
@@ -56,6 +58,7 @@ export function homeView({ place, onwaiting }) {
     const arrive = () => feed.arrive(arrived.splice(0));
     listen(cursor, {
       event: ({ post, removed }) => {
+        announcements.notice(post ?? removed ?? {});
         if (post && isOwn(post)) {
           recognize([post]);
           feed.add([post]); // the reader wrote it, perhaps on another device
@@ -144,12 +147,16 @@ export function homeView({ place, onwaiting }) {
       {},
       h('h1', { tabindex: '-1', class: 'unseen' }, 'Home'),
       composer(),
+      announcements.element,
       notice,
       outbox,
       feed.element,
     ),
     feed,
+    ready: feed.ready && Promise.all([feed.ready, announcements.ready]),
+    shown: () => announcements.refresh(),
     end: () => {
+      announcements.end();
       listen();
       clearInterval(marking);
       endNumbers();

@@ -34,7 +34,11 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
     ? watch(
         path`/v1/users/${me()}/home/events`,
         { ...wanted(), cursor, withInbox: true },
-        { event: ({ data }) => (data.inbox ? receive(data.inbox) : event(data)), lost },
+        {
+          event: ({ data }) =>
+            data.inbox ? receive(data.inbox) : data.edited ? tell('edited', data.edited) : event(data),
+          lost,
+        },
       )
     : () => {};
 }

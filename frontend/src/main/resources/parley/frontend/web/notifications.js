@@ -1,6 +1,7 @@
 /** Shows notifications. Many likes of one post are one line: "bob, carol and 98 others like your post". */
 import { ruleWords } from './community.js';
 import { h, icon } from './dom.js';
+import { followEdits } from './edits.js';
 import { Feed } from './feed.js';
 import { inbox, markSeen } from './inbox.js';
 import { call, path, query } from './net.js';
@@ -89,8 +90,13 @@ function groupElement(group, isNew) {
     { class: 'notice-row', 'data-kind': kind, 'data-opens': address ?? `/@${[...group.users][0]}`, tabindex: '-1' },
     h('span', { class: `kind ${words.icon}` }, icon(words.icon)),
     h('div', {}, h('header', {}, faces, time && timeOf(time)), people),
-    post && h('p', { class: 'excerpt', dir: 'auto' }, post.warning || post.text || pictureWords(post)),
+    post && excerptOf(post),
   );
+}
+
+function excerptOf(post) {
+  const element = h('p', { class: 'excerpt', dir: 'auto' });
+  return followEdits(element, post, () => element.replaceChildren(post.warning || post.text || pictureWords(post)));
 }
 
 const pictureWords = ({ pictures = [] }) => pictures.find(picture => picture.description)?.description ?? 'Picture';

@@ -1,6 +1,8 @@
 /** Shows one post, and loads posts for lists. */
 import { composer } from './composer.js';
 import { h, icon, say, sure } from './dom.js';
+import { edit } from './editor.js';
+import { followEdits, learnEdit } from './edits.js';
 import { linked } from './links.js';
 import { removePost, report } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
@@ -8,7 +10,7 @@ import { avatar, introduce, nameLink, userLink } from './people.js';
 import { pictureGrid } from './pictures.js';
 import { drawReactions, learn, reactionsTo } from './reactions.js';
 import { me, tell } from './session.js';
-import { timeOf } from './text.js';
+import { exactly, moment, timeOf } from './text.js';
 
 const LONG_BYTES = 1_500;
 const LONG_LINES = 16;
@@ -42,6 +44,30 @@ export function contentOf(post) {
   const isHidden = grid && post.sensitive && !post.warning;
   const content = [element, more, isHidden ? folded(post, 'Sensitive pictures', grid) : grid].flat().filter(Boolean);
   return post.warning ? folded(post, post.warning, ...content) : content;
+}
+
+/**
+ * Creates the content of a post that follows its edits.
+ *
+ * @param edited an element that gets the words "edited 14:05"
+ */
+export function currentContent(post, edited) {
+  const element = h('div', { class: 'content' });
+  return followEdits(element, post, () => {
+    const { editTime, boost } = post;
+    if (element.contains(document.activeElement)) {
+      element.closest('article').focus({ preventScroll: true });
+    }
+    element.replaceChildren(...contentOf(post));
+    if (editTime) {
+      edited.title = `Edited ${exactly(editTime)}`;
+      edited.replaceChildren('edited', h('time', { datetime: editTime }, ` ${moment(editTime)}`));
+    }
+    if (Date.parse(editTime) > Date.parse(boost?.time)) {
+      const who = boost.user === me() ? 'you' : h('bdi', {}, boost.user);
+      element.append(h('p', { class: 'edited-later' }, 'Edited after ', who, ' boosted it.'));
+    }
+  });
 }
 
 /** Hides content behind a warning until the reader opens it. */
@@ -118,6 +144,7 @@ export function postElement(post, { why, inThread } = {}) {
   const time = post.createTime ?? post.authorTime;
   const address = `/@${post.author}/${post.index}`;
   const boostedBy = post.boost && [icon('boost'), userLink(post.boost.user), ' boosted'];
+  const edited = h('span', { class: 'edited' });
   const article = h(
     'article',
     {
@@ -137,10 +164,11 @@ export function postElement(post, { why, inThread } = {}) {
       nameLink(post.author),
       post.state === 'safe' && h('span', { class: 'tag safe' }, 'posted'),
       post.unlisted && h('span', { class: 'tag', title: 'Not in public timelines and searches' }, 'unlisted'),
+      edited,
       time && h('a', { href: address, class: 'when' }, timeOf(time)),
     ),
     Number(post.replyTo) && !inThread ? answeredLink(post) : null,
-    contentOf(post),
+    currentContent(post, edited),
   );
   const row = reactionsTo(post, ({ currentTarget }) => answer(article, post, currentTarget));
   const rare = (action, picture, label, onclick, look = '') =>
@@ -150,7 +178,12 @@ export function postElement(post, { why, inThread } = {}) {
       icon(picture),
     );
   if (post.author === me()) {
-    row.append(rare('remove', 'remove', 'Delete post', () => remove(post)));
+    const correct = rare('edit', 'write', 'Edit post', () => edit(article, post, correct));
+    correct.setAttribute('aria-keyshortcuts', 'e');
+    row.append(
+      correct,
+      rare('remove', 'remove', 'Delete post', () => remove(post)),
+    );
   } else if (me()) {
     row.append(
       rare('report', 'report', 'Report post', () => report(post.author, post), 'for-reporters'),
@@ -221,8 +254,9 @@ export function refreshNumbers(feed, load) {
   });
 }
 
-/** Prepares posts to be shown: stores their numbers, and loads the names of their authors. */
+/** Prepares posts to be shown: stores their numbers and edits, and loads the names of their authors. */
 export function meetPosts(posts) {
   learn(posts);
+  posts.filter(post => post.editTime).forEach(learnEdit);
   return introduce(posts.flatMap(post => (post.boost ? [post.author, post.boost.user] : [post.author])));
 }

@@ -62,7 +62,7 @@ export class Replies {
 
   /** Replaces a reply by a line, because others may answer it. */
   remove(index) {
-    this.#items.get(index)?.querySelector('article')?.replaceWith(missingPost());
+    showMissing(this.#items.get(index)?.querySelector('article'));
   }
 
   #draw() {
@@ -86,3 +86,9 @@ export class Replies {
 
 /** Replaces a post that was deleted, or whose author was deleted or muted. */
 export const missingPost = () => h('p', { class: 'missing' }, 'This post is no longer available.');
+
+/** Replaces an article by {@link missingPost}. It stays while its author edits it. */
+export async function showMissing(article) {
+  await article?.editing;
+  article?.replaceWith(missingPost());
+}

@@ -3,7 +3,7 @@ import { h } from './dom.js';
 import { call, path, query } from './net.js';
 import { meetPosts, postElement } from './post.js';
 import { drawReactions, numbersOf } from './reactions.js';
-import { missingPost, Replies } from './replies.js';
+import { missingPost, Replies, showMissing } from './replies.js';
 import { bus, me } from './session.js';
 import { count, exactly } from './text.js';
 import { unsentList } from './unsent.js';
@@ -92,7 +92,7 @@ export async function threadView({ name, index }) {
       draw();
     } catch (error) {
       if (error.status === 404) {
-        article.replaceWith(missingPost());
+        showMissing(article);
         clearInterval(timer);
       } // otherwise the next attempt tells more
     } finally {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.Browser.fields;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.grpc.Attributes;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpRequest;
@@ -107,6 +110,22 @@ class WebTest {
         .startsWith("default-src 'none'; script-src 'self';")
         .endsWith("connect-src 'self'");
     assertThat(page.body()).contains("/api.js");
+  }
+
+  /** Without them, an iPhone can't put the page on its home screen, and so never rings. */
+  @Test
+  void theManifestAndItsIconsAreThere() throws Exception {
+    assertThat(browser.get("/").body()).contains("/parley.webmanifest");
+    HttpResponse<String> manifest = browser.get("/parley.webmanifest");
+    assertThat(manifest.headers().firstValue("content-type")).contains("application/manifest+json");
+    JsonArray icons =
+        JsonParser.parseString(manifest.body()).getAsJsonObject().getAsJsonArray("icons");
+    assertThat(icons).isNotEmpty();
+    for (JsonElement each : icons) {
+      JsonObject icon = each.getAsJsonObject();
+      assertThat(browser.get(icon.get("src").getAsString()).headers().firstValue("content-type"))
+          .contains(icon.get("type").getAsString());
+    }
   }
 
   @Test

@@ -1,0 +1,126 @@
+/**
+ * The form in which authors correct a post, in place of its text. The outbox keeps no edits, because an old one could
+ * undo a newer one hours later.
+ */
+import { Attachments } from './attachments.js';
+import { postForm } from './composer.js';
+import { h, say, sure } from './dom.js';
+import { learnEdit } from './edits.js';
+import { linksIn } from './links.js';
+import { call, path } from './net.js';
+import { introduce, metNames } from './people.js';
+import { tell } from './session.js';
+
+const PROBLEMS = {
+  404: 'This post was deleted.',
+  405: 'Not all hosts run this release yet: until then you can’t edit posts.', // the answer of an older host
+};
+
+const requestOf = ({ text = '', warning = '', pictures = [], sensitive }) => ({
+  text,
+  warning,
+  pictures: pictures.map(({ id, description = '' }) => ({ id, description })),
+  sensitive: Boolean(sensitive && pictures.length),
+});
+
+const sameName = a => b => a.toLowerCase() === b.toLowerCase();
+
+/** Creates the sentence about people whom only the new text mentions. Nothing rings for them. Its `draw` takes the text. */
+function newMentions({ author, replyToAuthor = '', mentions = [] }) {
+  const element = h('p', { class: 'reminder', role: 'status' });
+  const told = [author, replyToAuthor, ...mentions];
+  let written = [];
+  element.draw = async text => {
+    const names = linksIn(text, name => /^[\w.-]*\w$/.test(name) && name)
+      .flatMap(link => link.user || [])
+      .filter(name => !told.some(sameName(name)));
+    if (names.join() === written.join()) {
+      return;
+    }
+    written = names;
+    await introduce(names);
+    const users = [...new Set(written.flatMap(name => metNames().find(sameName(name)) ?? []))];
+    const parts = users.flatMap((name, i) => [i ? (i < users.length - 1 ? ', ' : ' and ') : '', h('bdi', {}, name)]);
+    const sees = users.length > 1 ? ' see' : ' sees';
+    element.replaceChildren(...(users.length ? ['To be sure that ', ...parts, `${sees} it, write a reply.`] : []));
+  };
+  return element;
+}
+
+/**
+ * Opens the form in the article of a post, or moves to the open one. While it is open, `article.editing` is a promise
+ * of its end. Lists keep such an article, so that nobody loses a text.
+ *
+ * @param button gets the focus back
+ */
+export function edit(article, post, button) {
+  if (!article.editing) {
+    article.editing = new Promise(resolve => {
+      const form = editor(post, () => {
+        form.remove();
+        article.editing = null;
+        button.focus();
+        resolve();
+      });
+      article.querySelector('.content').after(form);
+    });
+  }
+  const form = article.querySelector('[data-edit]');
+  form.elements.text.focus();
+  form.scrollIntoView({ block: 'nearest' });
+}
+
+function editor(post, close) {
+  const { author, index } = post;
+  const before = JSON.stringify(requestOf(post));
+  const attachments = Object.assign(new Attachments(), { pictures: post.pictures, sensitive: post.sensitive });
+  const mentions = newMentions(post);
+  const problem = h('p', { class: 'problem', role: 'alert' });
+  let isDeleted = false;
+
+  async function save(written) {
+    problem.replaceChildren();
+    try {
+      const body = { ...requestOf(written), language: post.language };
+      learnEdit(await call('PUT', path`/v1/users/${author}/posts/${index}`, { body }));
+      close();
+      say('Post saved');
+    } catch (error) {
+      isDeleted = error.status === 404;
+      problem.textContent = PROBLEMS[error.status] ?? error.message;
+      form.elements.text.focus();
+    }
+  }
+
+  async function cancel() {
+    const isChanged = attachments.isBusy || JSON.stringify(requestOf(form.written())) !== before;
+    if (form.isSending() || (isChanged && !(await sure('Discard your changes?', 'They aren’t saved.', 'Discard')))) {
+      return;
+    }
+    attachments.pictures = []; // ends the uploads
+    close();
+    if (isDeleted) {
+      tell('removed', { author, index: Number(index) });
+    }
+  }
+
+  const form = postForm({
+    label: 'Edit your post',
+    action: 'save',
+    verb: 'Save',
+    attachments,
+    notes: [mentions, problem],
+    buttons: h('button', { type: 'button', 'data-action': 'cancel', onclick: cancel }, 'Cancel'),
+    onchange: () => mentions.draw(form.elements.text.value),
+    submit: save,
+  });
+  form.dataset.edit = index;
+  form.addEventListener('keydown', event => {
+    if (event.key === 'Escape' && !event.defaultPrevented) {
+      event.preventDefault(); // otherwise the same key would close the question
+      cancel();
+    }
+  });
+  form.fill({ text: post.text ?? '', warning: post.warning || undefined });
+  return form;
+}

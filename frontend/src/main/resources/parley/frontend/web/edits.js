@@ -1,0 +1,104 @@
+/**
+ * Keeps shown posts up to date when their authors edit them.
+ *
+ * The cluster reports only the index of an edited post. The page reads the post again when it shows it. Example:
+ *
+ * 1. Post 500 is far below the screen, and so not in the page. The notice of its edit arrives, and costs no call.
+ * 2. The reader scrolls down. The list draws the old text, still below the screen, and the page reads the post again.
+ * 3. The new text replaces the old one, wherever the post is drawn from now on.
+ */
+import { steadily } from './feed.js';
+import { call, path, query } from './net.js';
+import { bus, me } from './session.js';
+
+const KNOWN_MAX = 5_000;
+const CHANGING = ['text', 'warning', 'pictures', 'sensitive', 'language', 'mentions', 'editTime'];
+
+/** The newest version of each edited post that the page has loaded, by index. */
+const versions = new Map();
+/** The indexes of posts that were edited since the page has loaded them, if it has. */
+const outdated = new Set();
+
+/** Returns the parts of a post that an edit can change. Those that it lacks are undefined, and so replace older ones. */
+const versionOf = post => Object.fromEntries(CHANGING.map(part => [part, post[part]]));
+
+const isSame = (a, b) => JSON.stringify(versionOf(a)) === JSON.stringify(versionOf(b));
+
+/** An answer may arrive after a later one. */
+const isOlder = (a, b) => Date.parse(a.editTime) < Date.parse(b.editTime);
+
+function trim(known) {
+  if (known.size > KNOWN_MAX) {
+    known.delete(known.keys().next().value);
+  }
+}
+
+/** Takes an edited post that was just loaded, and shows it. */
+export function learnEdit(post) {
+  const known = versions.get(post.index);
+  if (!known || !(isOlder(post, known) || isSame(post, known))) {
+    versions.set(post.index, versionOf(post));
+    trim(versions);
+    drawEdits(document, post.index);
+  }
+}
+
+async function readAgain(index) {
+  if (outdated.delete(index)) {
+    try {
+      learnEdit(await call('GET', path`/v1/posts/${index}` + query({ viewer: me() })));
+    } catch (error) {
+      if (!error.status) {
+        outdated.add(index); // no host has answered; the next drawing tries again
+      }
+    }
+  }
+}
+
+/** Puts the newest known version into a post. */
+function update(post) {
+  const version = versions.get(post.index);
+  if (version && !isOlder(version, post)) {
+    Object.assign(post, version);
+  }
+  readAgain(post.index);
+}
+
+/** Calls `draw` now, and again after each edit of the post, which then has its new text. Returns the element. */
+export function followEdits(element, post, draw) {
+  update(post);
+  let drawn = versionOf(post);
+  draw();
+  element.dataset.follows = post.index;
+  element.drawEdit = () => {
+    update(post);
+    if (!isSame(post, drawn)) {
+      drawn = versionOf(post);
+      steadily(anchors(), draw);
+    }
+  };
+  return element;
+}
+
+/** Returns the articles that must keep their places: the one with the focus, or else the first whole one. */
+function anchors() {
+  const shown = [...document.querySelectorAll('main article')];
+  const beginsOnScreen = article => {
+    const { top } = article.getBoundingClientRect();
+    return top >= 0 && top < innerHeight;
+  };
+  const seen = shown.filter(beginsOnScreen);
+  const tall = shown.findLast(article => article.getBoundingClientRect().top < 0); // it may fill the screen
+  return [seen.find(article => article.contains(document.activeElement)), seen[0], tall].filter(Boolean);
+}
+
+/** Shows the edits in a part of the page, of one post or of all. */
+export function drawEdits(root, index) {
+  root.querySelectorAll(index ? `[data-follows="${index}"]` : '[data-follows]').forEach(element => element.drawEdit());
+}
+
+bus.addEventListener('edited', ({ detail: { index } }) => {
+  outdated.add(index);
+  trim(outdated);
+  drawEdits(document, index);
+});

@@ -1,0 +1,211 @@
+/**
+ * Lets this device ring while the page is closed. `worker.js` shows what arrives.
+ *
+ * The browser stores each user's wish. The cluster keeps a subscription with its token, so each sign-in needs a new one.
+ * The browser keeps its subscription only while the reader wishes it, and the cluster has it for the reader's token:
+ *
+ * 1. Bob turns the switch on. Later he signs out, while the push service still holds a message for him.
+ * 2. The page ends the subscription, and closes Bob's notifications. The message can no longer arrive.
+ * 3. Carol signs in, and nothing rings. When Bob signs in again, the page subscribes anew.
+ */
+import { community } from './community.js';
+import { choice, h } from './dom.js';
+import { call, path, unlessGone } from './net.js';
+import { bus, me, tell, token } from './session.js';
+import { onElsewhere, recall, remember } from './storage.js';
+
+const ALERTS = ['mention', 'favourite', 'reblog', 'follow', 'admin.sign_up', 'admin.report'];
+const SUBSCRIBING_MS = 30_000;
+const BLOCKED = 'Your browser blocks notifications from this page. Allow them in its settings.';
+
+const isPossible = Boolean(navigator.serviceWorker && navigator.locks && window.PushManager && window.Notification);
+
+const address = () => path`/v1/users/${me()}/push`;
+const wishName = () => `push.${me()}`;
+const isWanted = () => Boolean(isPossible && token() && recall(wishName()) && Notification.permission === 'granted');
+
+/** Returns why this device cannot ring, if it cannot. */
+function obstacle() {
+  if (!token()) {
+    return 'Only accounts with a password can get notifications.';
+  } else if (!isSecureContext) {
+    return 'This connection isn’t encrypted, so it allows no notifications. Open this page with https:// or ask an administrator.';
+  } else if (!community.pushKey) {
+    return 'This server sends no notifications at the moment. Ask an administrator.';
+  } else if (!isPossible) {
+    // Only Safari has `standalone`. On iPhones and iPads, it offers push only to pages on the home screen.
+    return navigator.standalone === false
+      ? 'First tap Share, then Add to Home Screen. Open Parley from there, and come back to this switch.'
+      : 'This browser can’t get notifications. In a private window, try a normal one.';
+  }
+}
+
+// ------------------------------------------------------------ the subscription
+
+/** The token for which the subscription is right; null for none, undefined if that is not known. */
+let alignedFor;
+
+async function unsubscribe(registration) {
+  await (await registration.pushManager.getSubscription())?.unsubscribe();
+  (await registration.getNotifications()).forEach(notification => notification.close());
+}
+
+async function subscribe({ pushManager }) {
+  const late = new Promise((_, reject) => setTimeout(reject, SUBSCRIBING_MS));
+  try {
+    return await Promise.race([
+      pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: community.pushKey }),
+      late,
+    ]);
+  } catch (cause) {
+    throw new Error('Your browser can’t reach its push service. Check its settings, or try again later.', { cause });
+  }
+}
+
+/** Gives the cluster a new subscription, unless it has the browser's present one. */
+async function renew(ring) {
+  await navigator.serviceWorker.register('/worker.js');
+  const registration = await navigator.serviceWorker.ready;
+  const used = token();
+  const present = await registration.pushManager.getSubscription();
+  if (present && !ring && present.endpoint === (await unlessGone(call('GET', address())))?.endpoint) {
+    return;
+  }
+  await unsubscribe(registration); // it may be another user's, or the push service may have ended it
+  const { endpoint, keys } = (await subscribe(registration)).toJSON();
+  if (used === token()) {
+    const { p256dh, auth } = keys;
+    const body = { endpoint, p256dh, auth, standard: true, alerts: ALERTS, origin: location.origin, ring };
+    await call('PUT', address(), { body });
+  }
+}
+
+/** Makes the subscription match the reader's wish. Tabs take turns. With `ring`, the device rings once. */
+function align({ ring = false } = {}) {
+  return navigator.locks.request('parley.push', async () => {
+    const used = token() ?? null;
+    if (!isWanted()) {
+      const registration = await navigator.serviceWorker.getRegistration();
+      await (registration && unsubscribe(registration));
+    } else if (community.pushKey) {
+      await renew(ring);
+    } else {
+      return; // the cluster has not answered yet, or sends nothing
+    }
+    alignedFor = used;
+  });
+}
+
+/** Aligns once for each token. After a failure, the next answer about the community leads here again. */
+function keepAligned() {
+  if (alignedFor !== (token() ?? null)) {
+    align().then(
+      () => drawSwitch(),
+      error => drawSwitch(error.message),
+    );
+  }
+}
+
+async function turnOn() {
+  const wish = wishName();
+  if ((await Notification.requestPermission()) !== 'granted') {
+    throw new Error(BLOCKED);
+  } else if (!remember(wish, true)) {
+    throw new Error('Your browser stores nothing for this page. Allow that in its settings.');
+  }
+  try {
+    await align({ ring: true });
+  } catch (error) {
+    remember(wish, null);
+    await align();
+    throw error;
+  }
+}
+
+async function turnOff() {
+  remember(wishName(), null);
+  await align();
+  await call('DELETE', address()).catch(() => {}); // the push service tells the cluster, too
+}
+
+// ------------------------------------------------------------ the switch
+
+const drawSwitch = problem => document.querySelector('[data-push]')?.draw(problem);
+
+/** Creates the section of the settings. */
+export function pushSettings() {
+  const about = h('small', { id: 'push-about' });
+  const status = h('p', { id: 'push-status', role: 'status' });
+  const label = choice(
+    {
+      type: 'checkbox',
+      role: 'switch',
+      name: 'push',
+      'aria-describedby': `${about.id} ${status.id}`,
+      onclick: event => section.ariaBusy && event.preventDefault(), // a disabled switch would lose the focus
+      onchange: change,
+    },
+    'Notify me on this device',
+  );
+  const input = label.firstChild;
+  const section = h(
+    'section',
+    { class: 'push', 'data-push': true },
+    h('h2', {}, 'Notifications'),
+    label,
+    about,
+    status,
+  );
+
+  function tellReader(words, isProblem) {
+    status.classList.toggle('problem', Boolean(isProblem));
+    if (status.textContent !== words) {
+      status.textContent = words;
+    }
+  }
+
+  async function change() {
+    const on = input.checked;
+    section.ariaBusy = 'true';
+    tellReader(on ? 'Turning on…' : 'Turning off…');
+    const problem = await (on ? turnOn() : turnOff()).catch(error => error.message);
+    section.ariaBusy = null;
+    section.draw(problem);
+  }
+
+  section.draw = problem => {
+    if (!section.ariaBusy) {
+      const isBlocked = !obstacle() && Notification.permission === 'denied';
+      input.checked = isWanted();
+      input.disabled = Boolean(obstacle()) && !input.checked;
+      about.textContent =
+        obstacle() ??
+        'For messages, replies, mentions, likes, boosts, follows and announcements, also while this page is closed.';
+      const isOn = input.checked && !obstacle() && alignedFor === token();
+      tellReader(problem ?? (isBlocked ? BLOCKED : isOn ? 'On until you sign out here.' : ''), problem || isBlocked);
+    }
+  };
+  section.draw();
+  if (isPossible) {
+    keepAligned(); // after a failure, the reader sees why
+  }
+  return section;
+}
+
+// ------------------------------------------------------------ start
+
+bus.addEventListener('community', () => drawSwitch()); // also when the reader returns from the browser's settings
+if (isPossible) {
+  bus.addEventListener('session', keepAligned);
+  bus.addEventListener('community', keepAligned);
+  onElsewhere('push.', () => drawSwitch());
+  navigator.serviceWorker.addEventListener('message', ({ data }) => {
+    if (data.type === 'unsubscribed') {
+      alignedFor = undefined;
+      keepAligned();
+    } else {
+      tell(data.type, data.address); // `pushed` or `open`
+    }
+  });
+  keepAligned();
+}

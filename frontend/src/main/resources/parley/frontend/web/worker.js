@@ -1,0 +1,67 @@
+/**
+ * Shows what the push service brings, also while the page is closed. It stores no files, answers no requests, and has no
+ * token. `push.js` registers it, and hears its messages.
+ */
+
+const ICON = '/icon-192.png';
+
+/** These addresses have other pages than `app.js`, or files. */
+const OTHERS = /^\/(api|oauth|v1|media|avatars)(\/|$)/;
+
+/** Returns the windows of the page, the one that was used last first. */
+async function windows() {
+  const all = await clients.matchAll({ type: 'window', includeUncontrolled: true });
+  return all.filter(client => !OTHERS.test(new URL(client.url).pathname));
+}
+
+async function tell(type) {
+  (await windows()).forEach(client => client.postMessage({ type }));
+}
+
+/** Returns the fields of a message. Browsers end a subscription that shows nothing, so a broken one has none. */
+function read(data) {
+  try {
+    return data.json() ?? {};
+  } catch {
+    return {};
+  }
+}
+
+function show({ title, body, icon, url, notification_id: id }) {
+  return registration.showNotification(title || 'Parley', {
+    body,
+    icon: icon || ICON,
+    badge: '/icon-badge.png',
+    tag: id ? String(id) : undefined, // a message that comes twice rings once
+    data: url || '/notifications',
+  });
+}
+
+async function openPage(url) {
+  const wanted = new URL(url, location.origin);
+  const address = wanted.origin === location.origin ? wanted.href : '/';
+  const [client] = await windows();
+  if (client) {
+    client.postMessage({ type: 'open', address }); // a reload would lose what the reader is doing there
+    await client.focus();
+  } else {
+    await clients.openWindow(address);
+  }
+}
+
+/** Lets the page subscribe anew. Only the page has the token, so somebody must open it. */
+async function askForPage() {
+  await tell('unsubscribed');
+  const isSeen = (await windows()).some(client => client.visibilityState === 'visible');
+  if (!isSeen && Notification.permission === 'granted') {
+    await show({ body: 'Open Parley, or this device will stay silent.', url: '/' });
+  }
+}
+
+addEventListener('install', () => skipWaiting());
+addEventListener('push', event => event.waitUntil(Promise.all([show(read(event.data)), tell('pushed')])));
+addEventListener('pushsubscriptionchange', event => event.waitUntil(askForPage()));
+addEventListener('notificationclick', event => {
+  event.notification.close();
+  event.waitUntil(openPage(event.notification.data));
+});
