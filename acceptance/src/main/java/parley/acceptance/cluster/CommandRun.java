@@ -40,6 +40,11 @@ public final class CommandRun {
 
   /** The command by which a main of this JVM's class path runs in a small one of its own. */
   public static List<String> java(Class<?> main, String... arguments) {
+    return java(System.getProperty("java.class.path"), main, arguments);
+  }
+
+  /** Returns the same command with another class path. */
+  public static List<String> java(String classPath, Class<?> main, String... arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -47,7 +52,7 @@ public final class CommandRun {
                 "-XX:+UseSerialGC",
                 "-Xmx512m",
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 main.getName()));
     command.addAll(List.of(arguments));
     return command;

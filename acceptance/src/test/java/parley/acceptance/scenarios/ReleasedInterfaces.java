@@ -16,11 +16,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.ReleasedLibraryTest;
 import parley.acceptance.cluster.RawBytes;
 import parley.client.ServerAddress;
@@ -31,6 +33,13 @@ interface ReleasedInterfaces extends Scenario {
   default void programWithTheWholeLibraryRuns() throws Exception {
     PATIENCE.await("all hosts serve", hosts()::serving);
     LibraryProgram.run(hosts().frontends());
+  }
+
+  @Test
+  default void watchersGetEachPostOnceDuringEditsAndNothingOfMessages(@TempDir Path folder)
+      throws Exception {
+    Penfriends.of(hosts())
+        .editAndWriteWhileReleasedClientsWatch(System.getProperty("java.class.path"), folder);
   }
 
   @Test

@@ -2,8 +2,10 @@ package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import example.WatchingProgram;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,7 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.EarlierRelease;
 import parley.acceptance.cluster.LocalCluster;
@@ -36,6 +40,8 @@ import parley.client.v1.Picture;
 import parley.client.v1.Post;
 import parley.client.v1.PostDetails;
 import parley.common.config.ProcessKind;
+import parley.frontend.fake.FakePhone;
+import parley.frontend.fake.FakePushService;
 import parley.log.EntryCodec;
 
 /**
@@ -58,6 +64,10 @@ class UpgradeIT {
 
   private final List<String> posted = new ArrayList<>();
   private final List<Visitors> visitors = new ArrayList<>();
+  @AutoClose private final FakePushService pushService = new FakePushService();
+  private final FakePhone phone = pushService.phone();
+  @TempDir private Path folder;
+  private Penfriends penfriends;
   private long longestNanos;
   private LocalCluster hosts;
   private Path old;
@@ -78,23 +88,26 @@ class UpgradeIT {
           Files.readString(hosts.conf().resolve("parley.conf"))
               .replaceAll("(?m)^format\\.max=.*\\R", "");
       hosts.start();
+      penfriends = Penfriends.of(hosts);
       upgradeAndPutBack();
       answerEachOther();
       commandsOfTheOldReleaseGoOn();
       refusesToBePutBack(2);
       upgrade(2);
       everybodyHasSeenWhatEveryHostHolds();
+      editWriteAndAnnounce();
     }
   }
 
   @Test
-  void unlistedPostsAndACommunityComeAsSoonAsAllHostsKnowThemWhileUsersPost() throws Exception {
+  void newFeaturesComeAsSoonAsAllHostsKnowThemWhileUsersPost() throws Exception {
     try (EarlierRelease before = EarlierRelease.build(WITHOUT_UNLISTED_POSTS);
         LocalCluster cluster = LocalCluster.create(before.home())) {
       hosts = cluster;
       commonSettings = Files.readString(hosts.conf().resolve("parley.conf"));
       hosts.start();
       PATIENCE.await("all hosts serve", hosts::serving);
+      penfriends = Penfriends.of(hosts);
       String token;
       try (ParleyClient anybody = ParleyClient.connect(hosts.frontends())) {
         ParleyClient.await(anybody.accounts().create("painter", "a good password"));
@@ -109,6 +122,8 @@ class UpgradeIT {
           assertThat(postUnlisted(painter, picture)).isFalse();
           assertThat(closeTheCommunity().errors()).contains("not all hosts run this release yet");
           assertThat(command("users")).as("everybody reads").contains("painter");
+          penfriends.requireNotYet(1, phone);
+          penfriends.requireNotYet(host, phone);
           NewPost listed = NewPost.of("listed, with a picture");
           ParleyClient.await(painter.pictures("painter").post(listed, List.of(picture)));
           upgrade(host);
@@ -116,7 +131,7 @@ class UpgradeIT {
         PATIENCE.await("unlisted posts are taken", () -> postUnlisted(painter, picture));
         assertThat(ParleyClient.await(painter.publicTimeline(PageRequest.first(0))).items())
             .extracting(Post::text)
-            .containsOnly("listed, with a picture");
+            .containsOnly("listed, with a picture", Penfriends.MISTYPED);
         for (int host = 1; host <= LocalCluster.COUNT; host++) {
           HttpRequest file =
               HttpRequest.newBuilder(
@@ -125,6 +140,7 @@ class UpgradeIT {
           assertThat(HttpClient.newHttpClient().send(file, BodyHandlers.ofByteArray()).statusCode())
               .isEqualTo(200);
         }
+        editWriteAndAnnounce();
         closeTheCommunity().orThrow();
         assertThat(postUnlisted(painter, picture)).as("a token of the old release").isTrue();
         assertThat(command("check")).as("by the old command").contains("3 of 3 hosts accept posts");
@@ -144,20 +160,27 @@ class UpgradeIT {
     }
   }
 
+  /** Uses the accounts, the tokens and the post that the old release has stored. */
+  private void editWriteAndAnnounce() throws Exception {
+    penfriends.awaitPushKey();
+    Path oldLibrary = hosts.program("client").resolveSibling("*");
+    Path program =
+        Path.of(WatchingProgram.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    penfriends.editAndWriteWhileReleasedClientsWatch(
+        oldLibrary + File.pathSeparator + program, folder);
+    asOperator("member", Penfriends.WRITER, "--administrator").orThrow();
+    penfriends.announceTo(phone);
+  }
+
   private CommandRun.Result closeTheCommunity() throws Exception {
-    return hosts
-        .scriptOn(
-            1,
-            "parley",
-            "community",
-            "--readers",
-            "members",
-            "--yes",
-            "--server",
-            hosts.frontend(1).toString(),
-            "--data",
-            hosts.data(1).toString())
-        .await(COMMAND_TIMEOUT);
+    return asOperator("community", "--readers", "members", "--yes");
+  }
+
+  private CommandRun.Result asOperator(String... arguments) throws Exception {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(
+        List.of("--server", hosts.frontend(1).toString(), "--data", hosts.data(1).toString()));
+    return hosts.scriptOn(1, "parley", all.toArray(String[]::new)).await(COMMAND_TIMEOUT);
   }
 
   private static byte[] square() throws IOException {
@@ -193,6 +216,8 @@ class UpgradeIT {
       long question = visitors.get(0).post("who still has the old release?");
       visitors.get(1).requireOnlyPosts(question);
       visitors.get(2).post("I have");
+      penfriends.requireNotYet(2, phone);
+      penfriends.requireNotYet(3, phone);
 
       install(3, RealHosts.home(), REVERSIBLE);
       install(1, old, "");
@@ -268,10 +293,12 @@ class UpgradeIT {
     List<StoredPost> posts = hosts.storedPosts(1);
     assertThat(posts.stream().filter(post -> post.author().equals("ann")).map(StoredPost::text))
         .containsExactlyElementsOf(posted);
+    List<StoredPost> followed =
+        posts.stream().filter(post -> !post.author().equals(Penfriends.WRITER)).toList();
     for (Visitors each : visitors) {
       Queue<StoredPost> heard = each.heard();
-      PATIENCE.await("all posts have arrived", () -> heard.size() >= posts.size());
-      assertThat(heard).as("through host %d", each.host()).containsExactlyElementsOf(posts);
+      PATIENCE.await("all posts have arrived", () -> heard.size() >= followed.size());
+      assertThat(heard).as("through host %d", each.host()).containsExactlyElementsOf(followed);
       assertThat(hosts.storedPosts(each.host())).as("at host %d", each.host()).isEqualTo(posts);
     }
   }
@@ -295,10 +322,14 @@ class UpgradeIT {
   /** All hosts have the same file, and read it when they start. */
   private void install(int host, Path release, String settings) throws Exception {
     hosts.stop(host).orThrow();
-    Files.writeString(hosts.conf().resolve("parley.conf"), commonSettings + settings);
+    Path file = hosts.conf().resolve("parley.conf");
+    String push = release.equals(old) ? "" : "push.local=" + pushService.origin() + "\n";
+    Files.writeString(file, commonSettings + settings + push);
     hosts.install(host, release);
     hosts.start(host).orThrow();
     PATIENCE.await("all hosts serve", hosts::serving);
+    // The scripts of earlier releases refuse a setting that they do not know.
+    Files.writeString(file, commonSettings + settings);
   }
 
   private String log(int host) throws IOException {
