@@ -178,6 +178,18 @@ final class Reader implements AutoCloseable {
     await("body.signed-in");
   }
 
+  /** Waits until a conversation has these messages, oldest first, and none is unsent. */
+  void awaitMessages(String... texts) {
+    progressWait.await(
+        "the conversation shows " + List.of(texts),
+        () ->
+            run("""
+            return [...document.querySelectorAll('main .message')]
+                .map(one => one.dataset.state ?? one.querySelector('.text').textContent);
+            """)
+                .equals(List.of(texts)));
+  }
+
   /** Takes a name that has no password. */
   void signIn(String name) {
     goTo("/login");

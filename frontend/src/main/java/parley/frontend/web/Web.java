@@ -37,6 +37,8 @@ public final class Web implements AutoCloseable {
           "/cluster",
           "/people",
           "/notifications",
+          "/messages",
+          "/messages/{talk}",
           "/tags/{name}",
           "/community",
           "/invite/{code}",

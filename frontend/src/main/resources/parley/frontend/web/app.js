@@ -15,6 +15,7 @@ import { avatar, drawPeople } from './people.js';
 import { drawReactions } from './reactions.js';
 import { bus, me } from './session.js';
 import { recall } from './storage.js';
+import { messagesView } from './talks.js';
 import { threadView } from './thread.js';
 import { peopleView, publicView, reactorsView, searchView, tagView, userView } from './timelines.js';
 
@@ -44,6 +45,7 @@ function viewOf(url, place) {
   const [, code] = url.pathname.match(/^\/invite\/([^/]+)$/) ?? [];
   const [, name, index] = url.pathname.match(/^\/@([^/]+)(?:\/(\d+))?$/) ?? [];
   const [, tag] = url.pathname.match(/^\/tags\/([^/]+)$/) ?? [];
+  const [messages, part] = url.pathname.match(/^\/messages(?:\/(new|\d+))?$/) ?? [];
   if (index) {
     const view = parameters.show ? reactorsView : threadView;
     return view({ ...parameters, name: decodeURIComponent(name), index });
@@ -53,6 +55,8 @@ function viewOf(url, place) {
     return tagView({ tag: decodeURIComponent(tag) });
   } else if (code) {
     return inviteView({ code, go });
+  } else if (messages) {
+    return me() ? messagesView({ ...parameters, part, go }) : loginView({ go });
   }
   switch (url.pathname) {
     case '/':
@@ -122,7 +126,7 @@ async function show(url, { back = false, place } = {}) {
           'div',
           {},
           h('h1', { tabindex: '-1' }, title),
-          h('p', {}, missing ? 'The link may be wrong, or the post or account was deleted.' : error.message),
+          h('p', {}, missing ? 'The link may be wrong, or what it led to was deleted.' : error.message),
           missing
             ? h('a', { class: 'button', href: '/' }, 'Go to Home')
             : h('button', { onclick: () => show(url, { place }) }, 'Try again'),
@@ -198,7 +202,7 @@ function drawWaiting(count) {
 }
 
 function drawNavigation() {
-  const here = location.pathname === '/' && !me() ? '/public' : location.pathname;
+  const here = location.pathname === '/' && !me() ? '/public' : location.pathname.replace(/^(\/messages)\/.*/, '$1');
   document.title = `${waiting ? `(${waiting}) ` : ''}${shown?.title ?? 'Parley'} · ${community.name || 'Parley'}`;
   for (const link of document.querySelectorAll('#navigation a, .bar a')) {
     const current = link.getAttribute('href') === here;
@@ -221,7 +225,10 @@ function drawNumber(attribute, number, words) {
   }
 }
 
-const drawInbox = () => drawNumber('data-unread', inbox.unread, ' new');
+function drawInbox() {
+  drawNumber('data-unread', inbox.unread, ' new');
+  drawNumber('data-unread-talks', inbox.unreadTalks, ' new');
+}
 
 /** Updates all that depends on the community. The classes of the body show and hide buttons, also in kept views. */
 function drawCommunity() {
@@ -286,6 +293,7 @@ const KEYS = [
   ['e', 'Edit your post'],
   ['p', 'Show pictures'],
   ['n', 'New post'],
+  ['m', 'Messages, and there a new message'],
   ['.', 'Show new posts'],
   ['/', 'Search'],
   ['?', 'Show this list'],
@@ -305,7 +313,7 @@ function step(by) {
  * what an author has marked as sensitive, it shows that first.
  */
 function press(action) {
-  const post = document.activeElement.closest('article.post') ?? main.querySelector('article.large');
+  const post = document.activeElement.closest('article.post, article.message') ?? main.querySelector('article.large');
   const button = post?.querySelector(`[data-action=${action}]`);
   (button?.closest('[hidden]') ? post.querySelector('[data-action=unfold]') : button)?.click();
 }
@@ -320,6 +328,7 @@ const ACTIONS = {
   j: () => step(1),
   k: () => step(-1),
   n: () => (me() ? access() === 'reader' && write() : go('/login')),
+  m: () => access() === 'reader' && go('/messages'),
   '.': () => shown.feed?.reveal(),
   '/': () => (location.pathname === '/search' ? main.querySelector('input')?.focus() : go('/search')),
   '?': () =>
@@ -358,7 +367,7 @@ addEventListener('keydown', event => {
     return;
   }
   event.preventDefault();
-  ACTIONS[event.key]();
+  (shown?.keys?.[event.key] ?? ACTIONS[event.key])(); // a view may give a key its own meaning
 });
 
 // ------------------------------------------------------------ start

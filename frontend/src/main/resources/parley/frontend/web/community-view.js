@@ -15,7 +15,7 @@ import { settingsPart, warnings } from './community-settings.js';
 import { ask, h, say } from './dom.js';
 import { pagedFeed, settle } from './feed.js';
 import { linksPart } from './invitations.js';
-import { manageButton, removeAccount, removePost, setStanding, standingTag } from './moderation.js';
+import { manageButton, removeAccount, removeMessage, removePost, setStanding, standingTag } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
 import { avatar, meet, nameLink, userLink } from './people.js';
 import { contentOf } from './post.js';
@@ -102,13 +102,25 @@ function copyOf(post) {
   );
 }
 
+/** Shows the copy of a reported message. Administrators cannot open its conversation. */
+function copyOfMessage(message) {
+  const remove = async () => (await removeMessage(message)) && settle(message, button, 'Deleted');
+  const button = actionButton('remove-message', 'Delete message', remove, { class: 'link' });
+  return h(
+    'blockquote',
+    {},
+    contentOf(message),
+    h('footer', {}, h('span', { class: 'tag' }, 'private message'), message.outcome ?? button),
+  );
+}
+
 function reportRow(report) {
-  const { index, user, about, text, posts = [], createTime } = report;
+  const { index, user, about, text, posts = [], messages = [], createTime } = report;
   const close = async () => {
     const effect = h(
       'p',
       {},
-      'This erases the report and its copies of posts. It deletes no post, and nobody is told.',
+      'This erases the report and its copies. It deletes no post or message, and nobody is told.',
     );
     const send = () => unlessGone(call('DELETE', path`/v1/reports/${index}`));
     if (await ask('Close this report?', [effect], 'Close report', send)) {
@@ -128,7 +140,7 @@ function reportRow(report) {
     { class: 'case', 'data-report': index, tabindex: '-1' },
     h('header', {}, h('span', {}, userLink(user), ' reported ', userLink(about)), createTime && timeOf(createTime)),
     text && contentOf({ text }),
-    posts.map(copyOf),
+    posts.map(post => (messages.includes(post.index) ? copyOfMessage(post) : copyOf(post))),
     report.outcome ?? buttons,
   );
 }

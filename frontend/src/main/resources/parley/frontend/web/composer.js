@@ -302,7 +302,9 @@ addEventListener('drop', event => {
   document.body.classList.remove('dropping');
   if (hasFiles(event)) {
     event.preventDefault();
-    const form = event.target.closest('.composer') ?? (me() && !document.querySelector('dialog') && write());
+    // A picture that is dropped on a conversation must not become a post.
+    const own = event.target.closest('.composer') ?? document.querySelector('[data-message-form]');
+    const form = own ?? (me() && !document.querySelector('dialog') && write());
     form?.attach(event.dataTransfer.files);
   }
 });

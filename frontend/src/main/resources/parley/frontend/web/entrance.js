@@ -11,7 +11,7 @@ import {
 } from './community.js';
 import { ask, field, form, h, say, sure, wrong } from './dom.js';
 import { call, path, query } from './net.js';
-import { holdBack, unsent } from './outbox.js';
+import { holdBack, unsent, unsentMessages } from './outbox.js';
 import { me, renewing, setSession, tell, token } from './session.js';
 import { bytes, count } from './text.js';
 
@@ -81,6 +81,12 @@ export async function signIn(name, password) {
 
 /** Signs the reader out, here or on all devices. */
 export async function signOut(everywhere) {
+  if (
+    unsentMessages().length &&
+    !(await sure('You have unsent messages', 'Signing out deletes them, so that nobody finds them here.', 'Sign out'))
+  ) {
+    return;
+  }
   if (
     unsent().length &&
     !(await sure(

@@ -1,12 +1,15 @@
 /**
- * Listens for news for the reader. One connection brings both the home timeline and the number of unread notifications.
+ * Listens for news for the reader. One connection brings the home timeline, messages, and the numbers of what is unread.
  * Browsers open only a few connections to each host.
+ *
+ * The event `message` announces a TalkMessage. The event `listening` says that a connection has begun at a new cursor.
+ * Messages from before that cursor may not have come, so their views read them again.
  */
 import { call, path, watch } from './net.js';
-import { bus, me, tell } from './session.js';
+import { bus, me, tell, token } from './session.js';
 import { recall } from './storage.js';
 
-const NOTHING = { unread: 0, newestIndex: '0' };
+const NOTHING = { unread: 0, newestIndex: '0', unreadTalks: 0 };
 
 /**
  * The options for the home timeline: own posts and boosts. Replies between others are left out, unless the reader wants
@@ -29,16 +32,28 @@ function receive(news) {
 
 /** Starts to listen, and ends the previous connection. With a cursor, it also brings the home timeline behind it. */
 export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
+  let hasBegun = false;
+  const take = ({ data }) => {
+    if (!hasBegun) {
+      hasBegun = true;
+      tell('listening');
+    }
+    if (data.inbox) {
+      receive(data.inbox);
+    } else if (data.message) {
+      tell('message', data.message);
+    } else if (data.edited) {
+      tell('edited', data.edited);
+    } else {
+      event(data);
+    }
+  };
   stop();
   stop = me()
     ? watch(
         path`/v1/users/${me()}/home/events`,
-        { ...wanted(), cursor, withInbox: true },
-        {
-          event: ({ data }) =>
-            data.inbox ? receive(data.inbox) : data.edited ? tell('edited', data.edited) : event(data),
-          lost,
-        },
+        { ...wanted(), cursor, withInbox: true, withMessages: Boolean(token()) },
+        { event: take, lost },
       )
     : () => {};
 }
@@ -46,7 +61,7 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
 /** Tells the cluster that the reader has seen the notifications up to this index. */
 export function markSeen(index) {
   if (Number(index) >= Number(inbox.newestIndex)) {
-    receive(NOTHING); // otherwise the cluster sends the new number
+    receive({ ...NOTHING, unreadTalks: inbox.unreadTalks }); // otherwise the cluster sends the new number
   }
   call('PUT', path`/v1/users/${me()}/home/read`, { body: { notificationsIndex: index } }).catch(() => {}); // the next visit sends it again
 }

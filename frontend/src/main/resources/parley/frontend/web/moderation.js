@@ -12,16 +12,17 @@ const STANDINGS = { ADMINISTRATOR: 'administrator', SUSPENDED: 'suspended', WAIT
 
 const them = name => h('bdi', {}, name);
 
-/** Tells the administrators about a person, and perhaps about one post. */
-export async function report(name, post) {
+/** Tells the administrators about a person, and perhaps about one post. `what` may say that it is a `message`. */
+export async function report(name, post, what = 'post') {
   const isOnlyAdministrator = community.administrators?.every(one => one === name);
   const isSent = await ask(
-    post ? ['Report this post by ', them(name), '?'] : ['Report ', them(name), '?'],
+    post ? [`Report this ${what} by `, them(name), '?'] : ['Report ', them(name), '?'],
     [
       h(
         'p',
         {},
-        post ? 'The administrators get your name and a copy of the post.' : 'The administrators get your name.',
+        post ? `The administrators get your name and a copy of the ${what}.` : 'The administrators get your name.',
+        what === 'message' && ' The report shows them nothing else of the conversation.',
       ),
       isOnlyAdministrator &&
         h(
@@ -74,6 +75,20 @@ export async function removePost({ author, index }) {
   if (isGone) {
     tell('removed', { author, index: Number(index) });
     say('Post deleted');
+  }
+  return isGone;
+}
+
+/** Deletes a message of an open report. Returns whether it is gone. */
+export async function removeMessage({ author, index }) {
+  const isGone = await ask(
+    ['Delete this message by ', them(author), '?'],
+    [h('p', {}, 'This deletes the message for everyone in its conversation. It can’t be undone.'), ruleField()],
+    'Delete',
+    ({ rule }) => unlessGone(call('DELETE', path`/v1/users/${author}/messages/${index}` + query({ rule }))),
+  );
+  if (isGone) {
+    say('Message deleted');
   }
   return isGone;
 }

@@ -14,8 +14,11 @@ let lists = 0;
 /**
  * Returns the list of names for a text field, to put below it. Arrow keys, Enter and Tab choose a name. Escape closes
  * the list.
+ *
+ * @param plain whether the field has only names, which need no @
  */
-export function nameCompletion(text) {
+export function nameCompletion(text, { plain = false } = {}) {
+  const pattern = plain ? /([\w.-]+)$/ : BEGUN_NAME;
   const list = h('ul', {
     class: 'names',
     role: 'listbox',
@@ -27,7 +30,7 @@ export function nameCompletion(text) {
   let asking;
 
   const begun = () =>
-    text.selectionStart === text.selectionEnd && text.value.slice(0, text.selectionStart).match(BEGUN_NAME)?.[1];
+    text.selectionStart === text.selectionEnd && text.value.slice(0, text.selectionStart).match(pattern)?.[1];
 
   function show(names) {
     const shown = names.slice(0, SHOWN_MAX);
@@ -67,8 +70,8 @@ export function nameCompletion(text) {
 
   function take(name) {
     const end = text.selectionStart;
-    const start = end - (begun()?.length ?? -1) - 1; // the cursor may have moved away
-    text.setRangeText(`@${name} `, start, end, 'end');
+    const start = end - (begun() ? begun().length + (plain ? 0 : 1) : 0); // the cursor may have moved away
+    text.setRangeText(plain ? `${name}, ` : `@${name} `, start, end, 'end');
     text.dispatchEvent(new Event('input', { bubbles: true }));
   }
 
@@ -86,7 +89,7 @@ export function nameCompletion(text) {
         'GET',
         '/v1/users' + query({ query: start, pageSize: 100, viewer: me() }),
       ).catch(() => ({}));
-      if (begun() === start) {
+      if (begun() === start && document.activeElement === text) {
         const followed = users.filter(user => user.followedByViewer);
         const all = [...new Set([...met, ...[...followed, ...users].map(user => user.name).filter(fits)])];
         show(all.includes(start) ? [] : all);

@@ -97,10 +97,18 @@ async function refusal(response) {
  *
  * @param limited whether the cluster limits how many of such things there are. Status 429 is then a refusal, and does
  *     not mean that a host is busy
+ * @param isWanted asked before each attempt. If it returns false, the call ends with an error
  */
-export async function call(method, path, { body, key, patience = 30_000, proving = false, limited = false } = {}) {
+export async function call(
+  method,
+  path,
+  { body, key, patience = 30_000, proving = false, limited = false, isWanted = () => true } = {},
+) {
   const end = Date.now() + patience;
   for (let attempt = 0, unsure = false; ; attempt++) {
+    if (!isWanted()) {
+      throw new Error('The call is no longer wanted.');
+    }
     const base = bases[0];
     const used = token();
     try {
@@ -158,6 +166,20 @@ export const unlessGone = answer =>
       throw error;
     }
   });
+
+/**
+ * Returns a function that runs `work`, never twice at once. All requests during one run share the next run. The work
+ * handles its own errors.
+ */
+export function inTurn(work) {
+  let running = Promise.resolve();
+  let next;
+  return () =>
+    (next ??= running.then(() => {
+      next = undefined;
+      return (running = work());
+    }));
+}
 
 /** Yields all pages of a list. */
 export async function* pages(address) {

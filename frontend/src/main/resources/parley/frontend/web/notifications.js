@@ -8,7 +8,7 @@ import { call, path, query } from './net.js';
 import { avatar, userLink } from './people.js';
 import { meetPosts, postElement } from './post.js';
 import { bus, me } from './session.js';
-import { count, dayOf, timeOf } from './text.js';
+import { count, dayOf, listed, timeOf } from './text.js';
 
 const NAMED_MAX = 3;
 const FACES_MAX = 7;
@@ -63,7 +63,7 @@ function names(users, total, others) {
   if (total > parts.length) {
     parts.push(h('a', { href: others }, count(total - parts.length, 'other')));
   }
-  return parts.flatMap((part, i) => [i ? (i === parts.length - 1 ? ' and ' : ', ') : '', part]);
+  return listed(parts);
 }
 
 /** Creates the line for a group. Its `draw` shows further users. */

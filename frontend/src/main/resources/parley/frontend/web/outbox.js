@@ -1,8 +1,10 @@
 /**
- * Keeps posts and wishes until the cluster has them: through reloads, lost connections and lost hosts.
+ * Keeps posts, messages and wishes until the cluster has them: through reloads, lost connections and lost hosts.
  *
  * Each post has one key for all attempts. The cluster recognizes it, so a second attempt has no effect. A wish says
  * whether the reader likes, boosts or bookmarks a post. Only the last wish counts, and replaces earlier ones.
+ *
+ * A message is kept like a post, but it is private: it leaves the browser when its author signs out.
  *
  * A tab sends its own posts, in order. If a tab is gone, another one sends the rest:
  *
@@ -12,6 +14,7 @@
  */
 import { say } from './dom.js';
 import { call, isCut, path, query } from './net.js';
+import { isForeign, PRIVATE, privateKey } from './private.js';
 import { bus, me, tell } from './session.js';
 import { keys, onElsewhere, recall, remember } from './storage.js';
 
@@ -20,11 +23,16 @@ const SETTLED_MS = 2_000;
 const FORGOTTEN_MS = 60_000; // after this time, the cluster may have forgotten our key, because it has seen too many others
 const TAB = newKey();
 
+const namesMessage = key => key.includes(' outbox ');
+
 /**
- * All entries, by the name under which they are stored. Posts are `outbox.KEY`, wishes are `wish.USER REACTION INDEX`.
+ * All entries, by the name under which they are stored. Posts are `outbox.KEY`, wishes are `wish.USER REACTION INDEX`,
+ * and messages are `private.USER outbox KEY`. A tab of an older release must never take a message for a post.
  */
 const entries = new Map(
-  [...keys('outbox.'), ...keys('wish.')].map(key => [key, recall(key)]).filter(([, entry]) => entry),
+  [...keys('outbox.'), ...keys('wish.'), ...keys(PRIVATE).filter(namesMessage)]
+    .map(key => [key, recall(key)])
+    .filter(([, entry]) => entry),
 );
 let sending = false;
 
@@ -33,7 +41,9 @@ function newKey() {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
-const nameOf = entry => (entry.reaction ? wishName(entry.reaction, entry.index, entry.author) : `outbox.${entry.key}`);
+const nameOf = entry =>
+  entry.name ?? (entry.reaction ? wishName(entry.reaction, entry.index, entry.author) : `outbox.${entry.key}`);
+const isMessage = entry => Boolean(entry.people);
 const wishName = (reaction, index, author = me()) => `wish.${author} ${reaction} ${index}`;
 
 const waiting = (author = me()) =>
@@ -42,12 +52,14 @@ const waiting = (author = me()) =>
     .sort((a, b) => a.time - b.time);
 
 /** Returns the posts that the cluster has not confirmed, oldest first. Their `state` is sending or refused. */
-export const unsent = author => waiting(author).filter(entry => !entry.reaction);
+export const unsent = author => waiting(author).filter(entry => !entry.reaction && !isMessage(entry));
 
 function keep(entry, change) {
   Object.assign(entry, change);
-  entries.set(nameOf(entry), entry);
-  remember(nameOf(entry), entry);
+  if (!isForeign(nameOf(entry))) {
+    entries.set(nameOf(entry), entry);
+    remember(nameOf(entry), entry);
+  }
 }
 
 function forget(entry) {
@@ -55,7 +67,7 @@ function forget(entry) {
   remember(nameOf(entry), null);
 }
 
-/** Drops a post that was refused, or that the reader takes back. */
+/** Drops a post or message that was refused, or that the reader takes back. */
 export function discard(entry) {
   forget(entry);
   tell('outbox');
@@ -74,10 +86,12 @@ export function holdBack(author, problem) {
  * @param post the fields of a CreatePostRequest. Only the page needs `replyToAuthor`, and the rest of each picture
  */
 export function send(post) {
+  enqueue({ ...post, request: requestOf(post), key: newKey() });
+}
+
+function enqueue(entry) {
   keep({
-    ...post,
-    request: requestOf(post),
-    key: newKey(),
+    ...entry,
     author: me(),
     time: Date.now(),
     state: 'sending',
@@ -87,7 +101,7 @@ export function send(post) {
   });
   tell('outbox');
   if (isCut()) {
-    say('No connection. Your post will be sent later.');
+    say(`No connection. Your ${isMessage(entry) ? 'message' : 'post'} will be sent later.`);
   }
   pump();
 }
@@ -140,6 +154,80 @@ async function sendPost(entry) {
   }
 }
 
+// ------------------------------------------------------------ messages
+
+/** Returns the messages that the cluster has not confirmed, as {@link unsent} does. */
+export const unsentMessages = () => waiting().filter(isMessage);
+
+/**
+ * Sends a message now, or as soon as a host can be reached. Without a talk, the event `begun` then names its talk.
+ *
+ * @param to the `people`. In a talk also its id as `talk`, and the index of its newest known message as `after`
+ * @param message the other fields of a SendMessageRequest
+ */
+export function sendMessage(to, message) {
+  const key = newKey();
+  const request = { ...requestOf(message), ...(to.talk ? { talk: to.talk } : { people: to.people }) };
+  enqueue({ ...message, ...to, request, key, name: privateKey(`outbox ${key}`) });
+}
+
+function confirmMessage(entry, message) {
+  forget(entry);
+  // The next message may have the same text. This one must not pass for it.
+  unsentMessages()
+    .filter(other => other.talk === message.talk)
+    .forEach(other => keep(other, { after: Math.max(other.after, Number(message.index)) }));
+  tell('outbox');
+}
+
+const gistOf = ({ text, warning = '', pictures = [] }) =>
+  JSON.stringify([text, warning, pictures.map(one => one.name)]);
+
+/** Confirms the oldest entry that this message stands for. Its answer is lost, or still on the way. */
+function recognizeMessage(message) {
+  const entry = unsentMessages().find(entry => entry.state === 'sending' && entry.talk === message.talk);
+  if (
+    entry?.attempts &&
+    message.kind === 'TEXT' &&
+    message.author === entry.author &&
+    Number(message.index) > entry.after &&
+    gistOf(message) === gistOf(entry)
+  ) {
+    confirmMessage(entry, message);
+  }
+}
+
+async function sendKeptMessage(entry) {
+  const { author, talk } = entry;
+  const isWanted = () => entries.has(entry.name); // its author may sign out between two attempts
+  if (talk && entry.attempts && Date.now() - entry.time > FORGOTTEN_MS) {
+    const range = { pageSize: 200, 'range.after': entry.after, 'range.oldest': true };
+    const { messages } = await call('GET', path`/v1/users/${author}/talks/${talk}` + query(range), { isWanted });
+    messages.toReversed().forEach(recognizeMessage);
+    if (!isWanted()) {
+      return;
+    }
+  }
+  keep(entry, { attempts: entry.attempts + 1 });
+  const message = await call('POST', path`/v1/users/${author}/messages`, {
+    body: entry.request,
+    key: entry.key,
+    limited: !talk,
+    isWanted,
+  });
+  if (author === me()) {
+    confirmMessage(entry, message);
+    tell('message', message);
+    if (!talk) {
+      tell('begun', message.talk);
+    }
+  }
+}
+
+function dropForeign() {
+  [...entries.keys()].filter(isForeign).forEach(key => entries.delete(key));
+}
+
 // ------------------------------------------------------------ wishes
 
 /** Returns the reader's last wish: true or false. Returns undefined if the cluster knows it for sure. */
@@ -178,7 +266,7 @@ function end(entry) {
 function refuse(entry, { message }) {
   if (!entry.reaction) {
     keep(entry, { state: 'refused', problem: message });
-    say(`Not posted: ${message}`);
+    say(`Not ${isMessage(entry) ? 'sent' : 'posted'}: ${message}`);
   } else if (isLast(entry)) {
     say(message);
     end(entry);
@@ -200,7 +288,7 @@ async function pump() {
       }
       mine.forEach(entry => keep(entry, { tab: TAB, lease: now + LEASE_MS }));
       try {
-        await (mine[0].reaction ? sendWish(mine[0]) : sendPost(mine[0]));
+        await (mine[0].reaction ? sendWish : isMessage(mine[0]) ? sendKeptMessage : sendPost)(mine[0]);
       } catch (error) {
         if (error.status === 401) {
           return; // continues when the author has signed in
@@ -228,6 +316,12 @@ onElsewhere('outbox.', (entry, key) => {
   }
   tell('outbox');
 });
+onElsewhere(PRIVATE, (entry, key) => {
+  if (namesMessage(key)) {
+    entry ? entries.set(key, entry) : entries.delete(key);
+    tell('outbox');
+  }
+});
 onElsewhere('wish.', (entry, key) => {
   const before = entries.get(key);
   if (entry) {
@@ -249,6 +343,8 @@ addEventListener('pagehide', () =>
     .filter(entry => entry.tab === TAB)
     .forEach(entry => keep(entry, { lease: 0 })),
 );
+bus.addEventListener('message', ({ detail }) => recognizeMessage(detail));
+bus.addEventListener('session', dropForeign);
 bus.addEventListener('session', pump);
 setInterval(pump, 5_000);
 setTimeout(pump);

@@ -8,6 +8,13 @@ export function tell(type, detail) {
   bus.dispatchEvent(new CustomEvent(type, { detail }));
 }
 
+/** Listens to several types of events, by default on the bus. Returns a function that ends this. */
+export function hear(listeners, target = bus) {
+  const all = Object.entries(listeners);
+  all.forEach(([type, listener]) => target.addEventListener(type, listener));
+  return () => all.forEach(([type, listener]) => target.removeEventListener(type, listener));
+}
+
 let session = recall('session');
 
 /** Returns the name of the signed-in user, or undefined. */

@@ -80,6 +80,9 @@ const short = new Intl.NumberFormat(LANGUAGE, { notation: 'compact' });
 /** Returns a short number: "950", "1.2K", and nothing for 0. */
 export const shortly = number => (Number(number) ? short.format(number) : '');
 
+/** Returns "bob", "bob and carol" or "bob, carol and dora". */
+export const listed = parts => parts.flatMap((part, i) => [i ? (i === parts.length - 1 ? ' and ' : ', ') : '', part]);
+
 /** Returns "1 post" or "1,200 posts". */
 export function count(number, one, many = `${one}s`) {
   return `${Number(number ?? 0).toLocaleString(LANGUAGE)} ${Number(number) === 1 ? one : many}`;

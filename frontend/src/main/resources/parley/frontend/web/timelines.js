@@ -1,6 +1,7 @@
 /** The views that need no sign-in: all posts, posts of a person or with a tag, a search, and lists of people. */
 import { h, icon } from './dom.js';
 import { Feed, placeOf } from './feed.js';
+import { addressTo } from './message.js';
 import { manageButton, report, standingTag } from './moderation.js';
 import { call, path, query } from './net.js';
 import { avatar, blockButton, followButton, meet, muteButton, peopleFeed, personRow } from './people.js';
@@ -167,6 +168,15 @@ function personActions(user) {
   );
 }
 
+/** Creates the link that leads to the reader's conversation with a person, or to a new one. */
+const messageButton = name =>
+  h(
+    'a',
+    { class: 'button', href: addressTo([name]), 'data-action': 'message', 'aria-label': `Message ${name}` },
+    icon('envelope'),
+    h('span', {}, 'Message'),
+  );
+
 /** The view of a person: profile, posts, likes, and who follows whom. */
 export async function userView({ name: written, show, place }) {
   const user = await call('GET', path`/v1/users/${written}` + query({ viewer: me() }));
@@ -219,7 +229,7 @@ export async function userView({ name: written, show, place }) {
               icon('settings'),
               h('span', {}, 'Settings'),
             )
-          : followButton(user),
+          : me() && !user.blockedByViewer && h('div', { class: 'buttons' }, messageButton(name), followButton(user)),
         user.about && h('div', { class: 'about' }, contentOf({ text: user.about })),
         h(
           'p',

@@ -45,6 +45,9 @@ class WebTest {
         "/@alice/17",
         "/tags/caf%C3%A9",
         "/notifications",
+        "/messages",
+        "/messages/17",
+        "/messages/new?to=bob",
         "/cluster",
         "/community",
         "/invite/3f9a"

@@ -1,0 +1,135 @@
+/** Shows one message, the messages that the cluster does not have yet, and the people of a talk. */
+import { h, icon, say, sure } from './dom.js';
+import { report } from './moderation.js';
+import { call, isCut, path, query, unlessGone } from './net.js';
+import { discard, unsentMessages } from './outbox.js';
+import { avatar, nameLink } from './people.js';
+import { contentOf } from './post.js';
+import { me, tell } from './session.js';
+import { count, exactly, listed, moment } from './text.js';
+
+const FACES_MAX = 3;
+
+export const them = name => h('bdi', {}, name);
+
+/** Returns names in the order of the alphabet. */
+export const inOrder = people => people.toSorted((a, b) => a.localeCompare(b));
+
+/** Returns the words for people whom a block hides. */
+export const hiddenWords = number => `${count(number, 'person', 'people')} whom you don’t see`;
+
+/** Returns the others of a talk. `create` makes the element for a name. */
+export function othersOf({ people, hiddenPeople }, create = them) {
+  const all = [...inOrder(people).map(create), ...(hiddenPeople ? [hiddenWords(hiddenPeople)] : [])];
+  return all.length ? listed(all) : ['Only you'];
+}
+
+/** Creates the faces of a talk. Together they take the room of one. */
+export function facesOf({ people }) {
+  const faces = (people.length ? inOrder(people) : [me()]).slice(0, FACES_MAX).map(name => avatar(name));
+  return h('span', { class: 'together', 'data-count': faces.length }, faces);
+}
+
+/** Returns the address at which the reader writes to these people. */
+export const addressTo = people => `/messages/new${query({ to: people.join() })}`;
+
+async function remove(message) {
+  if (!(await sure('Delete this message?', 'This deletes the message for everyone. It can’t be undone.', 'Delete'))) {
+    return;
+  }
+  try {
+    await unlessGone(call('DELETE', path`/v1/users/${message.author}/messages/${message.index}`));
+    tell('message', { kind: 'DELETED', talk: message.talk, index: message.index });
+    say('Message deleted');
+  } catch (error) {
+    say(error.message);
+  }
+}
+
+/** Creates the text and pictures. Names stay plain text, so that nobody takes them for people of the talk. */
+const bubbleOf = (message, ...before) =>
+  h('div', { class: 'bubble' }, before, contentOf(Object.assign(message, { mentions: [] })));
+
+function referenceOf({ replyTo, replyToAuthor: author }) {
+  const words = [icon('reply'), h('span', {}, author ? ['about a post by ', them(author)] : 'about a deleted post')];
+  return (
+    Number(replyTo) > 0 &&
+    h(author ? 'a' : 'span', { class: 'answered', href: author && `/@${author}/${replyTo}` }, words)
+  );
+}
+
+/** Creates a message, or the line that says who has left. Its time never changes, because screen readers would say it. */
+export function messageElement(message) {
+  const { kind, index, author, createTime } = message;
+  const time = createTime && h('time', { datetime: createTime, title: exactly(createTime) }, moment(createTime));
+  if (kind === 'LEFT') {
+    return h('p', { class: 'happened' }, them(author), ' left the conversation', time && [' · ', time]);
+  }
+  const isOwn = author === me();
+  const [action, label, onclick] = isOwn
+    ? ['remove', 'Delete message', () => remove(message)]
+    : ['report', 'Report message', () => report(author, message, 'message')];
+  return h(
+    'article',
+    { class: isOwn ? 'message own' : 'message', 'data-message': index, tabindex: '-1' },
+    !isOwn && avatar(author),
+    h('header', {}, isOwn ? h('span', { class: 'unseen' }, 'You') : nameLink(author), time),
+    bubbleOf(message, referenceOf(message)),
+    h(
+      'button',
+      {
+        class: isOwn ? 'quiet rare' : 'quiet rare if-administered',
+        'data-action': action,
+        'aria-label': label,
+        title: label,
+        onclick,
+      },
+      icon(action),
+    ),
+  );
+}
+
+/**
+ * Creates a list of the unsent messages that `belongs` accepts, oldest first. Its `draw` updates it.
+ *
+ * @param edit puts a refused message back into the form. Without it, each message leads to its conversation
+ */
+export function unsentMessageList(belongs, edit) {
+  const element = h('div', { class: 'unsent', 'data-outbox': true });
+  element.draw = () =>
+    element.replaceChildren(
+      ...unsentMessages()
+        .filter(belongs)
+        .map(entry => unsentElement(entry, edit)),
+    );
+  element.draw();
+  return element;
+}
+
+function unsentElement(entry, edit) {
+  const { state, talk, people, problem } = entry;
+  const to = h('span', { class: 'to' }, 'To ', listed(people.map(them)));
+  const rewrite = () => {
+    edit(entry);
+    discard(entry);
+  };
+  return h(
+    'article',
+    { class: 'message own', 'data-state': state, tabindex: '-1' },
+    h(
+      'header',
+      {},
+      edit ? !talk && to : h('a', { href: talk ? `/messages/${talk}` : addressTo([]) }, to),
+      h('span', { class: 'tag' }, state === 'refused' ? 'not sent' : isCut() ? 'waiting for connection' : 'sending'),
+    ),
+    bubbleOf({ ...entry }),
+    state === 'refused' &&
+      h(
+        'footer',
+        {},
+        h('span', { class: 'problem' }, problem),
+        edit && h('button', { class: 'link', onclick: rewrite }, 'Edit'),
+        h('button', { class: 'link', onclick: () => discard(entry) }, 'Discard'),
+      ),
+  );
+}

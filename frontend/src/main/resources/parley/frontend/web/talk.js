@@ -1,0 +1,238 @@
+/** Shows one talk: its people, its messages with the oldest on top, and the form below them. */
+import { ask, h, icon, say } from './dom.js';
+import { facesOf, hiddenWords, othersOf, them, unsentMessageList } from './message.js';
+import { dropDraft, messageForm } from './message-form.js';
+import { isAtEnd, MessageLog, toEnd } from './message-log.js';
+import { call, inTurn, path, query, unlessGone } from './net.js';
+import { discard, unsentMessages } from './outbox.js';
+import { introduce, userLink } from './people.js';
+import { hear, me, tell } from './session.js';
+import { count } from './text.js';
+
+const PAGE = 50;
+
+async function load(talk, parameters, patience) {
+  const address = path`/v1/users/${me()}/talks/${talk}` + query({ pageSize: PAGE, ...parameters });
+  const page = await call('GET', address, { patience });
+  await introduce(page.messages.map(message => message.author));
+  return page;
+}
+
+/** Asks whether the reader wants to leave a talk, and leaves it. */
+async function leave(talk) {
+  const effect = h('p', {}, 'You won’t see it any more, not even what you wrote. The others will see that you left.');
+  const hasLeft = await ask('Leave this conversation?', [effect], 'Leave', () =>
+    unlessGone(call('DELETE', path`/v1/users/${me()}/talks/${talk}`)),
+  );
+  if (hasLeft) {
+    tell('message', { kind: 'LEFT', talk, author: me() });
+  }
+}
+
+/** Creates the lines about people who are missing. */
+function remarksOn({ id, people, hiddenPeople }, deleted) {
+  const remark = (...words) => h('p', { class: 'happened' }, ...words);
+  const offer = h('button', { class: 'link', onclick: () => leave(id) }, 'Leave');
+  return [
+    ...[...deleted].map(name => remark(them(name), '’s account was deleted')),
+    hiddenPeople > 0 &&
+      remark(`This conversation has ${hiddenWords(hiddenPeople)}. `, !people.length && 'You can’t write here. ', offer),
+    !people.length && !hiddenPeople && remark('Nobody else is here any more. You can read, but not write. ', offer),
+  ].filter(Boolean);
+}
+
+/** Returns whether a new message names other people than the page knows. */
+function namesOthers(message, { people }) {
+  const named = new Set([message.author, ...message.people]);
+  return named.size !== people.length + 1 || people.some(name => !named.has(name));
+}
+
+/** The view of the talk that has the message at this index. `go` shows another view. */
+export async function talkView(index, go) {
+  let isStale = false; // something may have happened that the view does not show
+  const missed = () => (isStale = true);
+  const endWaiting = hear({ message: missed, listening: missed });
+  const first = await load(index).finally(endWaiting);
+  const { id } = first.talk;
+  const deleted = new Set();
+  let talk = first.talk;
+  let readIndex = Number(talk.readIndex);
+  let wasShown = false;
+  let isClosed = false;
+
+  const log = new MessageLog(async parameters => {
+    const page = await load(id, parameters, Infinity);
+    log.steadily(() => drawDeleted(page));
+    return page;
+  });
+  const faces = h('span', { class: 'large-only' });
+  const heading = h('h1', { tabindex: '-1' });
+  const remarks = h('div');
+  const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
+  const form = messageForm({
+    talk: id,
+    destination: () => ({ talk: id, people: talk.people, after: log.newestIndex }),
+    done: toEnd,
+  });
+  const unsent = unsentMessageList(entry => entry.talk === id, form.edit);
+  const write = () => form.elements.text.focus({ preventScroll: true });
+  const footer = h('footer', {}, h('div', { class: 'fresh' }, fresh), form);
+  const element = h(
+    'div',
+    { class: 'talk', 'data-talk': id },
+    h(
+      'header',
+      {},
+      h(
+        'a',
+        { href: '/messages', class: 'back', 'aria-label': 'All messages', title: 'All messages' },
+        icon('previous'),
+      ),
+      faces,
+      heading,
+      h('button', { class: 'skip', onclick: write }, 'Skip to writing'),
+      h('button', { 'data-action': 'leave', 'aria-label': 'Leave conversation', onclick: () => leave(id) }, 'Leave'),
+    ),
+    h('div', { class: 'messages' }, log.element, remarks, unsent),
+    footer,
+  );
+
+  function drawDeleted({ deletedPeople }) {
+    deletedPeople.forEach(name => deleted.add(name));
+    remarks.replaceChildren(...remarksOn(talk, deleted));
+  }
+
+  function drawPeople(page) {
+    if (!heading.hasChildNodes() || String(othersOf(talk, String)) !== String(othersOf(page.talk, String))) {
+      heading.replaceChildren(h('span', { class: 'unseen' }, 'Conversation: '), ...othersOf(page.talk, userLink));
+      faces.replaceChildren(facesOf(page.talk));
+    }
+    talk = page.talk;
+    form.hidden = !talk.people.length;
+    form.drawReaders(talk);
+    drawDeleted(page);
+  }
+
+  /** Reads the newest messages again, and the people. */
+  const refresh = inTurn(async () => {
+    isStale = false;
+    const known = log.indexes;
+    try {
+      const page = await load(id, {}, Infinity);
+      log.steadily(() => {
+        log.renew(page, known);
+        drawPeople(page);
+      });
+      markRead();
+    } catch (error) {
+      error.status === 404 ? close() : say(error.message);
+    }
+  });
+  const changed = () => (element.isConnected ? refresh() : missed());
+
+  /** Tells the cluster that the reader has seen all messages, if that is so. Otherwise shows how many wait below. */
+  async function markRead() {
+    if (!element.isConnected || document.hidden) {
+      return;
+    }
+    const number = isAtEnd() ? 0 : log.countUnread(readIndex);
+    fresh.textContent = `↓ ${count(number, 'new message')}`;
+    fresh.dataset.newPosts = number;
+    fresh.hidden = !number;
+    if (isAtEnd() && log.countUnread(readIndex)) {
+      const before = readIndex;
+      readIndex = log.newestIndex;
+      await call('PUT', path`/v1/users/${me()}/home/read`, {
+        body: { talk: id, talkIndex: String(readIndex) },
+        patience: Infinity,
+      }).catch(() => (readIndex = before)); // the next message or scrolling tries again
+    }
+  }
+
+  function reveal() {
+    log.lastArticle?.focus({ preventScroll: true });
+    toEnd();
+  }
+
+  /** Takes away all of a talk that the reader has left, here or on another device. */
+  function close() {
+    dropDraft(id);
+    unsentMessages()
+      .filter(entry => entry.talk === id)
+      .forEach(discard);
+    isClosed = true;
+    element.replaceChildren();
+    if (element.isConnected) {
+      element.remove();
+      say('You left the conversation');
+      go('/messages', { replace: true });
+    }
+  }
+
+  function receive({ detail: message }) {
+    if (message.talk !== id) {
+      return;
+    } else if (message.kind === 'LEFT' && message.author === me()) {
+      return close();
+    }
+    log.steadily(() => (message.kind === 'DELETED' ? log.remove(message.index) : log.add([message])));
+    markRead();
+    if (message.kind === 'LEFT' || (message.kind === 'TEXT' && namesOthers(message, talk))) {
+      changed();
+    }
+  }
+
+  /** Shows the first unread message if it is not on the screen together with the newest one. */
+  function arrive() {
+    toEnd();
+    if (log.line.isConnected) {
+      log.line.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+    }
+    if (location.hash === '#write') {
+      history.replaceState(null, '', location.pathname);
+      write();
+    }
+  }
+
+  // A form that grows must not cover the newest message.
+  let footerHeight;
+  const growth = new ResizeObserver(() => {
+    const height = footer.offsetHeight;
+    if (footerHeight && height > footerHeight) {
+      scrollBy({ top: height - footerHeight, behavior: 'instant' });
+    }
+    footerHeight = height;
+  });
+  growth.observe(footer);
+  form.addEventListener('keydown', event => event.key === 'Escape' && reveal());
+
+  const drawUnsent = () => log.steadily(unsent.draw);
+  const endHearing = hear({ message: receive, listening: changed, outbox: drawUnsent, connection: drawUnsent });
+  const endWatching = hear({ scroll: markRead, visibilitychange: markRead }, document);
+  log.renew(first, []);
+  log.drawLineBehind(readIndex);
+  drawPeople(first);
+  return {
+    title: 'Conversation', // browsers keep titles in their history, so it names nobody
+    element,
+    keys: { r: write, '.': reveal },
+    shown: () => {
+      if (isClosed) {
+        return tell('redraw');
+      } else if (!wasShown) {
+        wasShown = true;
+        arrive();
+      }
+      markRead();
+      if (isStale) {
+        refresh();
+      }
+    },
+    end: () => {
+      endHearing();
+      endWatching();
+      growth.disconnect();
+      log.end();
+    },
+  };
+}

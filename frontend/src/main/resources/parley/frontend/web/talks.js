@@ -1,0 +1,229 @@
+/** The list of the reader's talks, and the view for a new message. People read "conversation" for a talk. */
+import { h, icon, say } from './dom.js';
+import { addressTo, facesOf, othersOf, them, unsentMessageList } from './message.js';
+import { Addressees, messageForm, namesIn } from './message-form.js';
+import { call, inTurn, path, query } from './net.js';
+import { called, introduce } from './people.js';
+import { hear, me, token } from './session.js';
+import { talkView } from './talk.js';
+import { timeOf } from './text.js';
+
+const PAGE = 50;
+
+const talksAddress = () => path`/v1/users/${me()}/talks`;
+
+/** The view at `/messages`, and at the addresses below it. `part` is a talk, or `new`. `go` shows another view. */
+export function messagesView({ part, to = '', go }) {
+  if (!token()) {
+    return passwordView();
+  }
+  return !part ? listView(go) : part === 'new' ? newView(namesIn(to), go) : talkView(part, go);
+}
+
+function passwordView() {
+  return {
+    title: 'Messages',
+    element: h(
+      'div',
+      {},
+      h('h1', { tabindex: '-1' }, 'Messages'),
+      h(
+        'p',
+        { class: 'notice' },
+        'Messages need a password, because anybody can use the name ',
+        them(me()),
+        ' now. Ask an administrator for a link that sets one.',
+      ),
+    ),
+  };
+}
+
+// ------------------------------------------------------------ the list
+
+function firstWords({ people, lastMessage: last }) {
+  if (!last) {
+    return 'No messages';
+  }
+  const who = last.author === me() ? 'You: ' : people.join() !== last.author && [them(last.author), ': '];
+  const words = last.warning || last.text || (last.pictures.length > 1 ? 'Pictures' : 'Picture');
+  return [who || [], h('span', { dir: 'auto' }, words)].flat();
+}
+
+function talkRow(talk) {
+  const { id, people, hiddenPeople, unread, lastMessage } = talk;
+  const href = `/messages/${id}`;
+  const isPair = people.length === 1 && !hiddenPeople;
+  return h(
+    'article',
+    { class: unread ? 'talk-row unread' : 'talk-row', 'data-talk': id, 'data-opens': href, tabindex: '-1' },
+    facesOf(talk),
+    h(
+      'header',
+      {},
+      isPair
+        ? h('a', { href, class: 'person-link' }, called(people[0]), h('bdi', { class: 'handle' }, `@${people[0]}`))
+        : h('a', { href, class: 'others' }, othersOf(talk)),
+      unread && h('span', { class: 'tag' }, 'New'),
+      lastMessage?.createTime && timeOf(lastMessage.createTime),
+    ),
+    h('p', {}, firstWords(talk)),
+  );
+}
+
+/** Loads the talks with the newest messages, at least so many if the reader has them. */
+async function loadTalks(number) {
+  const talks = new Map(); // a talk may move while its page is on the way
+  let pageToken;
+  do {
+    const page = await call('GET', talksAddress() + query({ pageSize: PAGE, pageToken }), { patience: Infinity });
+    page.talks.forEach(talk => talks.set(talk.id, talk));
+    pageToken = page.nextPageToken;
+  } while (pageToken && talks.size < number);
+  await introduce([...talks.values()].flatMap(talk => talk.people.slice(0, 1)));
+  return { talks: [...talks.values()], hasMore: Boolean(pageToken) };
+}
+
+function listView(go) {
+  const list = h('div', { class: 'list' }, h('div', { class: 'gap' }, 'Loading…'));
+  const more = h('button', { 'data-action': 'more', hidden: true, onclick: showMore }, 'Show more');
+  const unsent = unsentMessageList(() => true);
+  let wanted = PAGE;
+  let rows = new Map(); // by all that they show, so that a row stays in the page until its talk changes
+
+  const refresh = inTurn(async () => {
+    try {
+      const { talks, hasMore } = await loadTalks(wanted);
+      draw(talks);
+      more.hidden = !hasMore;
+    } catch (error) {
+      list.replaceChildren(h('div', { class: 'nothing sentence' }, error.message));
+    }
+  });
+
+  function draw(talks) {
+    const focused = document.activeElement.closest('[data-talk]');
+    rows = new Map(
+      talks.map(talk => [JSON.stringify(talk), talk]).map(([key, talk]) => [key, rows.get(key) ?? talkRow(talk)]),
+    );
+    const shown = [...rows.values()];
+    [...list.children].filter(row => !shown.includes(row)).forEach(row => row.remove());
+    shown.forEach((row, i) => list.children[i] === row || list.insertBefore(row, list.children[i] ?? null));
+    if (!shown.length) {
+      list.append(h('div', { class: 'nothing' }, 'No messages yet. Write to one person, or to a few.'));
+    }
+    if (focused && !focused.contains(document.activeElement)) {
+      shown.find(row => row.dataset.talk === focused.dataset.talk)?.focus({ preventScroll: true });
+    }
+  }
+
+  async function showMore() {
+    const number = rows.size;
+    wanted = number + PAGE;
+    await refresh();
+    list.children[number]?.focus();
+  }
+
+  const element = h(
+    'div',
+    { class: 'talks' },
+    h(
+      'header',
+      {},
+      h('h1', { tabindex: '-1' }, 'Messages'),
+      h('a', { class: 'button primary', href: addressTo([]), 'aria-keyshortcuts': 'm' }, icon('write'), 'New message'),
+    ),
+    unsent,
+    list,
+    more,
+  );
+  let isStale = false;
+  const changed = () => (element.isConnected ? refresh() : (isStale = true));
+  const ready = refresh();
+  return {
+    title: 'Messages',
+    element,
+    ready,
+    keys: { m: () => go(addressTo([])) },
+    shown: () => {
+      if (isStale) {
+        isStale = false;
+        refresh();
+      }
+    },
+    end: hear({ message: changed, inbox: changed, listening: changed, outbox: unsent.draw, connection: unsent.draw }),
+  };
+}
+
+// ------------------------------------------------------------ a new message
+
+/** Returns the reader's talk with exactly these people; nothing if there is none, or no answer. */
+async function talkWith(people) {
+  const parameters = new URLSearchParams(people.map(name => ['people', name]));
+  const answer = people.length > 0 && (await call('GET', `${talksAddress()}?${parameters}`).catch(() => {}));
+  return answer?.talks?.[0];
+}
+
+async function newView(people, go) {
+  const known = await talkWith(people);
+  if (known) {
+    return { title: 'Messages', element: h('div'), shown: () => go(`/messages/${known.id}`, { replace: true }) };
+  }
+  const earlier = h('p', { class: 'muted', role: 'status' });
+  let named;
+  const addressees = new Addressees(async names => {
+    named = names;
+    form.drawReaders({ people: names });
+    earlier.replaceChildren();
+    const talk = await talkWith(names);
+    if (talk && named === names) {
+      earlier.append('This continues ', h('a', { href: `/messages/${talk.id}` }, 'your earlier conversation'), '.');
+    }
+  });
+  const form = messageForm({
+    talk: 'new',
+    destination: () => {
+      const people = addressees.accepted();
+      return people && { people };
+    },
+  });
+  const unsent = unsentMessageList(
+    entry => !entry.talk,
+    entry => {
+      addressees.names = entry.people;
+      form.edit(entry);
+    },
+  );
+  addressees.input.addEventListener('keydown', event => {
+    if (event.key === 'Enter' && !event.defaultPrevented) {
+      event.preventDefault(); // otherwise it would be a new line in the text
+      form.elements.text.focus();
+    }
+  });
+  form.drawReaders({ people });
+  addressees.names = people;
+  const element = h(
+    'div',
+    { class: 'new-talk' },
+    h('h1', { tabindex: '-1' }, 'New message'),
+    addressees.element,
+    form,
+    earlier,
+    unsent,
+  );
+  return {
+    title: 'New message',
+    element,
+    shown: () => (people.length ? form.elements.text : addressees.input).focus(),
+    end: hear({
+      outbox: unsent.draw,
+      connection: unsent.draw,
+      begun: ({ detail: talk }) => {
+        if (element.isConnected && !form.elements.text.value) {
+          go(`/messages/${talk}#write`, { replace: true });
+        } else {
+          say('Message sent');
+        }
+      },
+    }),
+  };
+}
