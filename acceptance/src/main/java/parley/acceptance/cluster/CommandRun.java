@@ -82,6 +82,11 @@ public final class CommandRun {
     return process.isAlive();
   }
 
+  /** Kills the command, unless it has ended. */
+  public void kill() {
+    process.destroyForcibly();
+  }
+
   /** Waits for the end. After the timeout it kills the command and throws. */
   public Result await(Duration timeout) throws IOException, InterruptedException {
     return new Result(awaitEnd(timeout), Files.readString(out), errors(), command);

@@ -278,7 +278,7 @@ interface Apps extends Scenario {
   }
 
   /** Posts something, and returns its id, with which the address of a post ends. */
-  private static String posted(String command, Path folder) throws Exception {
+  static String posted(String command, Path folder) throws Exception {
     return run(command, folder).strip().replaceFirst("(?s).*/", "");
   }
 
@@ -377,7 +377,7 @@ interface Apps extends Scenario {
   }
 
   /** Waits as long as the app writes. Its 300 posts take minutes on a busy machine. */
-  private void awaitListening(CommandRun app) {
+  default void awaitListening(CommandRun app) {
     PATIENCE.await(
         "the app listens",
         () -> !app.isRunning() || Files.readString(app.outputFile()).endsWith(LISTENING),
@@ -389,6 +389,11 @@ interface Apps extends Scenario {
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("http://" + hosts().web(1), "http://" + hosts().web(3), PASSWORD));
     return CommandRun.start(command, folder);
+  }
+
+  /** Runs a program that prints "done" and nothing else if all is well. */
+  default void assertDone(List<String> program, Path folder) throws Exception {
+    assertThat(start(program, folder).await(APP_TIMEOUT).orThrow().output()).isEqualTo("done\n");
   }
 
   static void assumeMastodonPy(Path folder) throws Exception {

@@ -1,4 +1,5 @@
 package parley.acceptance.scenarios;
 
 /** People use Parley through programs that others made. */
-class AppsIT extends SharedHosts implements Apps, AppsOfMembers {}
+class AppsIT extends SharedHosts
+    implements Apps, AppsOfMembers, AppsInTalks, AppsThatEdit, AppsThatRing {}

@@ -159,10 +159,6 @@ interface AppsOfMembers extends Apps {
     whileClosed(() -> assertDone(program, folder));
   }
 
-  private void assertDone(List<String> program, Path folder) throws Exception {
-    assertThat(start(program, folder).await(APP_TIMEOUT).orThrow().output()).isEqualTo("done\n");
-  }
-
   /** Runs a command that must fail, and returns what it says. */
   private static String refusal(String command, Path folder) throws Exception {
     return Apps.run("! " + command + " 2>&1", folder);
