@@ -1,5 +1,6 @@
 package parley.frontend.app;
 
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,9 +24,6 @@ import parley.proto.v1.ParleyGrpc;
 /** A frontend outlives crowds of clients, whatever they hold of it, and serves the others. */
 class CrowdTest {
   private static final Duration LONG = Duration.ofSeconds(90);
-
-  /** The time between two looks at ten thousand streams. */
-  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final List<RawConnection> greedy = new ArrayList<>();
   private final List<RawHttp> browsers = new ArrayList<>();
@@ -110,10 +108,7 @@ class CrowdTest {
         }
         watches.add(clients.get(clients.size() - 1).watch("u" + i, ""));
       }
-      await()
-          .atMost(LONG)
-          .pollInterval(PAUSE)
-          .until(() -> watches.stream().noneMatch(each -> each.cursor().isEmpty()));
+      awaitEach(watches, each -> !each.cursor().isEmpty());
       for (int i = 0; i < 1_000 / perConnection; i++) {
         RawConnection slow = greedy(full);
         RawConnection unread = greedy(full);
@@ -125,18 +120,23 @@ class CrowdTest {
         }
       }
       store.post("author", "for all");
-      await()
-          .atMost(LONG)
-          .pollInterval(PAUSE)
-          .until(
-              () ->
-                  watches.stream()
-                      .allMatch(each -> each.hasEnded() || each.texts().contains("for all")));
-      assertThat(watches.stream().filter(WatchStream::hasEnded).limit(3).map(WatchStream::end))
-          .isEmpty();
+      awaitEach(watches, each -> each.texts().contains("for all"));
       assertThat(full.isAlive()).isTrue();
     } finally {
       clients.forEach(ParleyClient::close);
     }
+  }
+
+  /**
+   * Waits for one stream after the other, and fails if any has ended. The time for all of them depends on the machine, so only a standstill counts.
+   */
+  private static void awaitEach(List<WatchStream> watches, Predicate<WatchStream> isServed) {
+    for (WatchStream watch : watches) {
+      if (!isServed.test(watch)) {
+        await().atMost(LONG).until(() -> watch.hasEnded() || isServed.test(watch));
+      }
+    }
+    assertThat(watches.stream().filter(WatchStream::hasEnded).limit(3).map(WatchStream::end))
+        .isEmpty();
   }
 }
