@@ -1,6 +1,5 @@
 package parley.frontend.app;
 
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,7 +128,8 @@ class CrowdTest {
   }
 
   /**
-   * Waits for one stream after the other, and fails if any has ended. The time for all of them depends on the machine, so only a standstill counts.
+   * Waits for one stream after the other, and fails if any has ended. The time for all of them
+   * depends on the machine, so only a standstill counts.
    */
   private static void awaitEach(List<WatchStream> watches, Predicate<WatchStream> isServed) {
     for (WatchStream watch : watches) {

@@ -44,6 +44,8 @@ final class TalksQuery {
   private final SocialGraph graph;
   private final Visibility visibility;
   private final int caller;
+
+  /** The frontend's index. A newer message would move its talk beyond the first page. */
   private final long appliedIndex;
 
   /** The talk with the newest command comes first. */
@@ -57,7 +59,7 @@ final class TalksQuery {
     this.visibility = visibility;
     graph = reads.graph();
     caller = graph.id(request.getCaller());
-    appliedIndex = reads.appliedIndex();
+    appliedIndex = Math.max(request.getAppliedIndex(), request.getUpToIndex());
     List<Long> talks = asksForOne() ? List.of() : ownTalks();
     List<List<Long>> newest = newest(talks, 1);
     for (int i = 0; i < talks.size(); i++) {

@@ -102,6 +102,15 @@ class TalksQueryTest {
   }
 
   @Test
+  void replicaThatIsAheadOfTheFrontendLeavesNoTalkOut() {
+    long talk = send("ann", 0, "bob");
+    LookupRequest.Builder firstPage = talksOf("bob");
+    send("ann", talk, "bob");
+
+    assertThat(talks(firstPage)).containsExactly(talk);
+  }
+
+  @Test
   void talkIsFoundByItsPeopleEvenWithoutMessages() {
     long talk = send("ann", 0, "bob", "cy");
     send("ann", 0, "bob");

@@ -49,13 +49,17 @@ public final class PushSender implements NoticeListener, AutoCloseable {
     if (services.timeline().isStarted() && services.knows(EntryCodec.TALK_FORMAT)) {
       replicas
           .primary()
-          .filter(primary -> primary.serving() && primary.epoch() > epoch)
-          .ifPresent(primary -> onNewPrimary(primary, pages));
+          .filter(primary -> primary.serving() && needsNewShift(primary))
+          .ifPresent(primary -> changeShift(primary, pages));
       shift.ifPresent(Shift::tick);
     }
   }
 
-  private void onNewPrimary(Replicas.Primary primary, NotificationPages pages) {
+  private boolean needsNewShift(Replicas.Primary primary) {
+    return primary.epoch() > epoch || shift.filter(Shift::isAheadOfItsTime).isPresent();
+  }
+
+  private void changeShift(Replicas.Primary primary, NotificationPages pages) {
     epoch = primary.epoch();
     shift.ifPresent(Shift::end);
     shift = Optional.empty();

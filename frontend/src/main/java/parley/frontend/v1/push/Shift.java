@@ -150,6 +150,11 @@ final class Shift {
     isOn = false;
   }
 
+  /** Returns whether the clock was set back, so that all pauses would end far too late. */
+  boolean isAheadOfItsTime() {
+    return time.isFarAhead();
+  }
+
   void onNews(String user) {
     Optional.ofNullable(owners.get(user)).ifPresent(owner -> wake(owner, heardIndex));
   }

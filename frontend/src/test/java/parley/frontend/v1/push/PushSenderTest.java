@@ -170,6 +170,19 @@ class PushSenderTest {
   }
 
   @Test
+  void phonesGoOnRingingAfterTheClockWasSetBack() {
+    Device phone = device("bob", ALL);
+    pass(DAYS.toMillis(1));
+    long last = LongStream.range(0, 5).map(i -> mention("alice", "bob")).max().orElseThrow();
+    phone.awaitId(last);
+
+    pass(-DAYS.toMillis(1));
+    long later = mention("alice", "bob");
+
+    passUntil(1_000, () -> phone.ids().contains(later));
+  }
+
+  @Test
   void eachKindHasItsWordsAndItsAlert() {
     Device all = device("bob", ALL);
     Device follows = device("bob", "alerts: 'follow' ring: true");
