@@ -77,7 +77,7 @@ class EditsTest {
     soon().until(() -> heard.size() >= 2);
 
     // The frontend dies after the command has left it, and before it can answer.
-    store.hold();
+    store.holdCommits();
     CompletableFuture<PostDetails> unanswered = edit(index, "three");
     soon().until(() -> store.waiting() > 0);
     used.kill();

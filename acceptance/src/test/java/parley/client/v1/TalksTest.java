@@ -78,7 +78,7 @@ class TalksTest {
 
     // The frontend dies after the command has left it, and before it can answer.
     FrontendProxy sender = frontends.used(annasClient);
-    store.hold();
+    store.holdCommits();
     CompletableFuture<Message> unanswered = anna.send(talk, "second");
     soon().until(() -> store.waiting() > 0);
     sender.kill();

@@ -35,13 +35,9 @@ public final class FakePushService implements AutoCloseable {
   private final Map<String, FakePhone> phones = new ConcurrentHashMap<>();
   private final List<String> faults = new CopyOnWriteArrayList<>();
   private final AtomicInteger requests = new AtomicInteger();
-  private final int port;
-  private HttpServer server;
-
-  public FakePushService() {
-    server = listen(0);
-    port = server.getAddress().getPort();
-  }
+  private final HttpServer server = listen();
+  private final int port = server.getAddress().getPort();
+  private volatile boolean hasVanished;
 
   /** Returns the service as {@code push.local} names it. */
   public String origin() {
@@ -66,30 +62,30 @@ public final class FakePushService implements AutoCloseable {
     return requests.get();
   }
 
-  /** Closes the port and all connections. */
-  public synchronized void vanish() {
-    if (server != null) {
-      server.stop(0);
-      server = null;
-    }
+  /**
+   * Lets each request end its connection without an answer. The port stays open, because another
+   * program could take it.
+   */
+  public void vanish() {
+    hasVanished = true;
   }
 
-  /** Opens the same port again. */
-  public synchronized void comeBack() {
-    server = listen(port);
+  /** Answers again. */
+  public void comeBack() {
+    hasVanished = false;
   }
 
   @Override
   public void close() {
-    vanish();
+    server.stop(0);
     if (!faults.isEmpty()) {
       throw new AssertionError("the push service got wrong requests: " + faults);
     }
   }
 
-  private HttpServer listen(int at) {
+  private HttpServer listen() {
     try {
-      HttpServer made = HttpServer.create(new InetSocketAddress("127.0.0.1", at), BACKLOG);
+      HttpServer made = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), BACKLOG);
       made.createContext("/", this::answer);
       made.start();
       return made;
@@ -99,6 +95,10 @@ public final class FakePushService implements AutoCloseable {
   }
 
   private void answer(HttpExchange exchange) throws IOException {
+    if (hasVanished) {
+      exchange.close();
+      return;
+    }
     byte[] body = exchange.getRequestBody().readAllBytes();
     Map<String, String> headers = new HashMap<>();
     exchange

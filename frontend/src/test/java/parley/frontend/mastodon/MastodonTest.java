@@ -35,6 +35,9 @@ abstract class MastodonTest {
   private static final String FORM = "application/x-www-form-urlencoded";
   static final Pattern NEXT = Pattern.compile("^<http://[^/]+(/[^>]+)>; rel=\"next\"");
 
+  /** A stream gets one after each 10 s of silence. So many may come before an event. */
+  private static final int HEARTBEATS_MAX = 4;
+
   @AutoClose final FakeCluster cluster;
   final Browser http;
 
@@ -151,7 +154,11 @@ abstract class MastodonTest {
   }
 
   static String next(BufferedReader events, String event) throws Exception {
-    assertThat(events.readLine()).isEqualTo("event: " + event);
+    String first = events.readLine();
+    for (int beats = 0; beats < HEARTBEATS_MAX && ":".equals(first); beats++) {
+      first = events.readLine();
+    }
+    assertThat(first).isEqualTo("event: " + event);
     String data = events.readLine();
     assertThat(events.readLine()).isEmpty();
     return data.replaceFirst("^data: ", "");

@@ -266,11 +266,17 @@ class MessagesTest extends MastodonTest {
       for (String question : questions) {
         HttpResponse<String> one = as(stranger, question.replace("ID", id));
         HttpResponse<String> other = as(stranger, question.replace("ID", nothing));
-        assertThat(one.statusCode() + one.body().replace(id, "ID"))
+        assertThat(withoutIndex(one, id))
             .as("%s for %s", question, stranger)
-            .isEqualTo(other.statusCode() + other.body().replace(nothing, "ID"));
+            .isEqualTo(withoutIndex(other, nothing));
       }
     }
+  }
+
+  /** The port goes first, because it may have the digits of the index. */
+  private String withoutIndex(HttpResponse<String> answer, String index) {
+    return answer.statusCode()
+        + answer.body().replace(":" + http.port(), ":PORT").replace(index, "ID");
   }
 
   @Test
@@ -354,8 +360,6 @@ class MessagesTest extends MastodonTest {
       String first = message(bob, "@alice @carol One");
       String own = answer(alice, first, "Two");
       String third = answer(carol, first, "Three");
-      json(bob, "DELETE /api/v1/statuses/" + first);
-      String forDora = message(bob, "@dora Four");
 
       for (String expected : List.of(first + " true", own + " false", third + " true")) {
         JsonObject talk = JsonParser.parseString(next(talks, "conversation")).getAsJsonObject();
@@ -364,11 +368,15 @@ class MessagesTest extends MastodonTest {
         assertThat(fieldsOfEach(talk.get("accounts"), "acct"))
             .containsExactlyInAnyOrder("bob", "carol");
       }
-      assertThat(next(talks, "delete")).isEqualTo(first);
       for (String id : List.of(first, third)) {
         assertThat(fields(JsonParser.parseString(next(home, "notification")), "type", "status.id"))
             .isEqualTo("mention " + id);
       }
+
+      // Only now, because a stream that is behind leaves a deleted message out.
+      json(bob, "DELETE /api/v1/statuses/" + first);
+      String forDora = message(bob, "@dora Four");
+      assertThat(next(talks, "delete")).isEqualTo(first);
       assertThat(next(home, "delete")).isEqualTo(first);
       assertThat(fields(JsonParser.parseString(next(others, "conversation")), "id"))
           .isEqualTo(forDora);

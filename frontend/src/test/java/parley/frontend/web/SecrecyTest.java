@@ -325,7 +325,8 @@ class SecrecyTest {
     both(side -> side.store.reply("zed", LATE + " #" + WORD, 0, users));
     String inbox = "\"newestIndex\":\"%d\"".formatted(with.store.index());
     awaitAll(streams, it -> isSilent(it) || it.has(LATE) && (!it.wantsInbox() || it.has(inbox)));
-    assertThat(streams).filteredOn(it -> it.who() != Who.READER && it.differs()).isEmpty();
+    // An app gets the late post twice, as an update and as a notification. A leak would stay.
+    awaitAll(streams, it -> it.who() == Who.READER || !it.differs());
     assertThat(resumed).anyMatch(it -> it.who() == Who.READER && it.differs());
     assertThat(streams.stream().filter(it -> it.one().has(LATE)).map(it -> it.probe().door()))
         .contains("WatchHomeTimeline", "Chat", "GET /api/v1/streaming/user");

@@ -17,6 +17,7 @@ import com.google.gson.JsonParser;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -297,7 +298,7 @@ class PushSenderTest {
     bob.phone.await(5);
 
     long mention = mention("alice", "bob");
-    List<Long> likes = like(own, 10, 250);
+    List<Long> likes = new ArrayList<>(like(own, 10, 249));
     Device carol = device("carol", ALL);
     awaitMark(mention("alice", "carol"));
 
@@ -305,6 +306,9 @@ class PushSenderTest {
     assertThat(bob.ids()).as("five at once").hasSize(5);
     pass(15_000);
     assertThat(bob.phone.await(6).get(5).id()).isEqualTo(mention);
+    // The mark passes this like only in Bob's next round. By then, his pause has begun.
+    likes.addAll(like(own, 249, 250));
+    awaitMark(mention("alice", "carol"));
     pass(60_000);
     bob.phone.await(11);
     assertThat(bob.ids().subList(6, 11)).isEqualTo(likes.subList(likes.size() - 5, likes.size()));

@@ -128,6 +128,7 @@ class TalkNewsTest {
     WatchStream plain = window(1, "");
     List<WatchStream> windows =
         List.of(window(1, "with_messages: true"), window(2, "with_messages: true"));
+    awaitUnreadTalks(List.of(plain), 0);
     awaitUnreadTalks(windows, 5);
     bob.markRead(first);
     awaitUnreadTalks(windows, 4);
