@@ -31,6 +31,12 @@ interface Ringing extends Operated {
       return shown.map(({ title, body }) => `${title}: ${body}`);
       """;
 
+  String HEAR_PUSH =
+      """
+      delete window.pushed;
+      navigator.serviceWorker.addEventListener('message', ({ data }) => data.type === 'pushed' && (window.pushed = true));
+      """;
+
   String SWITCH = "[name=push]";
   String ON = "On until you sign out here.";
   String CLOSED = "The school is closed today";
@@ -115,7 +121,10 @@ interface Ringing extends Operated {
   private static FakePhone.Ring ring(Reader reader, FakePhone phone, String body) {
     PATIENCE.await("the stand-in gets '" + body + "'", () -> !rings(phone, body).isEmpty());
     FakePhone.Ring ring = rings(phone, body).get(0);
+    reader.run(HEAR_PUSH);
     reader.deliverPush(ring.json().toString());
+    // Chromium may forget a notification that is listed while it is being shown.
+    PATIENCE.await("the worker has shown it", () -> reader.run("return window.pushed") != null);
     PATIENCE.await(
         "the browser shows '" + body + "'",
         () ->

@@ -59,7 +59,7 @@ async function askForPage() {
 }
 
 addEventListener('install', () => skipWaiting());
-addEventListener('push', event => event.waitUntil(Promise.all([show(read(event.data)), tell('pushed')])));
+addEventListener('push', event => event.waitUntil(show(read(event.data)).finally(() => tell('pushed'))));
 addEventListener('pushsubscriptionchange', event => event.waitUntil(askForPage()));
 addEventListener('notificationclick', event => {
   event.notification.close();
