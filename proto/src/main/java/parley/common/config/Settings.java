@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -138,7 +139,7 @@ public record Settings(
 
   /** Matches a service with a port. It speaks HTTPS unless its scheme says otherwise. */
   private static final Pattern SERVICE =
-      Pattern.compile("(https?://)?([a-z\\d.-]+|\\[[\\da-f:.]+]):[1-9]\\d{0,4}");
+      Pattern.compile("(https?://)?([a-z\\d.-]+|\\[[\\da-f:.]+]):(?<port>[1-9]\\d{0,4})");
 
   /** Returns the settings of an empty {@code parley.conf}. */
   public static Settings defaults() {
@@ -402,7 +403,8 @@ public record Settings(
       Set<String> services = new LinkedHashSet<>();
       for (String each : text(key).split(",")) {
         String service = each.strip().toLowerCase(Locale.ROOT);
-        if (SERVICE.matcher(service).matches()) {
+        Matcher parts = SERVICE.matcher(service);
+        if (parts.matches() && Integer.parseInt(parts.group("port")) <= 65_535) {
           services.add(service.contains("://") ? service : "https://" + service);
         } else if (!service.isEmpty()) {
           throw file.wrong(

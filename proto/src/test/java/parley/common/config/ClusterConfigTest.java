@@ -183,6 +183,7 @@ class ClusterConfigTest {
           frontend.port=3056        | parley.conf: timeline.port=3056, frontend.port=3056, web.port=8055 and tls.port=3057 must differ
           web.plaintext=true        | parley.conf: web.plaintext=true is not possible; write no or yes.
           push.local=ntfy.lan       | parley.conf: push.local=ntfy.lan names 'ntfy.lan', which is no host with a port
+          push.local=ntfy.lan:80800 | parley.conf: push.local=ntfy.lan:80800 names 'ntfy.lan:80800', which is no host with a port
           tls.key=own.pem           | parley.conf: tls.certificate= and tls.key=own.pem belong together
           https.port=443            | parley.conf: https.port=443 needs a certificate; give https.name
           https.name=https://a.net/ | parley.conf: https.name=https://a.net/ is no domain name
