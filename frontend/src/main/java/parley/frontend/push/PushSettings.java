@@ -14,4 +14,11 @@ public record PushSettings(boolean isOn, Set<String> local) {
   public Optional<Endpoint> endpoint(String text) {
     return Endpoint.parse(text, local);
   }
+
+  /** Returns whether {@code push.local} names this {@link Endpoint#service}. */
+  public boolean isLocal(String service) {
+    return local.stream()
+        .flatMap(origin -> endpoint(origin).stream())
+        .anyMatch(own -> own.service().equals(service));
+  }
 }

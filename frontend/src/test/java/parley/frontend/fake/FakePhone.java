@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Cipher;
@@ -45,6 +46,7 @@ public final class FakePhone {
   private final byte[] auth = new byte[16];
   private final List<Ring> rings = new CopyOnWriteArrayList<>();
   private final List<Ring> attempts = new CopyOnWriteArrayList<>();
+  private final AtomicReference<Runnable> meanwhile = new AtomicReference<>(() -> {});
   private volatile Reply reply = new Reply(201, Map.of());
 
   /**
@@ -122,6 +124,11 @@ public final class FakePhone {
     answer(status, Map.of());
   }
 
+  /** Lets something happen while the sender waits for the next answer. */
+  public void beforeNextAnswer(Runnable event) {
+    meanwhile.set(event);
+  }
+
   /** Lets the service take requests from now on, and never answer them. */
   public void hang() {
     reply = Reply.NONE;
@@ -165,6 +172,7 @@ public final class FakePhone {
       rings.add(ring);
     }
     attempts.add(ring);
+    meanwhile.getAndSet(() -> {}).run();
     return now;
   }
 

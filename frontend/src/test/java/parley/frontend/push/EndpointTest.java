@@ -88,6 +88,13 @@ class EndpointTest {
   }
 
   @Test
+  void onlyNamedServicesAreLocal() {
+    PushSettings settings = new PushSettings(true, LOCAL);
+    assertThat(List.of("ntfy.school.lan:8443", "10.0.0.9")).allMatch(settings::isLocal);
+    assertThat(List.of("ntfy.school.lan", "push.example.net")).noneMatch(settings::isLocal);
+  }
+
+  @Test
   void publicAndLocalEndpointsPass() {
     assertThat(parse("HTTPS://Push.Example.net:443/a%20b?c=d#e"))
         .contains(new Endpoint(true, "push.example.net", 443, "/a%20b?c=d", false));

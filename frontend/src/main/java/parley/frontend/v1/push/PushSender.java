@@ -71,7 +71,16 @@ public final class PushSender implements NoticeListener, AutoCloseable {
 
   /** Returns why phones stay silent, in one line for operators; empty if nothing is wrong. */
   public String problem() {
-    return shift.map(Shift::problem).orElse("");
+    return shift.flatMap(Shift::lostService).map(this::problem).orElse("");
+  }
+
+  private String problem(String service) {
+    // No proxy stands before the operator's own service.
+    String advice =
+        settings.isLocal(service)
+            ? "check that it runs, and that Java trusts its certificate if it has one"
+            : "name a proxy, or set push=no";
+    return "phones stay silent: this host can't reach %s; %s".formatted(service, advice);
   }
 
   @Override

@@ -2,6 +2,7 @@ package parley.frontend.v1.push;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -94,25 +95,20 @@ final class Reachability {
   }
 
   /**
-   * Returns a line for operators if this host seems to have no Internet; otherwise nothing. One
-   * user's wrong endpoint must not alarm them. So once a service has answered, only services that
-   * have answered count as lost.
+   * Returns a service that does not answer, if this host seems to reach none. One user's wrong
+   * endpoint must not alarm operators. So once a service has answered, only services that have
+   * answered count as lost.
    */
-  String problem(long nowMs) {
+  Optional<String> lost(long nowMs) {
     Map<String, Service> lately = new LinkedHashMap<>(services);
     lately.values().removeIf(service -> service.triedMs < nowMs - LATELY_MS);
     if (lately.values().stream().anyMatch(service -> service.silences == 0)) {
-      return "";
+      return Optional.empty();
     }
     boolean anyHasAnswered = services.values().stream().anyMatch(service -> service.hasAnswered);
     lately
         .values()
         .removeIf(service -> !service.isDead() || anyHasAnswered && !service.hasAnswered);
-    return lately.keySet().stream().findFirst().map(Reachability::problem).orElse("");
-  }
-
-  private static String problem(String service) {
-    return "phones stay silent: this host can't reach %s; name a proxy, or set push=no"
-        .formatted(service);
+    return lately.keySet().stream().findFirst();
   }
 }

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
+import parley.frontend.push.PushClient;
 import parley.frontend.push.Subscription;
 import parley.frontend.replicas.PushAccount;
 import parley.frontend.replicas.ReplicaCallback;
@@ -28,6 +29,13 @@ import parley.frontend.replicas.ReplicaCallback;
  */
 final class Round implements PendingCall {
   private static final Logger LOG = LoggerFactory.getLogger(Round.class);
+
+  /**
+   * A round sends for so long, and leaves the rest to the next one. It holds a thread and the mark,
+   * and does not learn of a deleted post or an ended token. Slow endpoints could make it last for
+   * an hour.
+   */
+  private static final long SENDING_MS_MAX = 3L * PushClient.DEADLINE_MS;
 
   /**
    * The parts that all rounds of a shift share.
@@ -62,6 +70,7 @@ final class Round implements PendingCall {
 
   private Principal caller = Principal.ANYBODY;
   private long againMs = Phone.NEVER;
+  private long sendsUntilMs = Phone.NEVER;
   private boolean isStalled;
   private boolean isDone;
 
@@ -146,7 +155,7 @@ final class Round implements PendingCall {
   private boolean isReady(Recipient recipient) {
     long serviceMs = tools.courier().readyMs(recipient);
     long readyMs = Math.max(serviceMs, recipient.phone().readyMs());
-    if (readyMs <= nowMs()) {
+    if (readyMs <= nowMs() && nowMs() < sendsUntilMs) {
       return true;
     }
     againMs = Math.min(againMs, readyMs);
@@ -164,6 +173,7 @@ final class Round implements PendingCall {
           if (next != 0 && ready.stream().anyMatch(one -> one.phone().takesOlder(next))) {
             read(reader, behind, next - 1);
           } else {
+            sendsUntilMs = nowMs() + SENDING_MS_MAX;
             sendNext();
           }
         });

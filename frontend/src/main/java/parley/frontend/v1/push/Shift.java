@@ -247,9 +247,9 @@ final class Shift {
     return Math.min(owner.unreadBehind, waitsForUnsent ? owner.unsentBehind : NEVER);
   }
 
-  /** See {@link Reachability#problem}. */
-  String problem() {
-    return reachability.problem(time.nowMs());
+  /** See {@link Reachability#lost}. */
+  Optional<String> lostService() {
+    return reachability.lost(time.nowMs());
   }
 
   private long appliedIndex() {

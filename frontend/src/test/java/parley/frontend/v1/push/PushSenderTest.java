@@ -3,6 +3,7 @@ package parley.frontend.v1.push;
 import static java.util.concurrent.TimeUnit.DAYS;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
@@ -375,6 +376,42 @@ class PushSenderTest {
   }
 
   @Test
+  void slowPushServiceGetsNoPostThatWasDeletedLongAgo() {
+    Device bob = device("bob", ALL);
+    // These come during the first round, so the second one reads all three.
+    bob.phone.beforeNextAnswer(
+        () -> {
+          mention("alice", "bob");
+          long deleted = post("alice", "oops", new More(0, "", List.of("bob"), ""));
+          mention("alice", "bob");
+          alice.post("alice", "the frontend has seen all three now", "1");
+          bob.phone.beforeNextAnswer(
+              () -> {
+                store.commit(new Command.RemovePost("alice", deleted));
+                passForTheFrontend(60_000);
+              });
+        });
+
+    mention("alice", "bob");
+
+    assertThat(bob.phone.await(3)).extracting(ring -> ring.text("body")).containsOnly("hello");
+  }
+
+  /** Lets time pass, and waits until the frontend knows that. It then refuses an ended token. */
+  private void passForTheFrontend(long ms) {
+    AccessToken token = AccessToken.draw("carol");
+    Command.Token ending = new Command.Token(token.digest(), "", nowMs, nowMs + ms);
+    store.commit(new Command.AddToken("carol", ending));
+    ParleyClient carol = cluster.parleyClient(1, "Bearer " + token.text());
+    pass(ms + 1_000);
+    await()
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> carol.call(getGetPushMethod(), "user: 'carol'"))
+                    .hasMessageStartingWith("UNAUTHENTICATED"));
+  }
+
+  @Test
   void phoneLearnsOnceThatItsTokenEnds() {
     AccessToken token = AccessToken.draw("bob");
     long endMs = nowMs + DAYS.toMillis(90);
@@ -439,7 +476,8 @@ class PushSenderTest {
 
     assertThat(problem())
         .isEqualTo(
-            "phones stay silent: this host can't reach %s; name a proxy, or set push=no",
+            "phones stay silent: this host can't reach %s; check that it runs, and that Java trusts"
+                + " its certificate if it has one",
             service.origin().replace("http://", ""));
     assertThat(mark()).isLessThan(waiting);
     service.comeBack();

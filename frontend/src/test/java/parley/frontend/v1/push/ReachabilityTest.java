@@ -47,10 +47,10 @@ class ReachabilityTest {
     answer("good", Kind.ACCEPTED, 1);
     nowMs += HOURS.toMillis(8);
     answer("wrong", Kind.SILENCE, 3);
-    assertThat(reachability.problem(nowMs)).isEmpty();
+    assertThat(reachability.lost(nowMs)).isEmpty();
 
     answer("good", Kind.SILENCE, 3);
-    assertThat(reachability.problem(nowMs)).contains("can't reach good;");
-    assertThat(reachability.problem(nowMs + HOURS.toMillis(2))).as("nobody waits").isEmpty();
+    assertThat(reachability.lost(nowMs)).hasValue("good");
+    assertThat(reachability.lost(nowMs + HOURS.toMillis(2))).as("nobody waits").isEmpty();
   }
 }
