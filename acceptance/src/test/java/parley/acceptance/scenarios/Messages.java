@@ -82,6 +82,10 @@ interface Messages extends Scenario {
       lea.awaitShown("noa left the conversation");
       lea.awaitShown("Only max can read this.");
       lea.awaitMessages(QUESTION, "Yes");
+
+      phone.runAsync("await (await import('/net.js')).call('DELETE', '/v1/users/max');");
+      lea.awaitMessages(QUESTION);
+      lea.awaitShown("Nobody else is here any more.");
     }
   }
 

@@ -45,6 +45,9 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
     } else if (data.edited) {
       tell('edited', data.edited);
     } else {
+      if (data.removed && !Number(data.removed.index)) {
+        tell('deletedUser', data.removed.author);
+      }
       event(data);
     }
   };

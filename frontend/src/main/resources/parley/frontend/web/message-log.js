@@ -111,6 +111,12 @@ export class MessageLog {
     this.#drop(item => item.index === Number(index));
   }
 
+  /** Takes away all that a deleted user has written. */
+  removeAllBy(author) {
+    this.#items.filter(item => item.author === author).forEach(item => this.#deleted.add(item.index));
+    this.#drop(item => item.author === author);
+  }
+
   /**
    * Takes the page with the newest messages. Known messages that it lacks were deleted, or a block hides them. If it
    * does not reach the known ones, they go, too, and are loaded again on the way up.

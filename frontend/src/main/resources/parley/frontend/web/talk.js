@@ -51,7 +51,7 @@ function namesOthers(message, { people }) {
 export async function talkView(index, go) {
   let isStale = false; // something may have happened that the view does not show
   const missed = () => (isStale = true);
-  const endWaiting = hear({ message: missed, listening: missed });
+  const endWaiting = hear({ message: missed, deletedUser: missed, listening: missed });
   const first = await load(index).finally(endWaiting);
   const { id } = first.talk;
   const deleted = new Set();
@@ -182,6 +182,13 @@ export async function talkView(index, go) {
     }
   }
 
+  function forget({ detail: name }) {
+    log.steadily(() => log.removeAllBy(name));
+    if (talk.people.includes(name)) {
+      changed();
+    }
+  }
+
   /** Shows the first unread message if it is not on the screen together with the newest one. */
   function arrive() {
     toEnd();
@@ -207,7 +214,13 @@ export async function talkView(index, go) {
   form.addEventListener('keydown', event => event.key === 'Escape' && reveal());
 
   const drawUnsent = () => log.steadily(unsent.draw);
-  const endHearing = hear({ message: receive, listening: changed, outbox: drawUnsent, connection: drawUnsent });
+  const endHearing = hear({
+    message: receive,
+    deletedUser: forget,
+    listening: changed,
+    outbox: drawUnsent,
+    connection: drawUnsent,
+  });
   const endWatching = hear({ scroll: markRead, visibilitychange: markRead }, document);
   log.renew(first, []);
   log.drawLineBehind(readIndex);

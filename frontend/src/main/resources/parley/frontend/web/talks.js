@@ -45,7 +45,7 @@ function firstWords({ people, lastMessage: last }) {
     return 'No messages';
   }
   const who = last.author === me() ? 'You: ' : people.join() !== last.author && [them(last.author), ': '];
-  const words = last.warning || last.text || (last.pictures.length > 1 ? 'Pictures' : 'Picture');
+  const words = last.warning || last.text || (['', 'Picture'][last.pictures.length] ?? 'Pictures');
   return [who || [], h('span', { dir: 'auto' }, words)].flat();
 }
 
@@ -150,7 +150,14 @@ function listView(go) {
         refresh();
       }
     },
-    end: hear({ message: changed, inbox: changed, listening: changed, outbox: unsent.draw, connection: unsent.draw }),
+    end: hear({
+      message: changed,
+      deletedUser: changed,
+      inbox: changed,
+      listening: changed,
+      outbox: unsent.draw,
+      connection: unsent.draw,
+    }),
   };
 }
 
