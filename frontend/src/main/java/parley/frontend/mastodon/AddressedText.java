@@ -96,11 +96,13 @@ record AddressedText(List<String> first, List<String> further, String text) {
 
   /** Returns the people of a message that answers no message. */
   List<String> people() {
-    List<String> people = first.isEmpty() ? further : first;
-    if (people.isEmpty()) {
+    if (first.isEmpty() && further.isEmpty()) {
       throw AppRequest.impossible(
           "Begin with the names of those who should read this, such as @bob.");
     }
+    // "@bob? I saw @dora" begins with a name, too, although that name stays in the text.
+    List<String> inText = WORD.matcher(text).lookingAt() ? further.stream().limit(1).toList() : further;
+    List<String> people = first.isEmpty() ? inText : first;
     refuseOthers(further, people, "Write %1$s without @, or put @%1$s at the beginning.");
     return people;
   }

@@ -18,6 +18,7 @@ import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.frontend.web.Router;
 import parley.frontend.web.WebSettings;
+import parley.proto.v1.Community;
 import parley.proto.v1.Reaction;
 
 /** Connects each path of Mastodon's client API with the method that answers it. */
@@ -110,7 +111,7 @@ public final class MastodonApi {
     add("GET /api/v1/mutes", AccountEndpoints::muted);
     add("POST /api/v1/accounts/{id}/block", AccountEndpoints::block);
     add("POST /api/v1/accounts/{id}/unblock", AccountEndpoints::unblock);
-    add("GET /api/v1/blocks", AccountEndpoints::blocked);
+    addOwnList("GET /api/v1/blocks", AccountEndpoints::blocked);
     add("POST /api/v1/reports", ReportEndpoints::create);
 
     add("GET /api/v1/timelines/home", StatusEndpoints::home);
@@ -138,9 +139,9 @@ public final class MastodonApi {
     add("GET /api/v1/bookmarks", request -> ReactionEndpoints.posts(request, Reaction.BOOKMARK));
     add("GET /api/v1/tags/{tag}", TagEndpoints::one);
 
-    add("GET /api/v1/conversations", TalkEndpoints::list);
+    addOwnList("GET /api/v1/conversations", TalkEndpoints::list);
     // Mastodon.py ends this path with a slash.
-    add("GET /api/v1/conversations/", TalkEndpoints::list);
+    addOwnList("GET /api/v1/conversations/", TalkEndpoints::list);
     add("POST /api/v1/conversations/{id}/read", TalkEndpoints::markRead);
     add("DELETE /api/v1/conversations/{id}", TalkEndpoints::remove);
 
@@ -193,6 +194,25 @@ public final class MastodonApi {
 
   private void add(String route, Function<AppRequest, CompletionStage<Response>> handler) {
     router.add(route, http -> answer(http, handler));
+  }
+
+  /**
+   * Adds a list of the app's user, which programs may also read without a token. It is empty then,
+   * although Mastodon answers 401. A closed community refuses them.
+   */
+  private void addOwnList(String route, Function<AppRequest, CompletionStage<Response>> list) {
+    add(
+        route,
+        request ->
+            request.user().isEmpty()
+                ? request
+                    .community()
+                    .thenCompose(
+                        community ->
+                            community.getReaders() == Community.Who.MEMBERS
+                                ? list.apply(request)
+                                : done(new JsonArray()))
+                : list.apply(request));
   }
 
   /** Adds a route whose requests may contain a picture in a form. */

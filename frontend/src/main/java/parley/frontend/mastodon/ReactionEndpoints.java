@@ -19,14 +19,19 @@ final class ReactionEndpoints {
   /** Answers with the post, or with the new boost. */
   static CompletionStage<Response> add(AppRequest request, Reaction reaction) {
     StatusEndpoints.checkVisibility(request);
-    return request
-        .call(
-            ParleyGrpc.getAddReactionMethod(),
-            AddReactionRequest.newBuilder()
-                .setUser(request.self())
-                .setReaction(reaction)
-                .setIndex(request.id())
-                .build())
+    AddReactionRequest wanted =
+        AddReactionRequest.newBuilder()
+            .setUser(request.self())
+            .setReaction(reaction)
+            .setIndex(request.id())
+            .build();
+    return MessageEndpoints.orMessage(
+            request,
+            request.id(),
+            request.call(ParleyGrpc.getAddReactionMethod(), wanted),
+            message -> {
+              throw AppRequest.impossible("Messages can't be liked, boosted or bookmarked.");
+            })
         .thenCompose(
             added ->
                 request.post(

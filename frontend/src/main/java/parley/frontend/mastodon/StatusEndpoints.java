@@ -329,7 +329,11 @@ final class StatusEndpoints {
               throw AppRequest.impossible(
                   "Messages can't be edited. You can delete yours, and write it anew.");
             })
-        .thenApply(old -> Draft.edit(request, old).setIndex(index).build())
+        .thenApply(
+            old -> {
+              checkVisibility(request);
+              return Draft.edit(request, old).setIndex(index).build();
+            })
         .thenCompose(edit -> request.call(ParleyGrpc.getUpdatePostMethod(), edit))
         // Only a post that is read has its numbers, and the user's own reactions.
         .thenCompose(edited -> request.post(index))

@@ -53,6 +53,9 @@ class AddressedTextTest {
           @bob I quarrelled with @dora | @dora won't get this message. Write dora without @, or put @dora at the beginning.
           @bob, @dora is ill           | @dora won't get this message
           @bob @dora's cat is ill      | @dora won't get this message
+          @bob? I saw @dora            | @dora won't get this message
+          @bob's party: not for @dora  | @dora won't get this message
+          @bob\uFF0C @dora is ill       | @dora won't get this message
           @bob @carlo Hi               | There is no @carlo here
           @bob@far.example Hi @carol   | There is no @bob@far.example here
           Hi                           | Begin with the names of those who should read this

@@ -74,6 +74,17 @@ class EditsTest extends MastodonTest {
   }
 
   @Test
+  void anEditThatAsksForFewerReadersIsRefused() throws Exception {
+    String id = post(alice, "Tea");
+    for (String visibility : List.of("direct", "private")) {
+      assertThat(refusal(as(alice, "PUT" + STATUSES + id, "status", "@bob A secret", "visibility", visibility)))
+          .startsWith("422")
+          .endsWith("a post cannot be %s.".formatted(visibility));
+    }
+    assertThat(fields(json("", "GET" + STATUSES + id), "text")).isEqualTo("Tea");
+  }
+
+  @Test
   void picturesKeepTheirDescriptionsUnlessTheAppSendsNewOnes() throws Exception {
     String one = Long.toString(cluster.store().addPicture("alice", "As uploaded"));
     String two = Long.toString(cluster.store().addPicture("alice", "A dog"));

@@ -221,7 +221,8 @@ class MessagesTest extends MastodonTest {
     assertThat(refusal(as(alice, "PUT" + path, "status", "@bob Ho")))
         .startsWith("422 Messages can't be edited.");
     for (String action : List.of("favourite", "reblog", "bookmark")) {
-      assertThat(as(bob, "POST" + path + "/" + action).statusCode()).isEqualTo(404);
+      assertThat(refusal(as(bob, "POST" + path + "/" + action)))
+          .startsWith("422 Messages can't be liked");
     }
     assertThat(as(bob, "DELETE" + path).statusCode()).isEqualTo(404);
 
@@ -303,6 +304,8 @@ class MessagesTest extends MastodonTest {
         .startsWith("422")
         .endsWith(http.port() + "/messages.");
     assertThat(ids(dora, TALKS)).isEmpty();
+    assertThat(ids("", TALKS)).isEmpty();
+    assertThat(as("alice.guessed", TALKS).statusCode()).isEqualTo(401);
   }
 
   @Test

@@ -169,9 +169,9 @@ class GateTest {
       200 200 200 200 200 GET /api/v1/accounts/familiar_followers ?id=1
       200 401 403 200 200 GET /api/v1/announcements
       401 401 403 200 200 POST /api/v1/announcements/{id}/dismiss
-      401 401 403 200 200 GET /api/v1/blocks
-      401 401 403 200 200 GET /api/v1/conversations
-      401 401 403 200 200 GET /api/v1/conversations/
+      200 401 403 200 200 GET /api/v1/blocks
+      200 401 403 200 200 GET /api/v1/conversations
+      200 401 403 200 200 GET /api/v1/conversations/
       401 401 403 404 404 POST /api/v1/conversations/{id}/read
       422 422 422 422 422 POST /api/v1/conversations/{id}/unread
       422 422 422 422 422 DELETE /api/v1/conversations/{id}
