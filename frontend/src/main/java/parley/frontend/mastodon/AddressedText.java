@@ -101,7 +101,8 @@ record AddressedText(List<String> first, List<String> further, String text) {
           "Begin with the names of those who should read this, such as @bob.");
     }
     // "@bob? I saw @dora" begins with a name, too, although that name stays in the text.
-    List<String> inText = WORD.matcher(text).lookingAt() ? further.stream().limit(1).toList() : further;
+    List<String> inText =
+        WORD.matcher(text).lookingAt() ? further.stream().limit(1).toList() : further;
     List<String> people = first.isEmpty() ? inText : first;
     refuseOthers(further, people, "Write %1$s without @, or put @%1$s at the beginning.");
     return people;

@@ -77,7 +77,15 @@ class EditsTest extends MastodonTest {
   void anEditThatAsksForFewerReadersIsRefused() throws Exception {
     String id = post(alice, "Tea");
     for (String visibility : List.of("direct", "private")) {
-      assertThat(refusal(as(alice, "PUT" + STATUSES + id, "status", "@bob A secret", "visibility", visibility)))
+      assertThat(
+              refusal(
+                  as(
+                      alice,
+                      "PUT" + STATUSES + id,
+                      "status",
+                      "@bob A secret",
+                      "visibility",
+                      visibility)))
           .startsWith("422")
           .endsWith("a post cannot be %s.".formatted(visibility));
     }

@@ -145,6 +145,8 @@ class GateTest {
       200 200 200 200 200 GET /cluster
       200 200 200 200 200 GET /people
       200 200 200 200 200 GET /notifications
+      200 200 200 200 200 GET /messages
+      200 200 200 200 200 GET /messages/{talk}
       200 200 200 200 200 GET /tags/{name}
       200 200 200 200 200 GET /community
       200 200 200 200 200 GET /invite/{code}
