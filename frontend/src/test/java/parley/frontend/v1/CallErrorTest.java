@@ -256,6 +256,57 @@ class CallErrorTest {
       CloseReport        | index                | index: 0
       ListDeeds          | page_size            | page_size: -1
       ListDeeds          | page_token           | page_token: 'x'
+      UpdatePost         | author               | index: 1
+      UpdatePost         | index                | author: 'ann'
+      UpdatePost         | text                 | author: 'ann' index: 1 text: 'x{4097}'
+      UpdatePost         | warning              | author: 'ann' index: 1 text: 'x{4000}' warning: 'w{97}'
+      UpdatePost         | pictures             | author: 'ann' index: 1 (pictures { id: 1 } ){5}
+      UpdatePost         | pictures.id          | author: 'ann' index: 1 pictures {}
+      UpdatePost         | pictures.description | author: 'ann' index: 1 pictures { id: 1 description: 'x{1501}' }
+      UpdatePost         | language             | author: 'ann' index: 1 language: 'German'
+      ListAnnouncements  | viewer               | viewer: 'x{65}'
+      MarkRead           | talk                 | user: 'ann' talk: -1 talk_index: 1
+      MarkRead           | talk_index           | user: 'ann' talk: 1 talk_index: -1
+      SendMessage        | author               | talk: 1 request_id: 'id'
+      SendMessage        | people               | author: 'eve' request_id: 'id'
+      SendMessage        | people               | author: 'eve' request_id: 'id' people: '' | one of the names is empty
+      SendMessage        | talk                 | author: 'eve' request_id: 'id' talk: -1
+      SendMessage        | text                 | author: 'eve' request_id: 'id' talk: 1 text: 'x{4097}'
+      SendMessage        | request_id           | author: 'eve' talk: 1
+      SendMessage        | reply_to             | author: 'eve' request_id: 'id' talk: 1 reply_to: -1
+      SendMessage        | warning              | author: 'eve' request_id: 'id' talk: 1 text: 'x{4000}' warning: 'w{97}'
+      SendMessage        | pictures             | author: 'eve' request_id: 'id' talk: 1 (pictures { id: 1 } ){5}
+      SendMessage        | pictures.id          | author: 'eve' request_id: 'id' talk: 1 pictures {}
+      SendMessage        | pictures.description | author: 'eve' request_id: 'id' talk: 1 pictures { id: 1 description: 'x{1501}' }
+      SendMessage        | language             | author: 'eve' request_id: 'id' talk: 1 language: 'German'
+      ListTalks          | user                 | page_size: 1
+      ListTalks          | people               | user: 'eve' people: 'eve'
+      ListTalks          | page_size            | user: 'eve' page_size: -1
+      ListTalks          | page_token           | user: 'eve' page_token: 'x'
+      ListTalks          | range                | user: 'eve' page_token: 'x' range { before: 1 }
+      ListTalks          | range.before         | user: 'eve' range { before: -1 }
+      ListTalks          | range.after          | user: 'eve' range { after: -1 }
+      ListMessages       | user                 | talk: 1
+      ListMessages       | talk                 | user: 'eve'
+      ListMessages       | page_size            | user: 'eve' talk: 1 page_size: -1
+      ListMessages       | page_token           | user: 'eve' talk: 1 page_token: 'x'
+      ListMessages       | range                | user: 'eve' talk: 1 page_token: 'x' range { before: 1 }
+      ListMessages       | range.before         | user: 'eve' talk: 1 range { before: -1 }
+      ListMessages       | range.after          | user: 'eve' talk: 1 range { after: -1 }
+      LeaveTalk          | user                 | talk: 1
+      LeaveTalk          | talk                 | user: 'eve'
+      DeleteMessage      | author               | index: 1
+      DeleteMessage      | index                | author: 'eve'
+      DeleteMessage      | rule                 | author: 'eve' index: 1 rule: 1
+      SetPush            | user                 | policy: 'all'
+      SetPush            | endpoint             | user: 'eve' endpoint: 'x'
+      SetPush            | p256dh               | user: 'eve' endpoint: 'https://push.invalid/1'
+      SetPush            | auth                 | user: 'eve' endpoint: 'https://push.invalid/1' p256dh: 'KEY'
+      SetPush            | origin               | user: 'eve' endpoint: 'https://push.invalid/1' p256dh: 'KEY' auth: 'A{22}' origin: 'x'
+      SetPush            | alerts               | user: 'eve' alerts: 'a b'
+      SetPush            | policy               | user: 'eve' policy: 'some'
+      GetPush            | user                 | user: ''
+      DeletePush         | user                 | user: ''
       NOT_FOUND
       GetUser            | name                 | name: 'é'                             | there is no user named 'é'
       UpdateUser         | name                 | name: 'none'                          | there is no user named 'none'
@@ -318,6 +369,13 @@ class CallErrorTest {
   private static final String BY_OPERATOR =
       "(Add|Delete)Picture|UpdateCommunity|SetStanding|.*Invitations?|ListReports|CloseReport|ListDeeds";
 
+  /** The methods that need a token of their user. */
+  private static final String BY_EVE = ".*(Messages?|Talks?|Push)";
+
+  /** Stands for KEY in a request: the phone's public key in the example of RFC 8291. */
+  private static final String KEY =
+      "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
+
   /** Repeats a character, as in {@code x{65}}, or a part in round brackets. */
   private static final Pattern REPEATED = Pattern.compile("(?:\\((.*?)\\)|(.))\\{(\\d+)}");
 
@@ -330,9 +388,10 @@ class CallErrorTest {
   /** An opening whose author is a lone byte of Latin 1. */
   private static final byte[] LATIN_1_OPENING = {0x0a, 0x03, 0x0a, 0x01, (byte) 0xe4};
 
-  @AutoClose private static final FakeCluster CLUSTER = new FakeCluster();
+  @AutoClose private static final FakeCluster CLUSTER = FakeCluster.with("push", true);
   private static final ParleyClient CLIENT = CLUSTER.parleyClient(1);
   private static final ParleyClient OPERATOR = CLUSTER.operator(1);
+  private static ParleyClient eve;
 
   private record Refusal(Code code, String method, String field, String requests, String text) {
     MethodDescriptor<?, ?> descriptor() {
@@ -351,7 +410,8 @@ class CallErrorTest {
   @BeforeAll
   static void createUsers() {
     CLUSTER.store().createUsers("ann", "bob");
-    CLUSTER.store().signUp("eve"); // only users with a password upload pictures
+    // Only users with a password upload pictures, and write messages.
+    eve = CLUSTER.parleyClient(1, "Bearer " + CLUSTER.store().signUp("eve"));
   }
 
   static List<Refusal> refusals() {
@@ -372,7 +432,7 @@ class CallErrorTest {
 
   private static String repeat(String text) {
     return REPEATED
-        .matcher(text.strip())
+        .matcher(text.strip().replace("KEY", KEY))
         .replaceAll(
             found -> {
               String repeated = found.group(1) == null ? found.group(2) : found.group(1);
@@ -479,7 +539,9 @@ class CallErrorTest {
 
   /** The end of a call with any messages, and any number of them: stubs would not send them. */
   private static Status end(MethodDescriptor<?, ?> method, List<byte[]> messages) {
-    ParleyClient caller = method.getBareMethodName().matches(BY_OPERATOR) ? OPERATOR : CLIENT;
+    String name = method.getBareMethodName();
+    ParleyClient caller =
+        name.matches(BY_OPERATOR) ? OPERATOR : name.matches(BY_EVE) ? eve : CLIENT;
     EncodedMarshaller bytes = new EncodedMarshaller();
     ClientStream<byte[], byte[]> stream = new ClientStream<>(Integer.MAX_VALUE);
     ClientCalls.asyncBidiStreamingCall(

@@ -25,8 +25,8 @@ import parley.proto.v1.StreamPostsRequest.NewPost;
 
 /** Each field that the descriptors offer for a new post comes back to its readers. */
 class PostFieldsTest {
-  /** These fields identify an attempt, and are no part of the post. */
-  private static final Set<String> KEYS = Set.of("request_id", "sequence");
+  /** These fields identify an attempt or say who is told, and are no part of the post. */
+  private static final Set<String> KEYS = Set.of("request_id", "sequence", "announce");
 
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
@@ -47,6 +47,7 @@ class PostFieldsTest {
             "author_time", "{ seconds: 5 }",
             "reply_to", Long.toString(store.post("bob", "Anybody here?")),
             "pictures", "{ id: %d }".formatted(store.addPicture("ann", "a cat")),
+            "announce", "false",
             "language", "'de'");
     ParleyClient bob = cluster.parleyClient(2);
     bob.follow("bob", "ann");

@@ -73,6 +73,9 @@ public final class TalkMethods {
           "%d people are too many: you can write to %d at once"
               .formatted(others.size(), Command.InTalk.PEOPLE_MAX - 1));
     }
+    if (others.contains("")) {
+      throw new InvalidInput("people", "one of the names is empty");
+    }
     for (String name : others) {
       rules.checkAsked("people", name);
     }
