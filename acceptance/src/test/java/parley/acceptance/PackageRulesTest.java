@@ -1,5 +1,8 @@
 package parley.acceptance;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -11,15 +14,19 @@ import com.tngtech.archunit.lang.ArchRule;
 /** The laboratory sees hosts only from outside, and its checks see only a history. */
 @AnalyzeClasses(packages = "parley.acceptance")
 class PackageRulesTest {
+  /** These play a foreign service and its phones, which see hosts only from outside, too. */
+  private static final String PUSH_SERVICE = "parley\\.frontend\\.fake\\.Fake(PushService|Phone).*";
+
   @ArchTest
   static final ArchRule TESTS_SEE_CLIENTS_AND_PROCESSES_ONLY =
       noClasses()
           .that()
           .resideOutsideOfPackage("parley.acceptance.fake")
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "parley.coordinator..", "parley.timelineservice..", "parley.frontend..")
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                      "parley.coordinator..", "parley.timelineservice..", "parley.frontend..")
+                  .and(not(nameMatching(PUSH_SERVICE))))
           .because("what is accepted must be visible from outside; ask a service or a script");
 
   @ArchTest
