@@ -26,6 +26,7 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
   private static final Set<String> OF_CONNECTION =
       Set.of(
           "ConnectionLossException",
+          "CuratorClosedException",
           "CuratorConnectionLossException",
           "OperationTimeoutException",
           "SessionExpiredException",
@@ -47,7 +48,7 @@ final class LibraryErrorFilter extends Filter<ILoggingEvent> {
           // HostAddresses reports strangers.
           case LEADER -> cause(event) instanceof SaslException;
           // A call got no answer, although it was repeated. The recipes begin again when the
-          // connection is back.
+          // connection is back. Or a recipe has got an answer while its process was stopping.
           case CURATOR -> cause(event) != null && isOfConnection(cause(event));
           // A candidate has lost its place with its session, and takes a new one.
           case LATCH -> event.getMessage().contains(NEW_PLACE);
