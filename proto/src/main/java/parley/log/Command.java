@@ -111,6 +111,11 @@ public sealed interface Command {
     return 0;
   }
 
+  /** Returns whether the command tells that its user is in a talk, which is a secret. */
+  default boolean revealsTalk() {
+    return this instanceof InTalk || this instanceof MarkRead read && read.talk() != 0;
+  }
+
   /** The entry's producer is new, and fences {@code replaces} on its host (R11). */
   record Register(int host, long replaces) implements Command {
     @Override

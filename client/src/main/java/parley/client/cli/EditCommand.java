@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
     name = "edit",
     description = {
       "Corrects a post. It keeps its index, replies and likes.",
-      "Readers see that the post was edited. The hosts erase the old text. What you don't name"
-          + " stays as it is, also the warning and the pictures.",
+      "Readers see that the post was edited. The hosts erase the old text. The post keeps all"
+          + " parts that you don't name, also the warning and the pictures.",
       "Put options before the text, as for post."
     },
     footer = {

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
     name = "message",
     description = {
       "Sends and shows messages that only a few people can read.",
-      "Everybody in a conversation needs a password: see parley account. Whoever runs the hosts"
+      "Everybody in a conversation needs a password: see parley account. The operators of the hosts"
           + " could read the messages, too.",
       "With a text, sends it exactly once and prints its index. Put options before the text, as for"
           + " post. 'parley remove USER INDEX' deletes a message.",

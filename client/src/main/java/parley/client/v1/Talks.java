@@ -46,7 +46,7 @@ public interface Talks {
    */
   record Message(long talk, Kind kind, List<String> people, PostDetails content) {
 
-    /** What has happened. The library leaves out kinds that only later releases know. */
+    /** The kinds of events. The library leaves out kinds that only later releases know. */
     public enum Kind {
       TEXT,
 

@@ -23,10 +23,8 @@ public final class News {
   public void add(long index, Entry entry) {
     noticed.addAll(PostingKeys.noticed(entry));
     addNoticed(entry.command());
-    if (entry.command() instanceof Command.InTalk inTalk) {
-      inTalks.addAll(inTalk.users());
-    } else if (entry.command() instanceof Command.MarkRead read && read.talk() != 0) {
-      inTalks.add(read.name());
+    if (entry.command().revealsTalk()) {
+      inTalks.addAll(entry.command().users());
     } else if (entry.command() instanceof Command.SetPush set) {
       withPush.add(set.name());
     } else if (entry.isAnnouncement()) {

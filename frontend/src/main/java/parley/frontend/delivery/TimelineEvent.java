@@ -156,7 +156,7 @@ public sealed interface TimelineEvent {
       long timeMs,
       byte[] encoded)
       implements TimelineEvent {
-    /** What has happened in the talk. */
+    /** The kinds of events in a talk. */
     public enum Kind {
       TEXT,
       LEFT,

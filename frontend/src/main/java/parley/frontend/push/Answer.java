@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What has become of one attempt to send a message.
+ * The result of one attempt to send a message.
  *
  * @param waitMs how long the push service wants to be left alone; from a second to an hour
  * @param why a few words for the log. They never have the endpoint's path, which is a secret

@@ -9,9 +9,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * call.
  */
 public final class PushClient implements AutoCloseable {
-  /** So many messages are under way at once. Callers must not hand in more. */
+  /** So many messages are under way at once. As many more may wait for a thread. */
   public static final int AT_ONCE = 32;
 
   /** An attempt ends after this time. */
@@ -60,7 +61,12 @@ public final class PushClient implements AutoCloseable {
         new ThreadFactoryBuilder().setNameFormat("push-%d").setDaemon(true).build();
     threads =
         new ThreadPoolExecutor(
-            AT_ONCE, AT_ONCE, IDLE_MS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), named);
+            AT_ONCE,
+            AT_ONCE,
+            IDLE_MS,
+            TimeUnit.MILLISECONDS,
+            new ArrayBlockingQueue<>(AT_ONCE),
+            named);
     threads.allowCoreThreadTimeOut(true);
     timer = new ScheduledThreadPoolExecutor(1, named);
     timer.setRemoveOnCancelPolicy(true);
@@ -68,9 +74,16 @@ public final class PushClient implements AutoCloseable {
     timer.allowCoreThreadTimeOut(true);
   }
 
-  /** Makes one attempt. Calls {@code then} exactly once, on one of the client's threads. */
+  /**
+   * Makes one attempt. Calls {@code then} exactly once, on any thread. If too many messages wait,
+   * it answers {@link Answer.Kind#LATER} at once.
+   */
   public void send(PushRequest request, Consumer<Answer> then) {
-    threads.execute(() -> then.accept(attempt(request)));
+    try {
+      threads.execute(() -> then.accept(attempt(request)));
+    } catch (RejectedExecutionException full) {
+      then.accept(new Answer(Answer.Kind.LATER, "too many messages wait"));
+    }
   }
 
   private Answer attempt(PushRequest request) {

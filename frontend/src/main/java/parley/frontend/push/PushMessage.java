@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonObject;
 
 /**
- * What a phone shows, in the form that apps made for Mastodon know.
+ * A notification for a phone, in the form that apps made for Mastodon know.
  *
  * @param id the index of the notification
  * @param type mention, favourite, reblog or follow. Some apps refuse all other words

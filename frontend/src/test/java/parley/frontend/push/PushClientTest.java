@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -114,6 +115,29 @@ class PushClientTest {
         answer(socket, CREATED);
         assertThat(third.get().kind()).isEqualTo(Kind.ACCEPTED);
       }
+    }
+  }
+
+  @Test
+  void messageBeyondTheQueueIsToldToComeLaterAndAllOthersAreTried() throws Exception {
+    CompletableFuture<Void> lookUpEnds = new CompletableFuture<>();
+    names =
+        name -> {
+          lookUpEnds.join();
+          throw new UnknownHostException(name);
+        };
+    try (PushClient client = client(PATIENT_MS)) {
+      List<CompletableFuture<Answer>> taken =
+          Stream.generate(() -> send(client, "http://" + own + "/a"))
+              .limit(2L * PushClient.AT_ONCE)
+              .toList();
+      CompletableFuture<Answer> further = send(client, "http://" + own + "/a");
+      boolean isAnsweredAtOnce = further.isDone();
+      lookUpEnds.complete(null);
+
+      assertThat(isAnsweredAtOnce).isTrue();
+      assertThat(further.get().kind()).isEqualTo(Kind.LATER);
+      assertThat(taken).extracting(answer -> answer.join().kind()).containsOnly(Kind.SILENCE);
     }
   }
 

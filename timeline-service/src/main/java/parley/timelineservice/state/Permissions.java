@@ -37,18 +37,13 @@ final class Permissions {
       return true;
     }
     String user = command.user();
+    // Not even a user without a password lets anybody act in a talk.
     boolean isAnybodys =
         !entry.authenticated()
-            && !isPrivate(command)
+            && !command.revealsTalk()
             && !community.isClosed()
             && !graph.account(graph.id(user)).hasPassword();
     return (entry.authenticated() || isAnybodys) && fits(community.standing(user), command);
-  }
-
-  /** Not even a user without a password lets anybody act in a talk. */
-  private static boolean isPrivate(Command command) {
-    return command instanceof Command.InTalk
-        || command instanceof Command.MarkRead read && read.talk() != 0;
   }
 
   private static boolean fits(Standing standing, Command command) {

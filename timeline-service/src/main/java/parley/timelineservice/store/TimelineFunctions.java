@@ -202,17 +202,12 @@ public final class TimelineFunctions {
 
   /** Returns null if the command has no user, or belongs to a talk. */
   private static String name(Command command) {
-    return command.users().isEmpty() || isOfTalk(command) ? null : command.user();
-  }
-
-  private static boolean isOfTalk(Command command) {
-    return command instanceof Command.InTalk
-        || command instanceof Command.MarkRead read && read.talk() != 0;
+    return command.users().isEmpty() || command.revealsTalk() ? null : command.user();
   }
 
   /** Returns the second user, or what else the command is about; null if there is nothing. */
   private static String other(Command command) {
-    if (isOfTalk(command)) {
+    if (command.revealsTalk()) {
       return null;
     } else if (command instanceof Command.EditPost edit) {
       return Long.toString(edit.index());

@@ -18,7 +18,7 @@ import parley.proto.store.Talk;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.state.ClosedCommunity;
 
-/** What a replica tells each caller of talks and their messages. */
+/** A replica tells each caller only of the own talks and their messages. */
 class TalksQueryTest {
   private final MemoryTimeline timeline = new MemoryTimeline();
   private final TimelineQueries queries = new TimelineQueries(1, timeline.reads());

@@ -52,7 +52,7 @@ final class Round implements PendingCall {
       BooleanSupplier isOn) {}
 
   /**
-   * What a round has left to do.
+   * The work that a round has left.
    *
    * @param againMs when the user needs another round, even without further news
    * @param isStalled whether news may wait because a push service does not answer
