@@ -156,6 +156,7 @@ final class Parley implements Runnable {
         .forEach(command -> command.getCommandSpec().preprocessor(typedArguments(first)));
     return commandLine
         .setExpandAtFiles(false)
+        .setAllowOptionsAsOptionParameters(true)
         .setColorScheme(CommandLine.Help.defaultColorScheme(Style.ofOut().ansi()))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(Parley::wrongUsage)

@@ -16,6 +16,7 @@ import picocli.CommandLine.ParameterException;
 /**
  * Tells options from text that begins with a dash. A mistyped option must not be posted, and text
  * must not be refused. It inserts {@code --} between options and text, which picocli understands.
+ * It also gives each option its value, so picocli need not guess whether a value is an option.
  */
 enum TypedArguments implements IParameterPreprocessor {
   /** No argument is text, except the values of options. */
@@ -81,12 +82,16 @@ enum TypedArguments implements IParameterPreprocessor {
     return Optional.ofNullable(command.optionsMap().get(name));
   }
 
-  /** Takes the next word as the value of an option that needs one and has none attached. */
+  /** Finds the value of an option that has none attached: the next word, or its fallback. */
   private static Optional<String> takeValue(
       String typed, Stack<String> behind, CommandSpec command) {
     OptionSpec option = command.optionsMap().get(typed);
-    if (option == null || option.arity().min() == 0 || behind.isEmpty()) {
+    if (option == null || option.arity().max() == 0 || behind.isEmpty()) {
       return Optional.empty();
+    }
+    if (option.arity().min() == 0
+        && (behind.peek().equals(END_OF_OPTIONS) || option(behind.peek(), command).isPresent())) {
+      return Optional.of(option.fallbackValue());
     }
     String value = behind.pop();
     if (command.optionsMap().containsKey(value)) {
