@@ -35,6 +35,7 @@ public final class TestCluster implements AutoCloseable {
   private final FakeCluster cluster = FakeCluster.with("webPort", 0);
 
   private final List<FrontendProxy> proxies;
+  private final List<Channel> channels = new ArrayList<>();
   private final Channel channel;
 
   /** Starts a cluster whose hosts all run this release. */
@@ -52,13 +53,17 @@ public final class TestCluster implements AutoCloseable {
     this.proxies = proxies;
     cluster.store().setFormat(format);
     cluster.store().setTime(NOW_MS);
-    List<Channel> channels = new ArrayList<>();
     for (int host = 1; host <= proxies.size(); host++) {
       proxies.get(host - 1).passTo(cluster.frontend(host).port());
       channels.add(cluster.operator(host).channel());
     }
-    channels.forEach(each -> stub(each).listUsers(ListUsersRequest.getDefaultInstance()));
     channel = channels.get(0);
+    awaitCurrent();
+  }
+
+  /** Returns when all frontends have applied all commands. Until then, an ended token may work. */
+  public void awaitCurrent() {
+    channels.forEach(each -> stub(each).listUsers(ListUsersRequest.getDefaultInstance()));
   }
 
   /** Returns the store, through which a test acts as other programs do. */

@@ -29,8 +29,9 @@ abstract class ClusterCommandTest extends CommandTest {
     System.clearProperty("parley.config");
   }
 
-  /** Goes to a machine that has saved tokens of its own. */
+  /** Goes to a machine that has saved tokens of its own. Meanwhile, all frontends catch up. */
   final void sitAt(String machine) {
+    cluster.awaitCurrent();
     System.setProperty("parley.config", folder.resolve(machine).toString());
   }
 

@@ -29,13 +29,12 @@ import parley.log.EntryCodec;
 import parley.log.Standing;
 
 /**
- * Finds the principal behind a call, and decides in whose name it may act. Each decision includes
- * everything that was committed before the call. It also ends streams whose principal has lost its
- * access.
+ * Finds the principal behind a call, and decides in whose name it may act. It also ends streams
+ * whose principal has lost its access.
  *
  * <p>Valid tokens are remembered, so most calls need no question to a replica. If an account
- * changes, its tokens are looked up again, on all frontends. Accounts share 4,096 counters of
- * changes, so a few others are looked up with it. Owned by the loop.
+ * changes, each frontend looks up its tokens again once it has applied the change. Accounts share
+ * 4,096 counters of changes, so a few others are looked up with it. Owned by the loop.
  */
 public final class AccessControl implements AccessListener {
   /** The header of HTTP with this name. */
