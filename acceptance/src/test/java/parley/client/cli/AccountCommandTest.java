@@ -19,7 +19,8 @@ class AccountCommandTest extends ClusterCommandTest {
   @Test
   void newAccountIsSignedInAndOthersLearnHowToSignIn() {
     CommandRun made = pipe(PASSWORD, "account alice");
-    assertThat(made.err() + made.out()).isEqualTo("created the account alice, and signed in\n");
+    assertThat(made.complaint() + made.out())
+        .isEqualTo("created the account alice, and signed in\n");
     lines("post alice mine");
 
     sitAt("desk");

@@ -23,6 +23,7 @@ class ClosedCommunityTest extends ClusterCommandTest {
     store.follow("ben", "anna");
     post = store.post("anna", "secret");
     store.setCommunity(true, Joiners.INVITED);
+    cluster.awaitCurrent();
   }
 
   private List<String> readingCommands() {

@@ -2,6 +2,8 @@ package parley.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,13 +43,17 @@ class ReplayCommandTest extends ClusterCommandTest {
 
   @Test
   void readsCompressedFilesAndKeepsTheirTime() throws IOException {
+    // At its own speed, or counted from the time 0, it would take longer than a command may.
+    String activity = "1 2 9000000\n2 1 9000000\n1 3 9001000\n3 3 9002000\n";
     Path file = folder.resolve("activity.gz");
     try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
-      out.write(ACTIVITY.getBytes(StandardCharsets.UTF_8));
+      out.write(activity.getBytes(StandardCharsets.UTF_8));
     }
-    CommandRun run = run("replay " + file + " --speed 10 --json");
+    CommandRun run = run("replay " + file + " --speed 10000 --json");
     assertThat(run.exitCode()).isZero();
-    assertThat(run.out()).contains("\"posts\":4", "\"seconds\":0.");
+    JsonNode report = new ObjectMapper().readTree(run.out());
+    assertThat(report.path("posts").asInt()).isEqualTo(4);
+    assertThat(report.path("seconds").asDouble()).isGreaterThan(0.19);
   }
 
   @Test

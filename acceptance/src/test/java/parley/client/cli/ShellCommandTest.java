@@ -59,7 +59,7 @@ class ShellCommandTest extends ClusterCommandTest {
     String text = "CHAT\r\none\r\n\r\n  \r\n/help\r\n/quit\r\n--json\r\n" + "x".repeat(4_097);
     CommandRun run = script(text);
     assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.err()).contains("script.txt, line 8: this was not posted").hasLineCount(2);
+    assertThat(run.complaint()).contains("script.txt, line 8: this was not posted").hasLineCount(2);
     assertThat(pipe(text, "shell bob").err()).contains("line 8: this was not posted");
     assertThat(cluster.texts("alice")).containsExactly("one", "/help", "/quit", "--json");
     assertThat(cluster.texts("bob")).isEqualTo(cluster.texts("alice"));

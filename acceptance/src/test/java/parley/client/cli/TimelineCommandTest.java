@@ -98,6 +98,8 @@ class TimelineCommandTest extends ClusterCommandTest {
     CommandRun programs = start("timeline alice --live --json");
     CommandRun.soon().until(() -> !people.lines().isEmpty() && !programs.out().isEmpty());
     long late = store.post("bob", "late");
+    // A watch that opens after the deletion would not show this post.
+    CommandRun.soon().until(() -> people.out().contains("late") && programs.out().contains("late"));
     lines("remove bob " + early + " " + late);
     lines("account bob --remove");
     CommandRun.soon().until(() -> people.lines().size() == 4 && programs.lines().size() == 6);

@@ -43,6 +43,21 @@ class ParleyClientTest {
     return frontends.connect();
   }
 
+  /** Returns a client whose calls wait 0.3 s, as soon as it knows why it has no frontend. */
+  private ParleyClient connectInVain(String target) {
+    // The client tells this only once, so its loop waits for the listener.
+    CompletableFuture<Void> listening = new CompletableFuture<>();
+    Loop loop = new Loop();
+    loop.execute(listening::join);
+    ParleyClient client =
+        frontends.connect(target, OPTIONS.withCallTimeout(Duration.ofMillis(300)), loop);
+    List<ConnectionEvent> events = new CopyOnWriteArrayList<>();
+    client.onConnection(events::add);
+    listening.complete(null);
+    await().until(() -> !events.isEmpty());
+    return client;
+  }
+
   private FrontendProxy used(ParleyClient client) {
     return frontends.used(client);
   }
@@ -152,8 +167,7 @@ class ParleyClientTest {
   @Test
   void aCallFailsWhenItsTimeIsOverAndSaysWhy() throws Exception {
     servers.get(0).kill();
-    ParleyClient client =
-        connect(OPTIONS.withCallTimeout(Duration.ofMillis(300)), servers.subList(0, 1));
+    ParleyClient client = connectInVain(servers.get(0).address().toString());
 
     assertThatThrownBy(() -> ParleyClient.await(client.userExists("alice")))
         .isInstanceOfSatisfying(
@@ -166,10 +180,7 @@ class ParleyClientTest {
   @Test
   void failureSaysThatNoFrontendServes() {
     servers.forEach(server -> server.serving(false));
-    ParleyClient client = connect(OPTIONS.withCallTimeout(Duration.ofMillis(300)), servers);
-    List<ConnectionEvent> events = new CopyOnWriteArrayList<>();
-    client.onConnection(events::add);
-    await().until(() -> !events.isEmpty());
+    ParleyClient client = connectInVain(ThreeFrontends.target(servers));
 
     assertThatThrownBy(() -> ParleyClient.await(client.userExists("alice")))
         .hasMessageContaining("it has no primary");
@@ -203,8 +214,7 @@ class ParleyClientTest {
   @ParameterizedTest
   @ValueSource(strings = {"no_host:3055", "dns:///no-such-host.invalid:3055"})
   void nameThatIsUnknownIsNamed(String target) {
-    ParleyClient client =
-        frontends.connect(target, OPTIONS.withCallTimeout(Duration.ofMillis(300)));
+    ParleyClient client = connectInVain(target);
 
     assertThatThrownBy(() -> ParleyClient.await(client.userExists("alice")))
         .isInstanceOf(ParleyException.class)

@@ -2,6 +2,7 @@ package parley.client.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +47,12 @@ class SharedClientTest {
     ParleyClient client = frontends.connect();
     ParleyClient.await(client.follow("bob", "alice"));
     Outbox outbox = client.outbox("alice");
-    Map<String, Long> committed = new ConcurrentHashMap<>();
+    Map<String, PendingPost> posted = new ConcurrentHashMap<>();
     CountDownLatch halfway = new CountDownLatch(THREADS);
     List<Future<?>> work = new ArrayList<>();
     for (int thread = 0; thread < THREADS; thread++) {
       String name = "thread-" + thread;
-      work.add(threads.submit(running(() -> post(outbox, name, halfway, committed))));
+      work.add(threads.submit(running(() -> post(outbox, name, halfway, posted))));
       work.add(threads.submit(running(() -> askAndWatch(client, name))));
     }
 
@@ -62,6 +63,7 @@ class SharedClientTest {
       each.get();
     }
     ParleyClient.await(outbox.flushed());
+    Map<String, Long> committed = Maps.transformValues(posted, post -> post.committed().join());
     Map<String, Long> stored =
         frontends.cluster().posts("alice").stream()
             .collect(
@@ -110,7 +112,7 @@ class SharedClientTest {
   }
 
   private static void post(
-      Outbox outbox, String name, CountDownLatch halfway, Map<String, Long> committed)
+      Outbox outbox, String name, CountDownLatch halfway, Map<String, PendingPost> posted)
       throws Exception {
     List<String> texts = texts(name);
     for (int i = 0; i < POSTS; i++) {
@@ -118,7 +120,7 @@ class SharedClientTest {
       if (i == POSTS / 2) {
         halfway.countDown();
       }
-      outbox.post(text).committed().thenAccept(index -> committed.put(text, index));
+      posted.put(text, outbox.post(text));
     }
   }
 
