@@ -128,7 +128,9 @@ class FullDiskTest {
         .until(
             () -> {
               post();
-              return replicas.get(HOST).loop().status().role().equals("standby")
+              // After a pause of the others it may be elected.
+              String role = replicas.get(HOST).loop().status().role();
+              return List.of("standby", "primary").contains(role)
                   && replicas.get(HOST).disk().accepted() > 0;
             });
   }

@@ -74,6 +74,8 @@ class OneHistoryTest {
     Path copy = replicas.copy(3);
     replicas.start(3);
     replicas.post("soon known to 2 alone");
+    // If host 3 is the primary, host 2 learns of the commit after the client.
+    awaitTexts(2, "first", "known to 2 and 3", "soon known to 2 alone");
     replicas.stop(3);
     replicas.stop(2);
     replicas.putDiskBack(3, copy);
@@ -135,7 +137,10 @@ class OneHistoryTest {
   void replicaOfAnotherClusterIsNotHeard() throws Exception {
     Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
     try (ThreeReplicas others = new ThreeReplicas(elsewhere)) {
-      others.awaitServing();
+      // Two hosts may serve before the third has stored which cluster it belongs to.
+      await()
+          .atMost(ThreeReplicas.PATIENCE)
+          .until(() -> others.get(3).loop().peerCheck().cluster() != 0);
       others.stop(3);
       Path foreign = others.copy(3);
       replicas.stop(3);

@@ -12,6 +12,7 @@ import parley.log.EntryCodec;
 import parley.log.Picture;
 import parley.proto.store.Entry;
 import parley.proto.store.Outcome;
+import parley.timelineservice.replica.PeerCheck;
 
 /** Hosts get a new release one after the other, and may go back until all have it. */
 class RollingUpgradeTest {
@@ -33,6 +34,7 @@ class RollingUpgradeTest {
       restart(replicas, 1, NEW);
       restart(replicas, 2, NEW);
       restart(replicas, 1, OLD);
+      awaitHeard(replicas, 1);
       restart(replicas, 3, NEW);
       assertThat(replicas.stop(3).format()).isEqualTo(OLD);
       restart(replicas, 1, NEW);
@@ -60,6 +62,18 @@ class RollingUpgradeTest {
     replicas.start(host);
     replicas.awaitServing();
     replicas.post("with host " + host + " of release " + release);
+  }
+
+  /**
+   * Waits until the others have a message of a host's new process. Two hosts commit without the
+   * third, and may still go by the format that it told before its restart.
+   */
+  private static void awaitHeard(ThreeReplicas replicas, int host) throws Exception {
+    PeerCheck own = replicas.get(host).loop().peerCheck();
+    long before = own.durableRecords();
+    replicas.post("for host " + host + " to write");
+    await().atMost(ThreeReplicas.PATIENCE).until(() -> own.durableRecords() > before);
+    replicas.awaitTold(host);
   }
 
   private static Entry addPicture() {

@@ -60,8 +60,10 @@ final class FakeReplica implements Replica {
 
   @Override
   public CompletableFuture<Void> onPeerMessage(Envelope envelope) {
+    // Read first: a test that sees this message may stall the next ones at once.
+    CompletableFuture<Void> taken = taking;
     peerMessages.add(envelope);
-    return taking;
+    return taken;
   }
 
   @Override

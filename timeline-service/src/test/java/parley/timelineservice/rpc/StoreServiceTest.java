@@ -191,7 +191,7 @@ class StoreServiceTest {
   }
 
   @Test
-  void streamIsPassedOnOnlyOnceAndToTheHostThatIsPrimaryNow() throws InterruptedException {
+  void streamIsPassedOnOnlyOnceAndToTheHostThatIsPrimaryNow() throws Exception {
     assertEnded(connect(toFirst), Status.Code.UNAVAILABLE, "no primary");
     secondServes();
     var client = connect(toFirst);
@@ -203,6 +203,8 @@ class StoreServiceTest {
 
     first.become(2, false);
     second.become(3, false);
+    // The timer may still be telling streams of host 3. That would end the next one, too.
+    firstHost.threads.timer().submit(() -> {}).get();
     assertEnded(connect(toFirst), Status.Code.UNAVAILABLE, "passed on before");
     assertEnded(
         connect(Forwarded.mark(toSecond, 1)), Status.Code.FAILED_PRECONDITION, "passed on before");
@@ -525,12 +527,12 @@ class StoreServiceTest {
     String address = firstHost.serve("127.31.0.5", 0);
     ScriptedClient<WatchRequest, StatusUpdate> quiet = client(ScriptedClient.EVERYTHING);
     firstHost.connect(address).watch(WatchRequest.getDefaultInstance(), quiet);
+    soon().until(() -> !quiet.received.isEmpty());
     try (Socket gone = new Socket("127.31.0.5", Integer.parseInt(address.split(":")[1]))) {
       gone.setSoTimeout(Math.toIntExact(Patience.LIMIT.toMillis()));
       gone.getOutputStream().write(HTTP2_PREFACE);
       gone.getInputStream().transferTo(OutputStream.nullOutputStream());
     }
-    assertThat(quiet.received).isNotEmpty();
     assertThat(quiet.end).isNotDone();
   }
 }
