@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -419,14 +420,14 @@ class MastodonApiTest extends MastodonTest {
       assertThat(next(messages)).as(nonsense).contains("\"error\":\"a message is");
     }
     socket.sendText(subscribe.formatted("public"), true).join();
-    String id = firstPost(messages, "to everybody", "\"public\"");
+    String id = postLive(messages, "to everybody", "\"public\"");
     json(alice, "DELETE /api/v1/statuses/" + id);
     assertThat(next(messages)).isEqualTo(deletion("\"public\"", id));
     socket.sendText("{\"type\":\"unsubscribe\",\"stream\":\"public\"}", true).join();
     String tagged = "{\"type\":\"subscribe\",\"stream\":\"hashtag\",\"tag\":\"Tea\"}";
     socket.sendText(tagged, true).join();
     post(alice, "nobody has asked for this");
-    id = firstPost(messages, "#tea", "\"hashtag\",\"Tea\"");
+    id = postLive(messages, "#tea", "\"hashtag\",\"Tea\"");
     json(alice, "DELETE /api/v1/statuses/" + id);
     assertThat(next(messages)).isEqualTo(deletion("\"hashtag\",\"Tea\"", id));
     socket.abort();
@@ -437,18 +438,28 @@ class MastodonApiTest extends MastodonTest {
   }
 
   /**
-   * Posts until a post is told, and returns its id. Live posts begin some time after they have been
-   * asked for.
+   * Posts until a post is told, because live posts begin some time after they have been asked for.
+   * A post may be told after the next one was sent. So this reads on to the last one, and returns
+   * its id.
    */
-  private String firstPost(BlockingQueue<String> messages, String text, String stream) {
+  private String postLive(BlockingQueue<String> messages, String text, String stream)
+      throws InterruptedException {
+    AtomicReference<String> last = new AtomicReference<>();
     String message =
         await()
             .until(
                 () -> {
-                  post(alice, text);
+                  last.set(post(alice, text));
                   return messages.poll(1, TimeUnit.SECONDS);
                 },
                 Objects::nonNull);
+    while (!postedId(message, stream).equals(last.get())) {
+      message = next(messages);
+    }
+    return last.get();
+  }
+
+  private static String postedId(String message, String stream) {
     assertThat(message).startsWith("{\"stream\":[%s],\"event\":\"update\"".formatted(stream));
     JsonObject update = JsonParser.parseString(message).getAsJsonObject();
     return fields(JsonParser.parseString(update.get("payload").getAsString()), "id");

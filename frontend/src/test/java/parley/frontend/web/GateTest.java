@@ -485,9 +485,9 @@ class GateTest {
     String member = "Bearer " + store.signUp("ann");
     store.setCommunity(true, Joiners.INVITED);
     awaitServing(cluster);
-    assertThat(
-            cluster.parleyClient(1, member).call(ParleyGrpc.getGetClusterMethod(), "").getUsers())
-        .isPositive();
+    ParleyClient ann = cluster.parleyClient(1, member);
+    // An answer has no numbers if the replicas have taken more than 500 ms.
+    await().until(() -> ann.call(ParleyGrpc.getGetClusterMethod(), "").getUsers() > 0);
     Cluster told = cluster.parleyClient(1).call(ParleyGrpc.getGetClusterMethod(), "");
     assertThat(told.getAllFields().keySet())
         .map(field -> field.getName())
@@ -519,7 +519,8 @@ class GateTest {
 
     store.setCommunity(true, Joiners.INVITED);
     assertThat(browser.get("/v1/users").statusCode()).isEqualTo(401);
-    assertThat(browser.get("/metrics").body()).contains(aboutMembers);
+    // An answer lacks the number of users if the replicas have taken more than 500 ms.
+    await().untilAsserted(() -> assertThat(browser.get("/metrics").body()).contains(aboutMembers));
     assertThat(browser.get("/metrics", throughProxy).body())
         .doesNotContain(aboutMembers)
         .contains("\nparley_commands_under_way ", "\nparley_client_memory_bytes ");
