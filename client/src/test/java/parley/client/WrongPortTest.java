@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +37,10 @@ class WrongPortTest {
     certificate = TestCertificate.in(folder);
     authority = Trust.in(certificate.pem());
     withTls = new FrontendProxy(TestCertificate.ADDRESS, certificate.forServer());
+    // The first handshake loads much code, and the server has only a second for each answer.
+    try (HealthProbe probe = new HealthProbe(withTls.address(), authority)) {
+      probe.serving(Duration.ofSeconds(30)).join();
+    }
   }
 
   @AfterAll

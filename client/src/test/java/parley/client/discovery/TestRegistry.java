@@ -54,7 +54,8 @@ final class TestRegistry implements AutoCloseable {
     String address = "127.%d.%d.1".formatted(random.nextInt(1, 255), random.nextInt(256));
     Path conf = Files.createDirectories(folder.resolve("conf"));
     Files.writeString(conf.resolve("zoo.cfg"), "server.1=" + address + ":2888:3888\n");
-    Files.writeString(conf.resolve("parley.conf"), "zookeeper.session.ms=1000\n");
+    // No test waits for a session to expire. A short one loses its entry on a busy machine.
+    Files.writeString(conf.resolve("parley.conf"), "zookeeper.session.ms=10000\n");
     return new TestRegistry(folder.resolve("data"), ClusterConfig.load(conf));
   }
 

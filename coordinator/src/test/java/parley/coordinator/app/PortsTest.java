@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,19 +27,27 @@ import parley.coordinator.supervision.StartFailure;
 class PortsTest {
   private static final int STARTS = 4;
 
+  /** Drawn, because another run of this test may open the same ports. */
+  private final String network =
+      "127.%d.%d."
+          .formatted(
+              ThreadLocalRandom.current().nextInt(1, 255),
+              ThreadLocalRandom.current().nextInt(256));
+
+  private final String own = network + 1;
+
   @TempDir Path conf;
   private ClusterConfig config;
 
   @BeforeEach
   void configuration() throws Exception {
-    config = withSecondHostAt("127.77.3.2");
+    config = withSecondHostAt(network + 2);
   }
 
   private ClusterConfig withSecondHostAt(String address) throws Exception {
     Files.writeString(
         conf.resolve("zoo.cfg"),
-        "clientPort=2281\nserver.1=127.77.3.1:2998:3998\nserver.2=%s:2888:3888\n"
-            .formatted(address));
+        "clientPort=2281\nserver.1=%s:2998:3998\nserver.2=%s:2888:3888\n".formatted(own, address));
     return ClusterConfig.load(conf);
   }
 
@@ -60,13 +69,13 @@ class PortsTest {
   void portOfAnotherProgramIsNamed() throws Exception {
     Ports ports = new Ports(config, config.host(1));
     ports.refuseUnusable(ProcessKind.FRONTEND);
-    try (ServerSocket other = new ServerSocket(3055, 1, InetAddress.getByName("127.77.3.1"))) {
+    try (ServerSocket other = new ServerSocket(3055, 1, InetAddress.getByName(own))) {
       assertThatThrownBy(() -> ports.refuseUnusable(ProcessKind.FRONTEND))
           .isInstanceOf(StartFailure.class)
           .hasMessageContaining(
-              "port %d of 127.77.3.1, which the frontend needs, cannot be opened: another program"
+              "port %d of %s, which the frontend needs, cannot be opened: another program"
                   + " listens there; end it (ss -ltnp), or change the port.",
-              other.getLocalPort());
+              other.getLocalPort(), own);
     }
   }
 
@@ -114,6 +123,6 @@ class PortsTest {
     Ports ports = new Ports(withSecondHostAt("203.0.113.9"), config.host(1));
     assertThatThrownBy(() -> ports.refuseUnusable(ProcessKind.FRONTEND))
         .isInstanceOf(StartFailure.class)
-        .hasMessageStartingWith("host 1 is 127.77.3.1 here, where the other hosts cannot reach it");
+        .hasMessageStartingWith("host 1 is %s here, where the other hosts cannot reach it", own);
   }
 }

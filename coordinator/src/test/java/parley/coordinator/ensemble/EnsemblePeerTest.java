@@ -262,7 +262,8 @@ class EnsemblePeerTest {
     }
     int other = follower % 3 + 1;
     String server = ensemble.host(other).address() + ":" + ensemble.config().zooKeeperClientPort();
-    ZooKeeper client = new ZooKeeper(server, 2_000, event -> {});
+    // A short session would end the write if the machine stands still.
+    ZooKeeper client = new ZooKeeper(server, 60_000, event -> {});
     try {
       client.create("/post", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       await().atMost(SOON).until(() -> !ensemble.fatal().isEmpty());

@@ -52,7 +52,7 @@ class HostStartTest {
           .extracting(Running::kind)
           .contains(ProcessKind.COORDINATOR, ProcessKind.TIMELINE_SERVICE);
       assertThat(start.troubles()).containsExactly("its port is taken.");
-      assertThat(host.log(ProcessKind.TIMELINE_SERVICE)).contains("Started the coordinator");
+      host.awaitLogged(ProcessKind.TIMELINE_SERVICE, "Started the coordinator");
       host.awaitAlive(ProcessKind.FRONTEND);
     }
   }

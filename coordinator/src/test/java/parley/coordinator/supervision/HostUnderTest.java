@@ -141,6 +141,11 @@ final class HostUnderTest implements AutoCloseable {
         .substring(forgotten.getOrDefault(processKind, 0));
   }
 
+  /** Waits for a line of a healer. The process that it has started may answer before it logs. */
+  void awaitLogged(ProcessKind processKind, String text) {
+    await().atMost(PATIENCE).untilAsserted(() -> assertThat(log(processKind)).contains(text));
+  }
+
   void forgetLogs() throws IOException {
     forgotten.clear();
     for (ProcessKind processKind : ProcessKind.values()) {

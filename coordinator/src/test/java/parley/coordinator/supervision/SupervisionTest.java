@@ -94,6 +94,7 @@ class SupervisionTest {
     // with the first repair, and a second copy made in it would still be there.
     host.signal(next, "KILL");
     long healed = host.awaitOtherThan(ProcessKind.TIMELINE_SERVICE, next);
+    host.awaitLogged(ProcessKind.COORDINATOR, "Started the timeline-service, pid " + healed);
     assertThat(host.log(ProcessKind.COORDINATOR))
         .containsSubsequence(
             "death of timeline-service heard", "Started the timeline-service, pid " + healed);
@@ -117,8 +118,7 @@ class SupervisionTest {
 
     long next = host.awaitOtherThan(ProcessKind.COORDINATOR, killed);
 
-    assertThat(host.log(ProcessKind.TIMELINE_SERVICE))
-        .contains("Started the coordinator, pid " + next);
+    host.awaitLogged(ProcessKind.TIMELINE_SERVICE, "Started the coordinator, pid " + next);
     assertThat(host.log(ProcessKind.FRONTEND)).doesNotContain("Restarting");
   }
 
@@ -136,9 +136,8 @@ class SupervisionTest {
     host.awaitOtherThan(ProcessKind.TIMELINE_SERVICE, timelineService);
 
     assertThat(host.pids(ProcessKind.FRONTEND)).containsExactly(frontend);
-    assertThat(host.log(ProcessKind.FRONTEND))
-        .contains("Started the coordinator, pid")
-        .doesNotContain("Started the timeline-service");
+    host.awaitLogged(ProcessKind.FRONTEND, "Started the coordinator, pid");
+    assertThat(host.log(ProcessKind.FRONTEND)).doesNotContain("Started the timeline-service");
   }
 
   @Test

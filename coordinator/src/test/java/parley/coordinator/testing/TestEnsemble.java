@@ -28,6 +28,9 @@ import parley.coordinator.ensemble.PeerState;
 public final class TestEnsemble implements AutoCloseable {
   private static final Duration SERVING_LIMIT = Duration.ofSeconds(30);
 
+  /** By default a peer that stands still for 1.2 s is dropped, and its clients are cut off. */
+  private static final String PATIENT_PEERS = "syncLimit=150";
+
   private final Path data;
   private final ClusterConfig config;
   private final Map<Integer, EnsemblePeer> peers = new TreeMap<>();
@@ -44,6 +47,7 @@ public final class TestEnsemble implements AutoCloseable {
     ThreadLocalRandom random = ThreadLocalRandom.current();
     String network = "127.%d.%d.".formatted(random.nextInt(1, 255), random.nextInt(256));
     List<String> zooCfg = new ArrayList<>(Arrays.asList(lines));
+    zooCfg.add(PATIENT_PEERS);
     for (int host = 1; host <= hosts; host++) {
       zooCfg.add("server.%d=%s%d:2888:3888".formatted(host, network, host));
     }

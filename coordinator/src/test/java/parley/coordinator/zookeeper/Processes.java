@@ -26,6 +26,10 @@ import parley.coordinator.testing.TestEnsemble;
  * tree.
  */
 final class Processes {
+  /**
+   * The election looks at its place every 2 s, and acts after three sessions. So the client's own
+   * timers fill up to 10 s of one wait. They begin again after each lost connection.
+   */
   static final Duration SOON = Duration.ofSeconds(60);
 
   private final TestEnsemble ensemble;
@@ -67,6 +71,11 @@ final class Processes {
 
   List<Boolean> leadershipHeard(int host) {
     return leadership.get(host);
+  }
+
+  /** Waits until a host's listener has heard exactly this. It hears after the election knows. */
+  void awaitLeadershipHeard(int host, Boolean... expected) {
+    await().atMost(SOON).until(() -> leadershipHeard(host), List.of(expected)::equals);
   }
 
   Collection<String> fatal() {
@@ -133,6 +142,8 @@ final class Processes {
 
   /** Empties the tree, all at once. */
   void forget() throws Exception {
+    // The observer's peer may lag, and still list nodes of a session that has ended.
+    eyes().sync("/", (code, path, context) -> {}, null);
     if (eyes().exists("/parley", false) != null) {
       List<String> paths = new ArrayList<>(ZKUtil.listSubTreeBFS(eyes(), "/parley"));
       Collections.reverse(paths);

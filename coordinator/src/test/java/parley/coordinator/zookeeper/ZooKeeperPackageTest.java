@@ -6,6 +6,7 @@ import static parley.coordinator.zookeeper.Processes.SOON;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -75,9 +76,9 @@ class ZooKeeperPackageTest {
     await().atMost(SOON).until(second::leading);
     // The first lives on, in a new session and at the end of the queue.
     await().atMost(SOON).until(() -> processes.children(PrimaryElection.PATH).size() == 2);
+    processes.awaitLeadershipHeard(1, true, false);
+    processes.awaitLeadershipHeard(2, true);
     assertThat(first.leading()).isFalse();
-    assertThat(processes.leadershipHeard(1)).containsExactly(true, false);
-    assertThat(processes.leadershipHeard(2)).containsExactly(true);
   }
 
   @Test
@@ -170,7 +171,9 @@ class ZooKeeperPackageTest {
         .startsWith(
             "{\"name\":\"frontend\",\"id\":\"host2\",\"address\":\"192.0.2.2\",\"port\":3055,");
     first.close();
-    await().atMost(SOON).until(() -> processes.data(one.path()).isEmpty());
+    await("sooner than the session could expire")
+        .atMost(Duration.ofMillis(SESSION_MS / 2))
+        .until(() -> processes.data(one.path()).isEmpty());
     assertThat(processes.data(two.path())).isPresent();
   }
 
@@ -188,7 +191,7 @@ class ZooKeeperPackageTest {
         .atMost(SOON)
         .until(
             () -> processes.data(entry.path()).isPresent() && !processes.session(1).equals(before));
-    assertThat(client.connection()).isEqualTo(ZooKeeperState.CONNECTED);
+    await().atMost(SOON).until(() -> client.connection() == ZooKeeperState.CONNECTED);
 
     assertThat(processes.fatal()).isEmpty();
   }

@@ -11,11 +11,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,17 +23,21 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import parley.common.config.ProcessKind;
 import parley.coordinator.testing.TestEnsemble;
 
-/** What happens while ZooKeeper is away, emptied or confused; with short sessions. */
+/** What happens while ZooKeeper is away, emptied or confused. */
 @Execution(ExecutionMode.CONCURRENT)
 class ZooKeeperTroubleTest {
+  /**
+   * For tests that wait until the client has counted sessions. ZooKeeper drops a connection that is
+   * silent for two thirds of it, and these tests need theirs to last.
+   */
+  private static final int SHORT_SESSION_MS = 2_000;
+
+  /** For tests in which the length of a session plays no part. */
+  private static final int ENDLESS_SESSION_MS = 60_000;
+
   @TempDir private Path folder;
   private TestEnsemble ensemble;
   private Processes processes;
-
-  @BeforeEach
-  void shortSessions() throws Exception {
-    prepare(2_000);
-  }
 
   private void prepare(int sessionMs) throws Exception {
     ensemble = TestEnsemble.of(folder, 1, sessionMs);
@@ -51,6 +55,7 @@ class ZooKeeperTroubleTest {
 
   @Test
   void processStartsWithoutZooKeeperAndTakesPartWhenItComesAndWhenItComesBack() throws Exception {
+    prepare(SHORT_SESSION_MS);
     // The old session cannot be ended while ZooKeeper is away; that must not hold anybody up for
     // good.
     ensemble.folder(1).create();
@@ -69,19 +74,21 @@ class ZooKeeperTroubleTest {
     processes.awaitAdvertised("{\"epoch\":3,\"host\":1,\"address\":\"192.0.2.1:3056\"}");
 
     ensemble.stop(1);
-    await().atMost(SOON).until(() -> client.connection() == ZooKeeperState.LOST);
-    assertThat(election.leading()).isFalse();
+    await().atMost(SOON).until(() -> heard.contains(ZooKeeperState.LOST));
+    assertThat(client.connection()).isEqualTo(ZooKeeperState.LOST);
+    await().atMost(SOON).until(() -> !election.leading());
     assertThat(heard)
         .containsExactly(ZooKeeperState.CONNECTED, ZooKeeperState.SUSPENDED, ZooKeeperState.LOST);
 
     ensemble.startAll();
     await().atMost(SOON).until(election::leading);
-    assertThat(processes.leadershipHeard(1)).containsExactly(true, false, true);
+    processes.awaitLeadershipHeard(1, true, false, true);
     assertThat(processes.fatal()).isEmpty();
   }
 
   @Test
   void placeThatSomebodyDeletedIsTakenAnew() throws Exception {
+    prepare(SHORT_SESSION_MS);
     ensemble.startAll();
     PrimaryElection election = processes.election(1, processes.client(1));
     election.queue();
@@ -103,6 +110,7 @@ class ZooKeeperTroubleTest {
 
   @Test
   void allComesBackAfterSomebodyDeletedTheWholeTree() throws Exception {
+    prepare(SHORT_SESSION_MS);
     ensemble.startAll();
     ZooKeeperClient client = processes.client(1);
     PrimaryElection election = processes.election(1, client);
@@ -129,6 +137,7 @@ class ZooKeeperTroubleTest {
 
   @Test
   void whatStrangersPutIntoTheQueueHoldsNobodyUp() throws Exception {
+    prepare(ENDLESS_SESSION_MS);
     ensemble.startAll();
     ZooKeeper stranger = processes.eyes();
     for (String path : List.of("/parley", PrimaryElection.PATH)) {
@@ -150,7 +159,6 @@ class ZooKeeperTroubleTest {
   @Test
   void entryThatNobodyMayMakeDoesNotEndTheSession() throws Exception {
     // A busy machine ends short ones.
-    ensemble.close();
     prepare(10_000);
     ensemble.startAll();
     ZooKeeperClient client = processes.client(1);
@@ -172,20 +180,24 @@ class ZooKeeperTroubleTest {
   void processThatFindsNoProperPlaceGoesOnUntilItDoes() throws Exception {
     // The client gives a session up after six times its length. So it is short, and may also end by
     // itself.
-    ensemble.close();
     prepare(500);
     ensemble.startAll();
     PrimaryElection election = processes.election(1, processes.client(1));
     election.queue();
     await().atMost(SOON).until(election::leading);
 
-    // Its place is gone, and from the same moment on nobody may take one.
-    String place = PrimaryElection.PATH + "/" + processes.children(PrimaryElection.PATH).get(0);
-    processes.eyes().delete(place, -1);
-    int nothingNew = ZooDefs.Perms.READ | ZooDefs.Perms.ADMIN;
+    // Close the queue before its place goes. Otherwise a new session could take one in between.
+    int nothingNew = ZooDefs.Perms.ALL & ~ZooDefs.Perms.CREATE;
     // ZooKeeper asks whether null is in it, which List.of does not take.
     List<ACL> closed = Collections.singletonList(new ACL(nothingNew, ZooDefs.Ids.ANYONE_ID_UNSAFE));
     processes.eyes().setACL(PrimaryElection.PATH, closed, -1);
+    for (String place : processes.children(PrimaryElection.PATH)) {
+      try {
+        processes.eyes().delete(PrimaryElection.PATH + "/" + place, -1);
+      } catch (KeeperException.NoNodeException e) {
+        // It has ended with its session.
+      }
+    }
     for (int session = 0; session < 2; session++) {
       SessionCredentials before = processes.session(1);
       await().atMost(SOON).until(() -> !processes.session(1).equals(before));
@@ -199,6 +211,7 @@ class ZooKeeperTroubleTest {
 
   @Test
   void sessionCannotBeClosedWhileZooKeeperIsAway() throws Exception {
+    prepare(ENDLESS_SESSION_MS);
     assertThat(
             new SessionCloser(ensemble.config())
                 .close(SessionCredentials.of(1, new byte[16]), Duration.ofMillis(300)))
