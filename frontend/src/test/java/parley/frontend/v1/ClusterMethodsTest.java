@@ -29,14 +29,18 @@ class ClusterMethodsTest {
   void tellsHowTheHostsAreAndWhatHasHappened() {
     try (FakeCluster cluster = new FakeCluster()) {
       ParleyClient client = cluster.parleyClient(2);
-      await().until(() -> roles(ask(client)).equals(List.of("primary", "standby", "standby")));
-      Cluster before = ask(client);
+      // A frontend tells only of changes that it has seen, so it has to know the primary.
+      client.createUsers("witness");
+      // Any answer may lack a replica that came too late, so keep the complete one.
+      Cluster before =
+          await()
+              .until(
+                  () -> ask(client),
+                  answer -> roles(answer).equals(List.of("primary", "standby", "standby")));
       assertThat(before.getAnsweringHost()).isEqualTo(2);
       assertThat(before.getUsers()).isEqualTo(2);
       assertThat(before.getHosts(1).getPicturesToCopy()).isEqualTo(12);
       assertThat(before.getHosts(2).getWebAddress()).isEqualTo("http://localhost:8055");
-      // A frontend tells only of changes that it has seen, so it has to know the primary.
-      client.createUsers("witness");
       cluster.store().changePrimary(3);
       cluster.store().stop(1);
       await().until(() -> roles(ask(client)).equals(List.of("", "standby", "primary")));

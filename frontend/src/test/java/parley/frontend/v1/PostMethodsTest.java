@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.Status;
 import java.util.ArrayList;
@@ -153,12 +154,14 @@ class PostMethodsTest {
         store.fail(i / 30);
       }
     }
+    Futures.allAsList(calls).get();
+    List<String> texts = store.posts("ann");
     for (int i = 0; i < calls.size(); i++) {
       Post post = calls.get(i).get();
       assertThat(post.getText()).isEqualTo("p" + i / 2);
-      assertThat(store.posts("ann").get((int) post.getIndex() - 3)).isEqualTo("p" + i / 2);
+      assertThat(texts.get((int) post.getIndex() - 3)).isEqualTo("p" + i / 2);
     }
-    assertThat(store.posts("ann")).hasSize(600);
+    assertThat(texts).hasSize(600);
   }
 
   private static String reply(long answered, String text) {

@@ -486,8 +486,13 @@ class PushSenderTest {
     assertThat(problem()).isEmpty();
   }
 
+  /** Skips answers for which the replica came too late, because they name only that problem. */
   private String problem() {
-    return alice.call(getGetClusterMethod(), "").getHosts(0).getProblem();
+    return await()
+        .until(
+            () -> alice.call(getGetClusterMethod(), "").getHosts(0),
+            host -> !host.getRole().isEmpty())
+        .getProblem();
   }
 
   @Test
