@@ -192,7 +192,8 @@ class ClientMemoryTest {
 
     assertThat(all).allMatch(ClientMemoryTest::isServed);
     all.get(0).shutdownNow();
-    await().atMost(SOON).ignoreExceptions().until(() -> isServed(connect()));
+    // A refused channel connects again by itself, and could take the place before a new one.
+    await().atMost(SOON).ignoreExceptions().until(() -> isServed(further));
   }
 
   @Test

@@ -87,7 +87,7 @@ class GreedyClientsTest {
       cluster.store().follow("reader", "greedy");
       TestClient client = cluster.client(1);
       ChatStream reader = client.chat("reader");
-      await().until(() -> cluster.store().isHeld("reader"));
+      await().until(() -> cluster.store().calls("History") > 0);
       ChatStream modest = cluster.client(1).chat("modest");
       ChatStream greedy = cluster.client(1).chat("greedy");
       List<String> texts = IntStream.range(0, 600).mapToObj(Integer::toString).toList();

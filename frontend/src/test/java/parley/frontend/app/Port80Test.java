@@ -2,6 +2,7 @@ package parley.frontend.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import io.grpc.ServerTransportFilter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -33,13 +34,8 @@ class Port80Test {
 
   @TempDir Path folder;
   private final HttpClient authority = HttpClient.newHttpClient();
-  private static int tests;
-
-  /** Each test has hosts of its own: the ports of the one before may not be free yet. */
-  private final String network = "127.80.%d.".formatted(++tests);
-
-  private final InetSocketAddress one = new InetSocketAddress(network + 1, 8080);
-  private final InetSocketAddress two = new InetSocketAddress(network + 2, 8080);
+  private InetSocketAddress one;
+  private InetSocketAddress two;
   private PublicServer server;
 
   @BeforeEach
@@ -51,14 +47,17 @@ class Port80Test {
             ClientMemory.ofThisProcess(),
             new ServerTransportFilter() {},
             List.of());
-    listen(one, two);
-    listen(two, one);
+    two = listen("127.0.0.2", List.of());
+    one = listen("127.0.0.1", List.of(two));
   }
 
-  private void listen(InetSocketAddress own, InetSocketAddress other) throws IOException {
-    Port80 port80 =
-        new Port80(new Challenges(webroot(own), List.of(other)), "https://%s"::formatted);
+  /** Takes any free port, because another program may have a fixed one. */
+  private InetSocketAddress listen(String address, List<InetSocketAddress> others)
+      throws IOException {
+    InetSocketAddress own = new InetSocketAddress(address, 0);
+    Port80 port80 = new Port80(new Challenges(webroot(own), others), "https://%s"::formatted);
     server.listenForHttp(own, Optional.empty(), (client, held) -> port80.serve(client));
+    return new InetSocketAddress(address, Iterables.getLast(server.httpPorts()));
   }
 
   private Path webroot(InetSocketAddress host) {
@@ -73,7 +72,8 @@ class Port80Test {
   private HttpResponse<String> ask(InetSocketAddress host, String path, String... headers)
       throws Exception {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create("http://" + host.getHostString() + ":8080" + path));
+        HttpRequest.newBuilder(
+            URI.create("http://%s:%d%s".formatted(host.getHostString(), host.getPort(), path)));
     if (headers.length > 0) {
       request.headers(headers);
     }

@@ -270,10 +270,15 @@ class PublicCertificateTest {
 
   @Test
   void hostTellsOfItsCertificateWhileNothingWorseIsWrong() {
-    store.setTime(certificate.expiresMs() - 1);
+    // The frontend adds the time that has passed since the last status.
+    store.setTime(certificate.expiresMs() - TimeUnit.DAYS.toMillis(1));
     try (ParleyClient client = new ParleyClient(frontend.port())) {
-      await().until(() -> host(client).getProblem().startsWith("its certificate expires on "));
-      assertThat(host(client).getRole()).isEqualTo("primary");
+      Cluster.Host warned =
+          await()
+              .until(
+                  () -> host(client),
+                  host -> host.getProblem().startsWith("its certificate expires on "));
+      assertThat(warned.getRole()).isEqualTo("primary");
       trouble = "the disk is full";
       await().until(() -> host(client).getProblem().equals(trouble));
     }

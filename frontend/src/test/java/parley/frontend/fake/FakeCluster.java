@@ -47,6 +47,12 @@ public final class FakeCluster implements AutoCloseable {
   /** The authorization of an operator. */
   public static final String OPERATOR = "Operator " + OPERATOR_KEY;
 
+  /**
+   * A busy machine keeps the store silent for seconds. A frontend that left its stream then would
+   * send commands twice, and its names would be free for a moment.
+   */
+  private static final int PRIMARY_SILENT_MS = 60_000;
+
   private static final int CALLS_MEANWHILE = 100;
 
   private final Settings settings;
@@ -85,6 +91,7 @@ public final class FakeCluster implements AutoCloseable {
   public static Settings settings(Map<String, Object> own) {
     Map<String, Object> changed =
         new HashMap<>(Map.of("clientAnswerMs", CLIENT_ANSWER_MS, "push", false));
+    changed.put("primarySilentMs", PRIMARY_SILENT_MS);
     changed.putAll(own);
     RecordComponent[] components = Settings.class.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];

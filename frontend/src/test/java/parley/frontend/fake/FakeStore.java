@@ -284,10 +284,9 @@ public final class FakeStore implements AutoCloseable {
     return (int) hosts.get(host).tails.stream().filter(tail -> !tail.out.isCancelled()).count();
   }
 
-  /** The host's replica applies nothing more, and hears of no primary. */
+  /** The host's replica applies nothing more, and says that it has long heard of no primary. */
   public synchronized void cutOff(int host) {
     hosts.get(host).cutOffAt = index();
-    hosts.get(host).cutOffNanos = System.nanoTime();
   }
 
   /** It does again. */
@@ -579,7 +578,6 @@ public final class FakeStore implements AutoCloseable {
     private StatusUpdate last;
     private long lastNanos;
     long cutOffAt = Long.MAX_VALUE;
-    long cutOffNanos;
     boolean isStuck;
     boolean misleads;
     String refusesPictures = "";
@@ -620,14 +618,13 @@ public final class FakeStore implements AutoCloseable {
 
     StatusUpdate status() {
       boolean isCutOff = cutOffAt != Long.MAX_VALUE;
-      long silentNanos = isCutOff ? System.nanoTime() - cutOffNanos : 0;
       return StatusUpdate.newBuilder()
           .setHost(id)
           .setEpoch(misleads ? epoch + 1 : epoch)
           .setPrimaryHost(primary)
           .setServing(candidate == 0 && primary == id)
           .setAppliedIndex(applied())
-          .setPrimarySilentMs((int) TimeUnit.NANOSECONDS.toMillis(silentNanos))
+          .setPrimarySilentMs(isCutOff ? Integer.MAX_VALUE : 0)
           .setFull(full)
           .setTimeMs(timeMs)
           .setFormat(format)

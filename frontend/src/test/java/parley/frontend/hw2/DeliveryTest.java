@@ -125,7 +125,7 @@ class DeliveryTest {
     store.cutOff(2);
     IntStream.range(0, 500).forEach(i -> store.post("author", Integer.toString(i)));
     await().until(() -> reader.received().size() == 500);
-    assertThat(store.tailsOf(2)).isZero();
+    await().until(() -> store.tailsOf(2) == 0);
     store.heal(2);
     IntStream.range(500, 900).forEach(i -> store.post("author", Integer.toString(i)));
     await().until(() -> store.tailsOf(2) == 1);
@@ -141,7 +141,13 @@ class DeliveryTest {
     store.stopTails(2);
     store.post("author", "hello");
     await().until(() -> reader.texts().contains("hello"));
-    assertThat(store.tailsOf(2)).isZero();
+    // After a while the frontend tries its own replica again, and stays while nothing is missing.
+    await()
+        .until(
+            () -> {
+              store.post("author", "more");
+              return store.tailsOf(2) == 0;
+            });
   }
 
   @Test

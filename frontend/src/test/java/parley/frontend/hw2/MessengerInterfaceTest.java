@@ -276,6 +276,7 @@ class MessengerInterfaceTest {
     try {
       chat.post("deaf-reader", "keeps the stream from ending");
       chat.halfClose();
+      client.awaitTaken();
       await().until(() -> CLUSTER.store().waiting() > 0);
       long index = CLUSTER.store().index();
       CLUSTER.store().post("deaf-author", "too late");

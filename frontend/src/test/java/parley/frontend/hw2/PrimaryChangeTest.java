@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -82,11 +83,14 @@ class PrimaryChangeTest {
 
   @Test
   void aStreamThatIsSilentIsLeft() {
-    client.login("someone");
-    int opened = store.calls("Connect");
-    store.silenceStreams();
-    await().until(() -> store.calls("Connect") > opened);
-    assertThat(client.join("someone", "nobody")).isEqualTo("Join Failed -- Invalid Username");
+    try (FakeCluster hasty = FakeCluster.with("primarySilentMs", 1_000)) {
+      TestClient user = hasty.client(2);
+      user.login("someone");
+      int opened = hasty.store().calls("Connect");
+      hasty.store().silenceStreams();
+      await().until(() -> hasty.store().calls("Connect") > opened);
+      assertThat(user.join("someone", "nobody")).isEqualTo("Join Failed -- Invalid Username");
+    }
   }
 
   @Test
@@ -111,14 +115,11 @@ class PrimaryChangeTest {
   }
 
   @Test
-  void aStreamThatIsNotAnsweredIsLeftForAWinner() throws Exception {
-    try (FakeCluster patient = FakeCluster.with("primarySilentMs", 60_000)) {
-      TestClient user = patient.client(2);
-      user.login("someone");
-      patient.store().killPrimary(2, false);
-      await().until(() -> patient.store().streamsThrough(2) == 1);
-      assertThat(user.login("another")).isEqualTo("Login Successful!");
-    }
+  void aStreamThatIsNotAnsweredIsLeftForAWinner() {
+    client.login("someone");
+    store.killPrimary(2, false);
+    await().until(() -> store.streamsThrough(2) == 1);
+    assertThat(client.login("another")).isEqualTo("Login Successful!");
   }
 
   @Test
@@ -146,18 +147,10 @@ class PrimaryChangeTest {
   }
 
   /** Waits until the frontend knows that the primary is gone: before that it still sends. */
-  private void awaitNoAnswers() {
-    await()
-        .until(
-            () -> {
-              ListenableFuture<?> list = client.later().list(TestClient.request("other"));
-              try {
-                list.get(300, TimeUnit.MILLISECONDS);
-                return false;
-              } catch (TimeoutException e) {
-                return list.cancel(true);
-              }
-            });
+  private void awaitNotServing() {
+    HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(client.channel());
+    HealthCheckRequest question = HealthCheckRequest.getDefaultInstance();
+    await().until(() -> health.check(question).getStatus() == ServingStatus.NOT_SERVING);
   }
 
   @Test
@@ -165,7 +158,7 @@ class PrimaryChangeTest {
     client.login("quitter");
     client.login("other");
     store.dethrone();
-    awaitNoAnswers();
+    awaitNotServing();
     ListenableFuture<Reply> join = client.later().join(TestClient.request("quitter", "other"));
     client.awaitTaken();
     join.cancel(true);

@@ -46,10 +46,12 @@ class FrontendLoopTest {
   void timersRunInOrderOfTheirTimes() throws Exception {
     List<String> seen = new ArrayList<>();
     CountDownLatch done = new CountDownLatch(1);
-    loop.after(60, () -> seen.add("third"));
-    loop.after(60, done::countDown);
+    // Each time counts from its own call, and a busy machine may pause between two calls.
+    loop.after(TimeUnit.HOURS.toMillis(1), () -> seen.add("last"));
     loop.after(0, () -> seen.add("first"));
     loop.after(30, () -> seen.add("second"));
+    loop.after(60, () -> seen.add("third"));
+    loop.after(60, done::countDown);
     loop.start();
     assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
     assertThat(seen).containsExactly("first", "second", "third");
