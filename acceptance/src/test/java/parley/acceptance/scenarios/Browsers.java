@@ -286,6 +286,8 @@ interface Browsers extends Scenario {
       kim.press("\n");
       kim.awaitFocus("h1");
       assertThat(kim.shown()).containsExactly("Who has the key?", "@kim I do. Ask @kim next time");
+      // Kim may have the reply before Lou's page does. An unsent post cannot be opened.
+      lou.awaitRead(List.of("@kim I do. Ask @kim next time", "Who has the key?"));
       lou.press("k");
       lou.press("\n");
       lou.awaitFocus("h1");
@@ -406,6 +408,7 @@ interface Browsers extends Scenario {
       ina.signUp("ina", "a good password");
       jon.signUp("jon", "another good one");
       ina.goTo("/");
+      ina.await("[data-composer]"); // otherwise the key would open a second form, in a dialog
       ina.press("n");
       ina.press("At night");
       // Hosts refuse this one, so the browser draws it anew.

@@ -29,6 +29,22 @@ interface Communities extends Operated {
       };
       """;
 
+  /** Lets the view of notifications get the community's rules later than its list. */
+  String DELAY_RULES =
+      """
+      if (location.pathname === '/notifications') {
+        const send = fetch;
+        let release;
+        const listed = new Promise(resolve => (release = resolve));
+        window.fetch = async (address, request) => {
+          const answer = await send(address, request);
+          if (address.includes('/notifications')) setTimeout(release, 1000);
+          if (address.endsWith('/v1/community')) await listed;
+          return answer;
+        };
+      }
+      """;
+
   @Test
   default void peopleJoinAClosedCommunityAndOneIsReportedAndSuspended() throws Exception {
     try (Reader teacher = Reader.open(hosts().web(1), PATIENCE);
@@ -56,7 +72,7 @@ interface Communities extends Operated {
     }
   }
 
-  private static void closeCommunity(Reader teacher) {
+  private void closeCommunity(Reader teacher) {
     teacher.goTo("/community?show=settings");
     teacher.fill("[data-settings=description] [name=name]", "Class 3b" + Keys.ENTER);
     teacher.awaitShown("Class 3b");
@@ -69,6 +85,7 @@ interface Communities extends Operated {
     teacher.choose(CONFIRM);
     teacher.awaitShown("only an operator can do it");
     assertThat(teacher.run("return document.title")).isEqualTo("Settings · Class 3b");
+    awaitStatusForStrangers(401);
   }
 
   /** The link is for one person, so the repeated sign-up is refused as not invited. */
@@ -135,6 +152,7 @@ interface Communities extends Operated {
     teacher.fill("dialog select", Keys.ARROW_DOWN.toString());
     teacher.choose(CONFIRM);
     teacher.awaitFocus("blockquote .outcome");
+    carol.prepare(DELAY_RULES);
     carol.goTo("/notifications");
     carol.awaitShown("deleted one of your posts because of rule 1: “No insults”");
   }
@@ -194,9 +212,17 @@ interface Communities extends Operated {
         "PATCH",
         "/v1/community",
         "{'readers': 'EVERYBODY', 'joiners': 'EVERYBODY', 'name': '', 'rules': {}}");
+    awaitStatusForStrangers(200);
+  }
+
+  /**
+   * Waits until all frontends know who can read. Each learns it from the timeline, in its own time.
+   */
+  private void awaitStatusForStrangers(int status) {
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
       HttpRequest.Builder users = request(host, "/v1/users");
-      PATIENCE.await("strangers can read at host " + host, () -> send(users).statusCode() == 200);
+      PATIENCE.await(
+          "strangers get " + status + " at host " + host, () -> send(users).statusCode() == status);
     }
   }
 }

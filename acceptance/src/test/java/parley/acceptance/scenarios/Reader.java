@@ -259,9 +259,9 @@ final class Reader implements AutoCloseable {
   }
 
   WebElement await(String selector) {
-    progressWait.await(
-        "there is " + selector, () -> !driver.findElements(By.cssSelector(selector)).isEmpty());
-    return driver.findElement(By.cssSelector(selector));
+    return progressWait.awaitPresent(
+        "there is " + selector,
+        () -> driver.findElements(By.cssSelector(selector)).stream().findFirst());
   }
 
   /** Waits until a text is to be seen somewhere in the page. */

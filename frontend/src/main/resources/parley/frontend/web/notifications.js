@@ -1,5 +1,5 @@
 /** Shows notifications. Many likes of one post are one line: "bob, carol and 98 others like your post". */
-import { ruleWords } from './community.js';
+import { communityKnown, ruleWords } from './community.js';
 import { h, icon } from './dom.js';
 import { followEdits } from './edits.js';
 import { Feed } from './feed.js';
@@ -150,6 +150,7 @@ export function notificationsView({ show }) {
         });
         const { notifications = [], nextPageToken } = page;
         await meetPosts(notifications.flatMap(({ post }) => post ?? []));
+        await communityKnown(); // a notification may quote a rule
         if (!token) {
           read = Number(page.readIndex ?? 0);
           const first = Number(notifications[0]?.index ?? 0);
