@@ -16,6 +16,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import parley.client.Channels;
 import parley.client.ClusterProbe;
 import parley.client.ClusterStatus;
@@ -194,9 +195,12 @@ public final class LibraryProgram implements TimelineListener {
     }
   }
 
-  private void probes(List<ServerAddress> servers) {
+  private void probes(List<ServerAddress> servers) throws InterruptedException {
     try (ClusterProbe probe = new ClusterProbe(servers, Trust.ANYBODY)) {
-      ClusterStatus status = probe.status(SOON);
+      ClusterStatus status =
+          first(
+              "the primary answers",
+              () -> Optional.of(probe.status(SOON)).filter(LibraryProgram::showsPrimary));
       ClusterStatus.Host host = status.primary().orElseThrow();
       require(status.hosts().size() == servers.size() && status.users() > 0, "hosts are shown");
       require(status.posts() >= 0 && status.lag(host).equals(Optional.of(0L)), "numbers are there");
@@ -216,12 +220,32 @@ public final class LibraryProgram implements TimelineListener {
     }
     try (HealthProbe health = new HealthProbe(servers.get(0), Trust.ANYBODY);
         StatusProbe status = new StatusProbe(1, servers)) {
-      require(health.serving(SOON).join(), "the frontend serves");
-      ReplicaStatus replica = status.ask(SOON).orElseThrow();
+      first("the frontend serves", () -> Optional.of(health.serving(SOON).join()).filter(is -> is));
+      ReplicaStatus replica = first("host 1 answers", () -> status.ask(SOON));
       require(replica.host() == 1 && !replica.role().isEmpty(), "host 1 answers");
       require(replica.epoch() > 0 && replica.appliedIndex() > 0, "host 1 has applied much");
       require(replica.posts() >= 0, "host 1 counts posts");
     }
+  }
+
+  /** Waits for an answer. A probe shows one moment, and counts a slow process as silent. */
+  private static <T> T first(String what, Supplier<Optional<T>> probe) throws InterruptedException {
+    long end = System.nanoTime() + SOON.toNanos();
+    Optional<T> answer = probe.get();
+    while (answer.isEmpty()) {
+      require(System.nanoTime() - end < 0, what);
+      TimeUnit.MILLISECONDS.sleep(100);
+      answer = probe.get();
+    }
+    return answer.get();
+  }
+
+  private static boolean showsPrimary(ClusterStatus status) {
+    return status.lastChange().isPresent()
+        && status
+            .primary()
+            .filter(host -> !host.zooKeeper().isEmpty() && status.lag(host).equals(Optional.of(0L)))
+            .isPresent();
   }
 
   /** What programs may make themselves, such as in their tests. */

@@ -196,7 +196,7 @@ final class HostileClients implements AutoCloseable {
   /** An error with a cause comes from this side. So does a wrong number of messages. */
   private static boolean tellsOfAFault(Status status) {
     return switch (status.getCode()) {
-      case UNKNOWN -> true;
+      case UNKNOWN -> status.getCause() == null;
       case INTERNAL ->
           status.getCause() == null && !WRONG_NUMBER.matcher(status.getDescription() + "").find();
       default -> false;

@@ -58,6 +58,14 @@ public final class Messenger implements AutoCloseable {
     this.channel = builder.build();
   }
 
+  /**
+   * Returns a client without pings. With them, gRPC also lets TCP end a connection whose data is
+   * not acknowledged for 3 s. An outage of 2 s is enough for that, since TCP doubles its pauses.
+   */
+  public static Messenger patient(ServerAddress frontend) {
+    return new Messenger(frontend, false, CALL_TIMEOUT_S);
+  }
+
   /** Returns the server's answer, such as {@code Login Successful!}. */
   public String login(String user) throws IOException {
     return call("Login", user, stub -> stub.login(request(user)).getMsg());

@@ -105,16 +105,21 @@ interface Basics extends Scenario {
     PATIENCE.await("all replicas have applied the same", hosts()::level);
     List<StoredPost> posts = hosts().storedPosts(1);
     AtomicReference<StatusReport> report = new AtomicReference<>();
+    AtomicReference<Leaders> leaders = new AtomicReference<>();
+    // A stall can bring an election, and a report counts a slow process as silent.
     PATIENCE.await(
-        "nobody lags",
+        "nobody lags or is silent, and no election comes between the questions",
         () -> {
+          leaders.set(leaders());
           report.set(StatusReport.ask(hosts()));
-          return report.get().hosts().stream().allMatch(host -> host.path("lag").asLong(1) == 0);
+          return report.get().hosts().stream().allMatch(Basics::isCalm)
+              && report.get().primary().isPresent()
+              && leaders().equals(leaders.get());
         });
 
     assertThat(report.get().exitStatus()).isZero();
-    int primary = hosts().awaitPrimary();
-    int leader = hosts().awaitZooKeeperLeader();
+    int primary = leaders.get().primary();
+    int leader = leaders.get().zooKeeper();
     assertThat(report.get().primary()).contains(primary);
     long epoch = report.get().hosts().get(primary - 1).required("epoch").asLong();
     assertThat(epoch).isPositive();
@@ -122,7 +127,6 @@ interface Basics extends Scenario {
       JsonNode row = report.get().hosts().get(host - 1);
       assertThat(row.required("host").asInt()).isEqualTo(host);
       assertThat(row.required("frontend").asText()).isEqualTo(hosts().frontend(host).toString());
-      assertThat(row.has("problem")).as(row.toString()).isFalse();
       assertThat(row.required("reachable").asBoolean()).isTrue();
       assertThat(row.required("role").asText()).isEqualTo(host == primary ? "primary" : "standby");
       assertThat(row.required("epoch").asLong()).isEqualTo(epoch);
@@ -134,6 +138,19 @@ interface Basics extends Scenario {
       assertThat(row.required("zooKeeper").asText())
           .isEqualTo(host == leader ? "leader" : "follower");
     }
+  }
+
+  /** The hosts that lead at one moment. */
+  record Leaders(int primary, int zooKeeper) {}
+
+  private Leaders leaders() {
+    return new Leaders(hosts().awaitPrimary(), hosts().awaitZooKeeperLeader());
+  }
+
+  private static boolean isCalm(JsonNode row) {
+    return row.path("lag").asLong(1) == 0
+        && !row.has("problem")
+        && !row.path("zooKeeper").asText().isEmpty();
   }
 
   private Messenger connect(int host) {

@@ -29,7 +29,7 @@ final class Conversation implements AutoCloseable {
     this.progressWait = progressWait;
     int number = ++conversations;
     for (int host : frontends) {
-      people.add(new Person(new Messenger(hosts.frontend(host)), host, number));
+      people.add(new Person(Messenger.patient(hosts.frontend(host)), host, number));
     }
     for (Person person : people) {
       person.logIn();

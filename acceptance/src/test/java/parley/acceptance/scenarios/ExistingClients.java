@@ -171,10 +171,11 @@ abstract class ExistingClients extends SharedHosts {
     reading.await(1, PATIENCE);
     List<Message> posts = IntStream.range(1, 3_000).mapToObj(i -> post(writer, i)).toList();
     posts.subList(0, 1_000).forEach(writing::send);
-    assertThat(hosts().killPrimary()).isEqualTo(primary);
+    // A stall may have brought an election since the beginning.
+    int killed = hosts().killPrimary();
     posts.subList(1_000, 2_000).forEach(writing::send);
     PATIENCE.await(
-        "another is primary", () -> hosts().primary().filter(host -> host != primary).isPresent());
+        "another is primary", () -> hosts().primary().filter(host -> host != killed).isPresent());
     posts.subList(2_000, posts.size()).forEach(writing::send);
 
     assertThat(writing.leave(PATIENCE)).isEqualTo(Status.OK);

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -25,11 +26,12 @@ import parley.acceptance.cluster.LocalCluster;
 /** What hosts tell Prometheus is what the document says, and what rules and dashboard are about. */
 interface Monitoring extends Scenario {
   Pattern TYPE = Pattern.compile("(?m)^# TYPE (\\w+) ");
+  Pattern SILENT = Pattern.compile("(?m)^parley_up\\{.*} 0\\.0$");
 
   @Test
   default void eachHostTellsAllThatIsDocumentedAndNothingElse() throws Exception {
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
-      String metrics = metrics(hosts(), host);
+      String metrics = wholeMetrics(hosts(), host);
       Set<String> told = new TreeSet<>();
       TYPE.matcher(metrics).results().forEach(type -> told.add(type.group(1)));
       assertThat(told).isEqualTo(MonitoringFiles.documented());
@@ -55,7 +57,7 @@ interface Monitoring extends Scenario {
     Files.copy(MonitoringFiles.FOLDER.resolve("alerts.yml"), folder.resolve("alerts.yml"));
     Path tests = folder.resolve("alerts-test.yml");
     Files.copy(Monitoring.class.getResourceAsStream("alerts-test.yml"), tests);
-    Path metrics = Files.writeString(folder.resolve("metrics"), metrics(hosts(), 1));
+    Path metrics = Files.writeString(folder.resolve("metrics"), wholeMetrics(hosts(), 1));
     promtool(Path.of("/dev/null"), "test", "rules", tests.toString());
     promtool(metrics, "check", "metrics");
   }
@@ -79,6 +81,23 @@ interface Monitoring extends Scenario {
         .mapToDouble(line -> Double.parseDouble(line.substring(metric.length())))
         .findFirst()
         .orElseThrow();
+  }
+
+  /**
+   * Returns the metrics of a moment in which all processes of the host have answered. A frontend
+   * leaves out the numbers of a process that is silent for half a second.
+   */
+  static String wholeMetrics(LocalCluster hosts, int host) {
+    return PATIENCE.awaitPresent(
+        "all processes of host %d answer for its metrics".formatted(host),
+        () -> Optional.of(metrics(hosts, host)).filter(Monitoring::isWhole));
+  }
+
+  // The frontend asks the timeline service twice: for its state, and for its own metrics.
+  private static boolean isWhole(String metrics) {
+    return !SILENT.matcher(metrics).find()
+        && metrics.contains("# TYPE parley_epoch ")
+        && metrics.contains("# TYPE parley_batch_");
   }
 
   /** What a host tells Prometheus. */

@@ -108,7 +108,7 @@ interface ReleasedInterfaces extends Scenario {
 
   @Test
   default void allMetricsAreThere() throws Exception {
-    String metrics = Monitoring.metrics(hosts(), 1);
+    String metrics = Monitoring.wholeMetrics(hosts(), 1);
     for (String name : ReleasedLibraryTest.released("metrics.txt")) {
       assertThat(metrics).contains("# TYPE " + name + " ");
     }

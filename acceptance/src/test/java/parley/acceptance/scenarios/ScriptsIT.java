@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,8 @@ class ScriptsIT {
     hosts.start(1).orThrow();
     List<ServiceProcess> alone = hosts.processes();
     assertThat(alone).hasSize(3).allMatch(process -> process.host() == 1);
-    StatusReport withoutMajority = StatusReport.ask(hosts);
+    StatusReport withoutMajority =
+        StatusReport.await(hosts, "host 1 answers", report -> report.reachable().contains(1));
     assertThat(withoutMajority.exitStatus()).isEqualTo(1);
     assertThat(withoutMajority.primary()).isEmpty();
     assertThat(withoutMajority.reachable()).containsExactly(1);
@@ -68,10 +70,17 @@ class ScriptsIT {
         .as("stopping host 2 ends exactly its processes")
         .containsExactlyInAnyOrderElementsOf(
             all.stream().filter(process -> process.host() != 2).toList());
-    PATIENCE.await("another is primary", () -> hosts.primary().isPresent());
-    StatusReport withoutOne = StatusReport.ask(hosts);
+    StatusReport withoutOne =
+        PATIENCE.awaitPresent(
+            "status shows the other two hosts, and their primary",
+            () -> {
+              // A stall can bring an election between two questions.
+              int primary = hosts.awaitPrimary();
+              return Optional.of(StatusReport.ask(hosts))
+                  .filter(report -> report.primary().equals(Optional.of(primary)))
+                  .filter(report -> report.reachable().containsAll(List.of(1, 3)));
+            });
     assertThat(withoutOne.exitStatus()).isZero();
-    assertThat(withoutOne.primary()).isEqualTo(hosts.primary());
     assertThat(withoutOne.reachable()).containsExactly(1, 3);
     hosts.stop(2).orThrow();
 
@@ -131,7 +140,12 @@ class ScriptsIT {
         host=(--conf '%2$s' --host 1 --data '%3$s/größe: [1] 5%%#')
         trap '%1$s/%4$s "${host[@]}"' EXIT
         %1$s/%5$s "${host[@]}"
-        %1$s/parley status --conf '%2$s' || true
+        # A process that has just started may be too slow for one question.
+        end=$((SECONDS + 60))
+        until [[ $shown == *' empty '* ]] || ((SECONDS > end)); do
+          shown=$(%1$s/parley status --conf '%2$s' --timeout 30 || true)
+        done
+        echo "$shown"
         """
             .formatted(
                 RealHosts.home().resolve("scripts"),

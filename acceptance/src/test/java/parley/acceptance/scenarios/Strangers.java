@@ -1,18 +1,19 @@
 package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.fuzz.FuzzRun;
@@ -36,7 +37,9 @@ interface Strangers extends Scenario {
       try {
         PATIENCE.await(
             "all frontends have registered",
-            () -> stranger.getChildren("/parley/services/frontend", false).size() == 3);
+            () ->
+                answered(() -> stranger.getChildren("/parley/services/frontend", false)).size()
+                    == 3);
         requireRefused(
             () ->
                 stranger.create(
@@ -45,7 +48,11 @@ interface Strangers extends Scenario {
                     ZooDefs.Ids.OPEN_ACL_UNSAFE,
                     CreateMode.PERSISTENT));
         requireRefused(() -> stranger.setData("/parley/epoch", new byte[0], -1));
-        requireRefused(() -> stranger.delete("/parley/services/frontend/host1", -1));
+        requireRefused(
+            () -> {
+              stranger.delete("/parley/services/frontend/host1", -1);
+              return "deleted";
+            });
       } finally {
         stranger.close();
       }
@@ -66,10 +73,24 @@ interface Strangers extends Scenario {
         }
       }
     }
-    assertThat(hosts().serving()).isTrue();
+    PATIENCE.await("all hosts serve", hosts()::serving);
   }
 
-  private static void requireRefused(ThrowingCallable write) {
-    assertThatExceptionOfType(KeeperException.NoAuthException.class).isThrownBy(write);
+  private static void requireRefused(Callable<?> write) {
+    assertThatThrownBy(() -> answered(write))
+        .hasCauseInstanceOf(KeeperException.NoAuthException.class);
+  }
+
+  /** Returns ZooKeeper's answer. After a stall its peers may elect anew, and drop all clients. */
+  private static <T> T answered(Callable<T> call) {
+    return PATIENCE.awaitPresent(
+        "ZooKeeper answers",
+        () -> {
+          try {
+            return Optional.of(call.call());
+          } catch (KeeperException.ConnectionLossException noAnswer) {
+            return Optional.empty();
+          }
+        });
   }
 }
