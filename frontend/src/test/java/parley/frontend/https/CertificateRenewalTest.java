@@ -5,6 +5,7 @@ import static parley.frontend.fake.PemFiles.DAYS;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -283,12 +284,16 @@ class CertificateRenewalTest {
   }
 
   @Test
-  void theFirstHostWaitsForTheOthersButNotForADeadOne() {
-    start(List.of(new InetSocketAddress("127.80.0.1", 8080)));
-    pass(10);
-    assertThat(authority.asked).isZero();
-    assertThat(certificate.warning(0)).endsWith("port 80 does not answer yet at 127.80.0.1");
-    pass(2);
-    assertThat(authority.asked).isEqualTo(1);
+  void theFirstHostWaitsForTheOthersButNotForADeadOne() throws IOException {
+    // It holds the port, and refuses connections because it does not listen.
+    try (Socket dead = new Socket()) {
+      dead.bind(new InetSocketAddress("127.0.0.1", 0));
+      start(List.of(new InetSocketAddress("127.0.0.1", dead.getLocalPort())));
+      pass(10);
+      assertThat(authority.asked).isZero();
+      assertThat(certificate.warning(0)).endsWith("port 80 does not answer yet at 127.0.0.1");
+      pass(2);
+      assertThat(authority.asked).isEqualTo(1);
+    }
   }
 }
