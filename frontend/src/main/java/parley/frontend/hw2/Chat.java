@@ -189,6 +189,7 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
 
   private void onKnown(PrivateAccount privateAccount) {
     if (!services.access().admits(client.caller(), name, privateAccount)) {
+      mayPost = false;
       end(Replies.mayNotActAs(client.caller(), name));
       return;
     }
@@ -327,6 +328,8 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     services.access().leave(userStream);
     if (presence != null) {
       services.presence().leave(presence, () -> {});
+    } else if (mayPost) {
+      services.presence().endLogin(client.connection(), name);
     }
     client.close(status, new Metadata());
   }

@@ -148,6 +148,11 @@ public final class LocalPresence {
     }
   }
 
+  /** Ends a user's Login on the connection of a Chat that has ended before it had a presence. */
+  public void endLogin(long connection, String name) {
+    leave(new UserPresence(name, connection, true), () -> {});
+  }
+
   /** Ends all Logins with a name that has just got an owner. */
   public void endLogins(String name) {
     for (UserPresence presence : List.copyOf(held.getOrDefault(name, Set.of()))) {

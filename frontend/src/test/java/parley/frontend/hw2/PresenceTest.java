@@ -51,6 +51,24 @@ class PresenceTest {
   }
 
   @Test
+  void aChatThatIsCancelledBeforeItsUserIsFoundEndsTheLoginToo() {
+    TestClient client = CLUSTER.client(1);
+    client.login("hasty");
+    CLUSTER.store().hold();
+    try {
+      ChatStream chat = client.chat("hasty");
+      await().until(() -> CLUSTER.store().waiting() > 0);
+      client.awaitTaken();
+      chat.cancel();
+      client.awaitTaken();
+    } finally {
+      CLUSTER.store().release();
+    }
+    await().until(() -> !CLUSTER.store().isHeld("hasty"));
+    assertFree("hasty");
+  }
+
+  @Test
   void afterTheStreamHasEndedWithOkTheNextLoginCannotRaceIt() {
     for (int i = 0; i < 20; i++) {
       TestClient client = CLUSTER.client(1 + i % 2);
