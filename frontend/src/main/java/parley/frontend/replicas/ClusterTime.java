@@ -24,12 +24,12 @@ public final class ClusterTime {
     this.nanos = nanos;
   }
 
-  /** Sets the time that a primary has just reported. */
+  /** Sets the time that a replica has just reported. */
   void heard(long timeMs) {
     aheadMs = timeMs - TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
   }
 
-  /** Returns the time in milliseconds since 1970, or 0 before the first report of a primary. */
+  /** Returns the time in milliseconds since 1970, or 0 before the first report. */
   public long nowMs() {
     long ahead = aheadMs;
     return ahead == UNKNOWN ? 0 : ahead + TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());

@@ -33,6 +33,7 @@ public final class Replicas {
   private final Map<Integer, Watch> watches = new LinkedHashMap<>();
   private final List<Runnable> listeners = new ArrayList<>();
   private final ClusterTime time = new ClusterTime();
+  private boolean hasHeardPrimary;
   private int logFormat;
 
   /**
@@ -188,7 +189,9 @@ public final class Replicas {
               gone = false;
               heardNanos = System.nanoTime();
               logFormat = Math.max(logFormat, statusUpdate.getFormat());
-              if (statusUpdate.getServing()) {
+              hasHeardPrimary |= statusUpdate.getServing();
+              // A frontend may reach the primary only through others, and still needs a time.
+              if (statusUpdate.getServing() || !hasHeardPrimary && isFresh(host)) {
                 time.heard(statusUpdate.getTimeMs());
               }
               listeners.forEach(Runnable::run);

@@ -144,11 +144,7 @@ public final class FakeStore implements AutoCloseable {
 
   public Map<Integer, InetSocketAddress> addresses() {
     Map<Integer, InetSocketAddress> addresses = new HashMap<>();
-    hosts.forEach(
-        (id, host) ->
-            addresses.put(
-                id,
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), host.server.getPort())));
+    hosts.forEach((id, host) -> addresses.put(id, host.address));
     return addresses;
   }
 
@@ -572,6 +568,7 @@ public final class FakeStore implements AutoCloseable {
     final TimelineReads reads = timeline.reads(this::applied);
     final FakeHost real;
     final Server server;
+    final InetSocketAddress address;
     final List<Tail> tails = new ArrayList<>();
     final Map<String, ByteString> pictures = new HashMap<>();
     private final List<ServerCallStreamObserver<StatusUpdate>> watches = new ArrayList<>();
@@ -596,6 +593,7 @@ public final class FakeStore implements AutoCloseable {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+      address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort());
     }
 
     private ServerServiceDefinition service() {

@@ -94,6 +94,23 @@ class AccountsTest {
     ownCalls(ann, "ann", post).forEach(Runnable::run);
   }
 
+  @Test
+  void frontendThatHasNeverReachedThePrimaryGivesTokensThatLast() {
+    store.stop(1);
+    String fresh =
+        cluster
+            .parleyClient(2)
+            .call(ParleyGrpc.getSignInMethod(), "name: 'ann' password: '%s'".formatted(PASSWORD))
+            .getToken();
+    var tokens =
+        cluster
+            .parleyClient(2, "Bearer " + fresh)
+            .call(ParleyGrpc.getListTokensMethod(), "name: 'ann'");
+    assertThat(tokens.getTokensList())
+        .hasSize(2)
+        .allMatch(each -> each.getExpireTime().getSeconds() > NOW_MS / 1_000);
+  }
+
   /** Nobody else can have the name. */
   @Test
   void aNameInOtherLettersMeansTheSameUserInEveryCall() {
