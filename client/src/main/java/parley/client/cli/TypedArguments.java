@@ -94,7 +94,7 @@ enum TypedArguments implements IParameterPreprocessor {
       return Optional.of(option.fallbackValue());
     }
     String value = behind.pop();
-    if (command.optionsMap().containsKey(value)) {
+    if (option(value, command).isPresent()) {
       throw new ParameterException(
           command.commandLine(),
           "%1$s needs a value, but the option %2$s follows; if that is the value: %1$s=%2$s"

@@ -1,9 +1,11 @@
 package parley.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.ParseResult;
 
 /** The id of a token is random, and a text is the user's. So both can look like an option. */
@@ -25,5 +27,13 @@ class TypedArgumentsTest {
     assertThat(command.matchedOption(option).originalStringValues()).containsExactly(value);
     assertThat(command.hasMatchedOption("--tls")).isTrue();
     assertThat(command.isUsageHelpRequested() || command.isVersionHelpRequested()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--json", "--server=host2"})
+  void optionIsNeverTakenForAForgottenValue(String next) {
+    String[] words = {"account", "alice", "--about", next};
+    assertThatThrownBy(() -> Parley.commandLine(words).parseArgs(words))
+        .hasMessageContaining("--about needs a value, but the option " + next + " follows");
   }
 }
