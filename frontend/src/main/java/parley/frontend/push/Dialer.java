@@ -12,23 +12,23 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import parley.frontend.https.WebTrust;
 
 /**
  * Connects to push services, and never to an address that is not public. It looks a name up once,
  * judges all its addresses, and connects to these very addresses. So a name that changes its
  * address in between gains nothing. Behind a proxy, the proxy looks names up and judges them.
  */
-record Dialer(Names names, Function<URI, Proxy> proxies, Supplier<SSLSocketFactory> tls) {
+record Dialer(Names names, Function<URI, Proxy> proxies, Tls tls) {
   /** Uses the names, the proxies and the trusted authorities of this Java. */
   static final Dialer OF_JAVA =
       new Dialer(
           name -> List.of(InetAddress.getAllByName(name)),
           uri -> ProxySelector.getDefault().select(uri).get(0),
-          () -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+          () -> WebTrust.context().getSocketFactory());
 
   /** One address that does not answer leaves time for the next one. */
   private static final int CONNECT_MS = 4_000;
@@ -36,6 +36,11 @@ record Dialer(Names names, Function<URI, Proxy> proxies, Supplier<SSLSocketFacto
   /** Finds the addresses of a name. */
   interface Names {
     List<InetAddress> find(String name) throws UnknownHostException;
+  }
+
+  /** Makes sockets that check certificates. */
+  interface Tls {
+    SSLSocketFactory sockets() throws IOException;
   }
 
   /** The name of an endpoint leads to an address that is not public. */
@@ -95,7 +100,7 @@ record Dialer(Names names, Function<URI, Proxy> proxies, Supplier<SSLSocketFacto
       return plain;
     }
     SSLSocket socket =
-        (SSLSocket) tls.get().createSocket(plain, bare(endpoint), endpoint.port(), true);
+        (SSLSocket) tls.sockets().createSocket(plain, bare(endpoint), endpoint.port(), true);
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
     socket.setSSLParameters(parameters);

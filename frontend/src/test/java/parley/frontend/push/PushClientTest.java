@@ -188,6 +188,44 @@ class PushClientTest {
     assertThat(overTls(shown, own).kind()).isEqualTo(Kind.ACCEPTED);
   }
 
+  /** The options of services empty the JVM's own list of authorities. */
+  @Test
+  void serviceWithItsRealOptionsLooksForTheAuthorityInJavasList(@TempDir Path folder)
+      throws Exception {
+    PemFiles files = PemFiles.write(folder, "first");
+    SSLContext shown =
+        context(SslContextBuilder.forServer(files.certificate().toFile(), files.key().toFile()));
+    Process service =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "@../scripts/jvm/service.options",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Handshake.class.getName(),
+                Integer.toString(server.getLocalPort()))
+            .redirectErrorStream(true)
+            .start();
+
+    try (Socket plain = server.accept();
+        SSLSocket socket = (SSLSocket) shown.getSocketFactory().createSocket(plain, null, true)) {
+      assertThatThrownBy(socket::startHandshake).isInstanceOf(IOException.class);
+      assertThat(service.getInputStream()).asString(ISO_8859_1).contains("certification path");
+    } finally {
+      service.destroyForcibly().waitFor();
+    }
+  }
+
+  /** Begins TLS with a port of this machine, as a frontend does with a push service. */
+  static final class Handshake {
+    private Handshake() {}
+
+    public static void main(String[] arguments) throws IOException {
+      int port = Integer.parseInt(arguments[0]);
+      Endpoint endpoint = new Endpoint(true, "127.0.0.1", port, "/", true);
+      ((SSLSocket) Dialer.OF_JAVA.secure(endpoint, new Socket(LOOPBACK, port))).startHandshake();
+    }
+  }
+
   private static SSLContext context(SslContextBuilder builder) throws IOException {
     return ((JdkSslContext) builder.sslProvider(SslProvider.JDK).build()).context();
   }
