@@ -1,24 +1,22 @@
 package parley.frontend.https;
 
+import com.google.common.io.Closeables;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.connector.Connection;
 import org.shredzone.acme4j.connector.DefaultConnection;
@@ -29,12 +27,8 @@ import org.shredzone.acme4j.provider.GenericAcmeProvider;
 /**
  * Carries requests to an authority. It reads times in answers by the authority's clock, because
  * this host's clock may be wrong. For one thread at a time.
- *
- * <p>It trusts the authorities that Java trusts. All other connections of services trust only the
- * cluster's certificates.
  */
 final class AcmeTransport extends GenericAcmeProvider {
-  private static final String TRUST = "javax.net.ssl.trustStore";
   private static final long PAUSE_MS_MAX = TimeUnit.DAYS.toMillis(1);
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int SERVER_ERROR = 500;
@@ -95,6 +89,7 @@ final class AcmeTransport extends GenericAcmeProvider {
           throws IOException {
         pauseMs = 0;
         super.sendRequest(session, url, body);
+        closeAfter(settings.getTimeout(), lastResponse.body());
         read(lastResponse.headers());
         int status = lastResponse.statusCode();
         boolean isExplained =
@@ -112,28 +107,22 @@ final class AcmeTransport extends GenericAcmeProvider {
     };
   }
 
+  /** Java's time-out ends with the headers. A body that never ends would stop all renewals. */
+  private static void closeAfter(Duration timeout, InputStream body) {
+    CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(() -> Closeables.closeQuietly(body));
+  }
+
   @Override
   public HttpClient createHttpClient(NetworkSettings settings) {
     try {
       return HttpClient.newBuilder()
           .connectTimeout(settings.getTimeout())
           .proxy(ProxySelector.getDefault())
-          .sslContext(trust())
+          .sslContext(WebTrust.context())
           .build();
-    } catch (GeneralSecurityException | IOException e) {
-      throw new AcmeProtocolException("Java's list of trusted authorities cannot be read", e);
+    } catch (IOException e) {
+      throw new AcmeProtocolException(e.getMessage(), e);
     }
-  }
-
-  private static SSLContext trust() throws GeneralSecurityException, IOException {
-    if (!System.getProperty(TRUST, "").equals("NONE")) {
-      return SSLContext.getDefault(); // an operator has named another list
-    }
-    Path list = Path.of(System.getProperty("java.home"), "lib", "security", "cacerts");
-    TrustManagerFactory trusted = TrustManagerFactory.getInstance("PKIX");
-    trusted.init(KeyStore.getInstance(list.toFile(), "changeit".toCharArray()));
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trusted.getTrustManagers(), null);
-    return context;
   }
 }

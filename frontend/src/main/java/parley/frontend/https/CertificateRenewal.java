@@ -1,6 +1,7 @@
 package parley.frontend.https;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.security.cert.X509Certificate;
@@ -147,6 +148,8 @@ public final class CertificateRenewal {
       askAgain(refused, e.getMessage());
     } catch (IOException e) {
       askAgain(unreachable, FileProblem.words(e));
+    } catch (UncheckedIOException e) {
+      askAgain(unreachable, "the authority's answer has broken off: " + e.getCause().getMessage());
     } catch (RuntimeException e) {
       askAgain(refused, "an error of this host: " + e);
     }

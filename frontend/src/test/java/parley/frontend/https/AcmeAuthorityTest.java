@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -23,10 +24,12 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.shredzone.acme4j.Session;
 import parley.common.config.Secret;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.PemFiles;
@@ -91,6 +94,16 @@ class AcmeAuthorityTest {
         .hasMessageStartingWith("this host cannot reach the authority 127.0.0.1:");
     certify(authority);
     assertThat(server.requests("/finalize")).isEqualTo(1);
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void anAnswerThatStopsHalfwayIsGivenUp() {
+    server.stalls = true;
+    Session session = new Session(server.directory(), new AcmeTransport());
+    session.networkSettings().setTimeout(Duration.ofSeconds(1));
+
+    assertThatThrownBy(session::getMetadata).hasCauseInstanceOf(IOException.class);
   }
 
   @Test

@@ -66,6 +66,9 @@ final class AcmeServer implements AutoCloseable {
   /** The path whose next request is carried out, but not answered. */
   String losesAnswerTo = "";
 
+  /** Whether answers stop after their first byte. */
+  boolean stalls;
+
   /** The answer to all requests instead of what they ask for: status, type and body. */
   String[] instead = {};
 
@@ -102,7 +105,12 @@ final class AcmeServer implements AutoCloseable {
       exchange.getResponseHeaders().set("Retry-After", retryAfter);
     }
     try {
-      if (instead.length > 0) {
+      if (stalls) {
+        exchange.getResponseHeaders().set("Content-Type", "application/json");
+        exchange.sendResponseHeaders(200, 100);
+        exchange.getResponseBody().write('{');
+        exchange.getResponseBody().flush();
+      } else if (instead.length > 0) {
         answer(exchange, Integer.parseInt(instead[0]), instead[1], instead[2]);
       } else if (body.isEmpty()) {
         answer(exchange, path);
