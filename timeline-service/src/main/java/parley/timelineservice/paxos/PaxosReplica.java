@@ -34,6 +34,12 @@ public final class PaxosReplica {
    */
   private static final long NUMBERS_AHEAD_MAX = 1L << 32;
 
+  /**
+   * A disk may take so many times longer than a majority. It pauses more often than a network, and
+   * its pauses end by themselves.
+   */
+  private static final int DISK_PATIENCE = 5;
+
   private final PaxosConfig config;
   private final long incarnation;
   private final Effects effects = new Effects();
@@ -45,6 +51,9 @@ public final class PaxosReplica {
 
   private Role role = new Role.Standby();
   private long tick;
+
+  /** The last tick at which the disk finished a write, or no committed slot waited for it. */
+  private long diskKeptUpTick;
 
   private boolean latchHeld;
 
@@ -122,6 +131,9 @@ public final class PaxosReplica {
   /** Counts one tick of the driver's clock. */
   public void tick() {
     tick++;
+    if (acceptor.appliedSlot() == acceptor.committedSlot()) {
+      diskKeptUpTick = tick;
+    }
     if (tick % config.heartbeatTicks() == 0) {
       config
           .others()
@@ -141,7 +153,7 @@ public final class PaxosReplica {
         }
       }
     }
-    if (role instanceof Primary primary && !primary.reachesMajority(tick)) {
+    if (role instanceof Primary primary && (!primary.reachesMajority(tick) || diskHangs())) {
       resign();
     } else if (role instanceof Candidate candidate
         && tick - candidate.sinceTick() > config.quorumLostTicks()) {
@@ -158,6 +170,7 @@ public final class PaxosReplica {
    * Notes that every write up to this number is durable, and continues what has waited for that.
    */
   public void onDurable(long writeNumber) {
+    diskKeptUpTick = tick;
     writes.onDurable(writeNumber);
     membership.onDurable(writes);
     boolean advanced = acceptor.onDurable();
@@ -312,10 +325,11 @@ public final class PaxosReplica {
 
   /**
    * Returns whether this replica should queue for the latch. Only a voter that lacks few committed
-   * slots does (R3, trace 6).
+   * slots does, and only while its disk works (R3, traces 6 and 29).
    */
   public boolean wantsLatch() {
     return membership.votes()
+        && !diskHangs()
         && membership.highestCommittedSlot(acceptor.committedSlot(), tick)
                 - acceptor.committedSlot()
             <= config.closeSlots();
@@ -456,6 +470,14 @@ public final class PaxosReplica {
 
   private boolean primaryHeardLately() {
     return tick - primaryHeardTick <= config.silentTicks();
+  }
+
+  /**
+   * Returns whether the disks of others have long held a slot that this one does not finish. A
+   * primary answers only what it has applied, so it would stop all posts (R3, trace 29).
+   */
+  private boolean diskHangs() {
+    return tick - diskKeptUpTick > (long) DISK_PATIENCE * config.quorumLostTicks();
   }
 
   private void standForElection() {

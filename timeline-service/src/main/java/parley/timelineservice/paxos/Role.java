@@ -10,8 +10,8 @@ package parley.timelineservice.paxos;
  * candidate  primary    same    a majority has promised, and it has copied all committed slots
  * candidate  standby            it is refused, waits too long, or promises a higher epoch
  * primary    candidate  higher  it is refused while it holds the latch
- * primary    standby            it is refused without the latch, loses the majority, or promises
- *                               a higher epoch
+ * primary    standby            it is refused without the latch, loses the majority, promises a
+ *                               higher epoch, or its disk hangs
  * </pre>
  */
 sealed interface Role permits Role.Standby, Candidate, Primary {

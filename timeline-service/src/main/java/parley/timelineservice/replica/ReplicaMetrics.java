@@ -199,7 +199,7 @@ public final class ReplicaMetrics {
   }
 
   /**
-   * Tells people of a disk that hangs. The replica still answers then, and may even be primary.
+   * Tells people of a disk that hangs. The replica still answers then.
    *
    * @param nowNanos by the monotonic clock
    */

@@ -8,7 +8,7 @@ import parley.timelineservice.paxos.Write;
 import parley.timelineservice.replica.Disk;
 import parley.timelineservice.state.AppliedSlot;
 
-/** A disk that may hold all writes at first, and that counts the proposals written to it. */
+/** A disk that may hold all writes, and that counts the proposals written to it. */
 final class HeldDisk implements Disk {
 
   private final Disk disk;
@@ -46,6 +46,10 @@ final class HeldDisk implements Disk {
     } catch (InterruptedException e) {
       throw new IllegalStateException("the disk thread is never interrupted", e);
     }
+  }
+
+  synchronized void hold() {
+    held = true;
   }
 
   synchronized void release() {

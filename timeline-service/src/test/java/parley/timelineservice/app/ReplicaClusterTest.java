@@ -47,4 +47,19 @@ class ReplicaClusterTest {
       }
     }
   }
+
+  @Test
+  void postsGoOnWhileTheDiskOfThePrimaryHangs() throws Exception {
+    try (ThreeReplicas replicas = new ThreeReplicas(folder)) {
+      replicas.begin();
+      int hung = replicas.awaitServing();
+      replicas.get(hung).disk().hold();
+
+      assertThat(replicas.post("meanwhile").getOutcomesList()).containsExactly(Outcome.DONE);
+
+      replicas.get(hung).disk().release();
+      replicas.awaitTexts(hung, List.of("meanwhile"));
+      replicas.nobodyHalted();
+    }
+  }
 }
