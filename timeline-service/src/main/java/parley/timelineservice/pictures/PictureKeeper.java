@@ -111,10 +111,10 @@ public final class PictureKeeper implements AutoCloseable {
     long begunNanos = nanos.getAsLong();
     if (!isInRound && begunNanos - nextRoundNanos >= 0) {
       isInRound = true;
-      store.count();
       copier.lookAgain();
       remover.lookAgain();
       nextRoundNanos = begunNanos + TimeUnit.HOURS.toNanos(ROUND_HOURS);
+      store.count();
     }
     if (store.takeReport()) {
       copier.lookAgain();

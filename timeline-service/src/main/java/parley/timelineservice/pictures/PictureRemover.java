@@ -68,17 +68,18 @@ final class PictureRemover {
     newestMs = Math.max(newestMs, readNewestMs());
   }
 
-  /** Looks at one more file, and removes it if it is time. Returns false if there is none. */
+  /**
+   * Looks at one more file, and removes it if it is time. Returns false if there is none. A file or
+   * folder that fails waits for the next round, so that it does not hold up the others.
+   */
   boolean look() throws IOException {
     while (files.isEmpty() && nextPart < PictureFolder.PARTS) {
-      files.addAll(store.files(nextPart).keySet());
-      nextPart++;
+      files.addAll(store.files(nextPart++).keySet());
     }
     if (files.isEmpty()) {
       return false;
     }
-    keeps(files.element());
-    files.remove();
+    keeps(files.remove());
     return true;
   }
 

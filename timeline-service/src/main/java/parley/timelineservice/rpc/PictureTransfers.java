@@ -2,13 +2,16 @@ package parley.timelineservice.rpc;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import parley.common.PictureFolder;
 import parley.log.Picture;
 import parley.proto.store.GetPictureRequest;
@@ -21,26 +24,34 @@ import parley.timelineservice.pictures.PictureStore;
  * memory at a time. Other calls wait for their turn until their deadline, and send nothing
  * meanwhile.
  */
-final class PictureTransfers {
+final class PictureTransfers implements AutoCloseable {
 
   static final int PIECE_BYTES = 256 * 1024;
 
   private static final int AT_ONCE = 3;
+  private static final int TASKS_WAITING = 1_024;
+  private static final int IDLE_SECONDS = 30;
 
   private static final String NO_DEADLINE = "Calls about pictures need a deadline";
 
   private final int host;
   private final PictureStore store;
-  private final Executor readers;
   private final TurnQueue turns = new TurnQueue(AT_ONCE);
 
-  /**
-   * @param readers runs what may block on the disk; may reject
-   */
-  PictureTransfers(int host, PictureStore store, Executor readers) {
+  /** Pictures have threads of their own. So a disk that hangs under them stops no other call. */
+  private final ThreadPoolExecutor files =
+      new ThreadPoolExecutor(
+          AT_ONCE,
+          AT_ONCE,
+          IDLE_SECONDS,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(TASKS_WAITING),
+          new DefaultThreadFactory("picture-files", true));
+
+  PictureTransfers(int host, PictureStore store) {
     this.host = host;
     this.store = store;
-    this.readers = readers;
+    files.allowCoreThreadTimeOut(true);
   }
 
   /** Receives a file. The returned observer takes its pieces. */
@@ -67,6 +78,12 @@ final class PictureTransfers {
     } else {
       receiver.onError(RpcErrors.invalid(NO_DEADLINE));
     }
+  }
+
+  /** Refuses further work. */
+  @Override
+  public void close() {
+    files.shutdown();
   }
 
   /**
@@ -111,7 +128,7 @@ final class PictureTransfers {
         return;
       }
       try {
-        readers.execute(this::store);
+        files.execute(this::store);
       } catch (RejectedExecutionException e) {
         fail(e);
       }
@@ -153,7 +170,7 @@ final class PictureTransfers {
 
     Download(String name, ServerCallStreamObserver<PicturePiece> receiver) {
       this.name = name;
-      stream = new PacedStream<>(receiver, this, readers);
+      stream = new PacedStream<>(receiver, this, files);
     }
 
     /** Begins to send, when the turn has come. */

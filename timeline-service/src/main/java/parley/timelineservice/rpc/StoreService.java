@@ -105,7 +105,7 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
             settings.heartbeatMillis());
     this.runs = new EncodedRunCache(reads);
     this.queries = new TimelineQueries(settings.host(), reads);
-    this.transfers = new PictureTransfers(settings.host(), pictures, readers);
+    this.transfers = new PictureTransfers(settings.host(), pictures);
     this.largeMessages = new LargeMessageCheck(threads, settings, access);
   }
 
@@ -358,6 +358,7 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
   public void close() {
     publisher.close();
     largeMessages.close();
+    transfers.close();
     primaries.values().forEach(PeerChannel::close);
   }
 

@@ -2,11 +2,13 @@ package parley.timelineservice.pictures;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.timelineservice.testing.Patience.soon;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -189,6 +191,21 @@ class PictureKeeperTest {
     folder.reportMissing();
     keeper.turn();
     assertThat(store.read(name(CAT))).as("without waiting for the next round").contains(CAT);
+  }
+
+  @Test
+  void folderThatCannotBeReadHoldsUpNoOtherOne() throws Exception {
+    store.write(name(CAT), CAT);
+    commit(upload("ann", CAT));
+    Files.createFile(folder.path().resolve("00"));
+    hours += 48;
+    commit(somethingElse());
+
+    assertThatThrownBy(keeper::turn).as("counting").isInstanceOf(NotDirectoryException.class);
+    assertThatThrownBy(keeper::turn).as("looking").isInstanceOf(NotDirectoryException.class);
+    keeper.turn();
+
+    soon().until(() -> !isThere(CAT));
   }
 
   @Test

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
 import parley.proto.store.PicturePiece;
 import parley.proto.store.PutPictureReply;
+import parley.proto.store.StatusReply;
+import parley.proto.store.StatusRequest;
 import parley.proto.store.StoreGrpc;
 import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.testing.OwnAddress;
@@ -166,6 +168,30 @@ class PictureTransfersTest {
         .startsWith("Host 1 has no room for pictures: ")
         .contains("pictures.disk.free.mb");
     assertThat(folder.path()).doesNotExist();
+  }
+
+  @Test
+  void picturesThatHangOnTheirDiskStopNoOtherCall() throws Exception {
+    byte[] picture = picture(10);
+    PicturePiece whole =
+        PicturePiece.newBuilder()
+            .setFile(hash(PictureFolder.nameOf(picture)))
+            .setBytes(ByteString.copyFrom(picture))
+            .build();
+    var senders = List.of(begin(host), begin(host), begin(host));
+
+    // Whoever writes a file needs this lock.
+    PictureStore lock = server.pictures;
+    synchronized (lock) {
+      for (var sender : senders) {
+        sender.send(whole);
+        sender.halfClose();
+      }
+      StatusReply status = FakeHost.blocking(host).status(StatusRequest.getDefaultInstance());
+      assertThat(status.getPictures()).isZero();
+    }
+
+    assertThat(senders).allMatch(sender -> sender.awaitEnd().isOk());
   }
 
   @Test
