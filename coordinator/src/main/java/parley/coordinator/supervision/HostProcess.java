@@ -89,7 +89,7 @@ public final class HostProcess implements Closeable {
       exit(StartFailure.MISUSED, kind, e.getMessage());
     } catch (StartFailure e) {
       exit(e.exitStatus(), kind, e.getMessage());
-    } catch (Exception e) {
+    } catch (Exception | Error e) {
       log.error("Cannot start", e);
       exit(StartFailure.FAILED, kind, inOneLine(e));
     }
@@ -115,8 +115,7 @@ public final class HostProcess implements Closeable {
               + " never by hand.");
     }
     GrpcLogHandler.install();
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, e) -> log.error("Thread {} has ended by an error", thread.getName(), e));
+    Thread.setDefaultUncaughtExceptionHandler((thread, e) -> onUncaught(kind, thread, e));
     try {
       HostProcess process = new HostProcess(kind, parsed, config, installation);
       Runtime.getRuntime().addShutdownHook(new Thread(process::stop, "stop"));
@@ -132,6 +131,18 @@ public final class HostProcess implements Closeable {
       throw new StartFailure(
           StartFailure.FAILED, "no liveness port can be opened on the loopback address: " + e);
     }
+  }
+
+  /**
+   * Ends the process after an error of the JVM, such as a missing class or a limit of threads. The
+   * thread's work would be lost for good, while probes are still answered. A stack overflow costs
+   * only its task, because a stranger's input may cause one.
+   */
+  private static void onUncaught(ProcessKind kind, Thread thread, Throwable e) {
+    if (e instanceof Error && !(e instanceof StackOverflowError)) {
+      halt(kind, "Thread %s has ended by %s".formatted(thread.getName(), e), e);
+    }
+    log.error("Thread {} has ended by an error", thread.getName(), e);
   }
 
   public HostArguments arguments() {
@@ -214,9 +225,16 @@ public final class HostProcess implements Closeable {
    * @param cause goes to the log with its stack trace; null if the line says everything
    */
   public void halt(String why, Throwable cause) {
-    log.error("{}; this process ends now and is started anew", why, cause);
-    System.err.println(kind.label() + ": " + why);
-    Runtime.getRuntime().halt(StartFailure.FAILED);
+    halt(kind, why, cause);
+  }
+
+  private static void halt(ProcessKind kind, String why, Throwable cause) {
+    try {
+      log.error("{}; this process ends now and is started anew", why, cause);
+      System.err.println(kind.label() + ": " + why);
+    } finally {
+      Runtime.getRuntime().halt(StartFailure.FAILED);
+    }
   }
 
   private void tell(String newState) {

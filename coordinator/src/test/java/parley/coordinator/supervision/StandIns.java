@@ -23,6 +23,9 @@ final class StandIns {
   /** Processes so marked end once, as after a repair. */
   static final String REPAIRS = "repairs-";
 
+  /** Processes so marked lose a thread by a stack overflow, and then one by a missing class. */
+  static final String LOSES_THREADS = "loses-threads-";
+
   /** Processes so marked look after nobody. */
   static final String ALONE = "alone-";
 
@@ -85,6 +88,10 @@ final class StandIns {
     if (Files.deleteIfExists(data.resolve(REPAIRS + kind.label()))) {
       process.halt("repaired", null);
     }
+    if (Files.deleteIfExists(data.resolve(LOSES_THREADS + kind.label()))) {
+      loseThread("reader", new StackOverflowError());
+      loseThread("sender", new NoClassDefFoundError("parley/Gone"));
+    }
     if (Files.exists(data.resolve(PARENT + kind.label()))) {
       Process child = new ProcessBuilder("sleep", "60").start();
       Files.writeString(data.resolve(PARENT + kind.label()), Long.toString(child.pid()));
@@ -97,6 +104,17 @@ final class StandIns {
           });
     }
     process.serving();
+  }
+
+  private static void loseThread(String name, Error error) throws InterruptedException {
+    Thread thread =
+        new Thread(
+            () -> {
+              throw error;
+            },
+            name);
+    thread.start();
+    thread.join();
   }
 
   static final class Coordinator {

@@ -101,6 +101,19 @@ class SupervisionTest {
   }
 
   @Test
+  void processThatLosesAThreadByAnErrorOfTheJvmEndsAndIsReplaced() throws Exception {
+    host.withFault(StandIns.LOSES_THREADS, ProcessKind.FRONTEND);
+
+    host.signal(host.awaitAlive(ProcessKind.FRONTEND), "KILL");
+
+    String end = "Thread sender has ended by java.lang.NoClassDefFoundError: parley/Gone";
+    host.awaitLogged(ProcessKind.COORDINATOR, end);
+    host.awaitLogged(ProcessKind.FRONTEND, "The frontend is serving");
+    assertThat(host.log(ProcessKind.FRONTEND))
+        .containsSubsequence("Thread reader has ended by an error", end);
+  }
+
+  @Test
   void stoppedProcessIsKilledAndReplaced() throws Exception {
     long stopped = host.awaitAlive(ProcessKind.FRONTEND);
     host.signal(stopped, "STOP");

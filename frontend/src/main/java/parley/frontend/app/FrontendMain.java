@@ -83,7 +83,12 @@ public final class FrontendMain {
                       certificate.orElseThrow(),
                       settings,
                       challenges.orElseThrow(),
-                      frontend::clusterMs));
+                      frontend::clusterMs))
+          .exceptionally(
+              e -> {
+                process.halt("Certificates cannot be renewed", e);
+                return null;
+              });
     } else {
       certificate.ifPresent(PublicCertificate::watch);
     }
@@ -117,7 +122,7 @@ public final class FrontendMain {
         new ZooKeeperClient(
             process.config(),
             SessionFile.of(process.folder(), ProcessKind.FRONTEND),
-            why -> LOG.warn("This frontend serves on without ZooKeeper until it is restarted."));
+            why -> process.halt(why, null));
     new ServiceRegistry(zooKeeper)
         .register(
             new ServiceEntry(
@@ -147,7 +152,8 @@ public final class FrontendMain {
           tls,
           new HostView(
               process.folder(),
-              new InetSocketAddress(host.address(), process.config().zooKeeperClientPort())),
+              new InetSocketAddress(host.address(), process.config().zooKeeperClientPort()),
+              HostView.PATIENCE),
           new ProcessListener(process));
     } catch (IOException e) {
       throw new StartFailure(

@@ -5,8 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +30,11 @@ final class HostView implements OwnHost {
   private static final Duration PEER_WITHIN = Duration.ofMillis(500);
   private static final String SERVING = "serving";
 
+  /** A look that takes longer waits for a disk that hangs. */
+  static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private static final View HUNG = new View("its disk does not answer", "", 0, List.of());
+
   /** With less than this, the disk counts as full. */
   private static final long FULL_BYTES = 1 << 20;
 
@@ -35,6 +42,7 @@ final class HostView implements OwnHost {
 
   private final HostFolder folder;
   private final InetSocketAddress peer;
+  private final Duration patience;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
           task -> {
@@ -43,17 +51,27 @@ final class HostView implements OwnHost {
             return made;
           });
 
+  /** The latest look, and what callers get of it. Both are guarded by this. */
+  private CompletableFuture<View> looking = CompletableFuture.completedFuture(HUNG);
+
+  private CompletableFuture<View> told = looking;
+
   /**
    * @param peer the address at which the host's ZooKeeper serves clients
    */
-  HostView(HostFolder folder, InetSocketAddress peer) {
+  HostView(HostFolder folder, InetSocketAddress peer, Duration patience) {
     this.folder = folder;
     this.peer = peer;
+    this.patience = patience;
   }
 
   @Override
-  public void look(Consumer<View> answer) {
-    thread.execute(() -> answer.accept(lookOrSayWhyNot()));
+  public synchronized void look(Consumer<View> answer) {
+    if (looking.isDone()) {
+      looking = CompletableFuture.supplyAsync(this::lookOrSayWhyNot, thread);
+      told = looking.copy().completeOnTimeout(HUNG, patience.toMillis(), TimeUnit.MILLISECONDS);
+    }
+    told.thenAccept(answer);
   }
 
   /** Callers wait for an answer, so there always is one. */

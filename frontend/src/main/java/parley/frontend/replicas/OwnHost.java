@@ -11,7 +11,7 @@ public interface OwnHost {
   /** Reads nothing, and reports no problem. */
   OwnHost UNSEEN = answer -> answer.accept(new View("", "", 0, List.of()));
 
-  /** Reads the state, and answers within about a second, on any thread. */
+  /** Reads the state, and answers on any thread: within about a second, or ten if a disk hangs. */
   void look(Consumer<View> answer);
 
   /**

@@ -8,6 +8,7 @@ import java.io.File;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.HostFolder;
 import parley.frontend.replicas.OwnHost;
 
-/** A host reports the free space of the disk that really holds its timeline. */
+/** A host reports on the disk that really holds its timeline, also if that disk hangs. */
 class HostViewTest {
   private static final File OTHER_DISK = new File("/dev/shm");
   private static final InetSocketAddress NO_PEER = new InetSocketAddress("127.0.0.1", 1);
@@ -30,9 +31,28 @@ class HostViewTest {
     Files.createSymbolicLink(folder.timeline(), OTHER_DISK.toPath());
     CompletableFuture<OwnHost.View> view = new CompletableFuture<>();
 
-    new HostView(folder, NO_PEER).look(view::complete);
+    new HostView(folder, NO_PEER, Duration.ofMinutes(1)).look(view::complete);
 
     assertThat(view.get(1, TimeUnit.MINUTES).diskFreeBytes())
         .isCloseTo(there, withinPercentage(10));
+  }
+
+  @Test
+  void fileThatCannotBeReadHoldsUpNobody(@TempDir Path data) throws Exception {
+    HostFolder folder = HostFolder.of(data, 1);
+    folder.create();
+    // Reading a pipe blocks until somebody writes.
+    Path pipe = folder.run().resolve("coordinator.life");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    HostView host = new HostView(folder, NO_PEER, Duration.ZERO);
+    CompletableFuture<OwnHost.View> first = new CompletableFuture<>();
+    CompletableFuture<OwnHost.View> second = new CompletableFuture<>();
+
+    host.look(first::complete);
+    assertThat(first.get(1, TimeUnit.MINUTES).problem()).isEqualTo("its disk does not answer");
+    host.look(second::complete);
+
+    assertThat(second).isCompletedWithValue(first.get());
+    Files.writeString(pipe, "");
   }
 }
