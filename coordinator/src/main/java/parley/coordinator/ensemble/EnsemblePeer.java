@@ -1,6 +1,7 @@
 package parley.coordinator.ensemble;
 
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -14,6 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.zookeeper.server.DatadirCleanupManager;
+import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.server.quorum.QuorumPeer.QuorumServer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.util.ServiceUtils;
@@ -45,6 +47,17 @@ public final class EnsemblePeer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(EnsemblePeer.class);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
   private static final int CONNECT_MS = 300;
+
+  // This class of ZooKeeper replaces the process's handler of uncaught errors when it is loaded.
+  static {
+    Thread.UncaughtExceptionHandler own = Thread.getDefaultUncaughtExceptionHandler();
+    try {
+      MethodHandles.lookup().ensureInitialized(NIOServerCnxnFactory.class);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("the class is public", e);
+    }
+    Thread.setDefaultUncaughtExceptionHandler(own);
+  }
 
   private final ClusterConfig config;
   private final Host host;

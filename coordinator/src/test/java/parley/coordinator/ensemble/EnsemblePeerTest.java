@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -28,6 +29,7 @@ import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.util.ServiceUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -338,6 +340,32 @@ class EnsemblePeerTest {
       for (Path file : files.sorted(Comparator.reverseOrder()).collect(Collectors.toList())) {
         Files.delete(file);
       }
+    }
+  }
+
+  @Test
+  void processKeepsItsHandlerOfUncaughtErrors() throws Exception {
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                FailingProcess.class.getName())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8).contains("own handler");
+  }
+
+  /** Loads what a coordinator does, and then fails. */
+  static final class FailingProcess {
+    private FailingProcess() {}
+
+    public static void main(String[] arguments) throws IllegalAccessException {
+      Thread.setDefaultUncaughtExceptionHandler((thread, e) -> System.out.println("own handler"));
+      MethodHandles.lookup().ensureInitialized(EnsemblePeer.class);
+      MethodHandles.lookup().ensureInitialized(NIOServerCnxnFactory.class);
+      throw new NoClassDefFoundError();
     }
   }
 }

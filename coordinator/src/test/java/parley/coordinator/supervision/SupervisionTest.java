@@ -102,9 +102,12 @@ class SupervisionTest {
 
   @Test
   void processThatLosesAThreadByAnErrorOfTheJvmEndsAndIsReplaced() throws Exception {
+    long former = host.awaitAlive(ProcessKind.FRONTEND);
+    // It may still be starting, and must leave the fault to its successor.
+    host.signal(former, "STOP");
     host.withFault(StandIns.LOSES_THREADS, ProcessKind.FRONTEND);
 
-    host.signal(host.awaitAlive(ProcessKind.FRONTEND), "KILL");
+    host.signal(former, "KILL");
 
     String end = "Thread sender has ended by java.lang.NoClassDefFoundError: parley/Gone";
     host.awaitLogged(ProcessKind.COORDINATOR, end);
