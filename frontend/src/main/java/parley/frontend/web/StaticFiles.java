@@ -29,9 +29,9 @@ final class StaticFiles {
           "json", "application/json",
           "webmanifest", "application/manifest+json");
 
-  /** Matches no path that could lead out of the folder. */
+  /** Matches no path that could lead out of the folder. Each repetition takes room on the stack. */
   private static final Pattern NAME =
-      Pattern.compile("(?:[\\w-]+/)*[\\w-]+(?:\\.[\\w-]+)*\\.(\\w+)");
+      Pattern.compile("(?:[\\w-]+/){0,9}[\\w-]+(?:\\.[\\w-]+){0,9}\\.(\\w+)");
 
   private final WebSettings settings;
   private final Map<Version, Content> files = new ConcurrentHashMap<>();

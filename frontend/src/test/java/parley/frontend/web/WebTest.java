@@ -151,6 +151,11 @@ class WebTest {
     assertThat(answer.body()).contains("\"code\":\"NOT_FOUND\"");
   }
 
+  @Test
+  void pathOfThousandsOfFoldersIsNotFound() throws Exception {
+    nothingElseIsServed("/a".repeat(9_000) + ".html");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"/nothing", "/public/", "/@alice/17/more"})
   void aPersonWhoIsLostGetsThePageAndAProgramAnError(String path) throws Exception {
