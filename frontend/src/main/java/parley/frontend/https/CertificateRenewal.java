@@ -235,7 +235,7 @@ public final class CertificateRenewal {
     try {
       authority.window(shown).ifPresent(this::choose);
       nextWindowMs = nowMs() + Math.max(WINDOW_MS, authority.pauseMs());
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       LOG.debug("{} does not say when to renew", host(), e);
       nextWindowMs = nowMs() + WINDOW_FAILED_MS;
     }
