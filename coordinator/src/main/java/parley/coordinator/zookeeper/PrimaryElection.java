@@ -127,33 +127,45 @@ public final class PrimaryElection {
     }
     LeaderLatch left = latch;
     latch = null;
-    become(false);
+    boolean hasLed = become(false);
     try {
       left.close(LeaderLatch.CloseMode.SILENT);
     } catch (IOException | IllegalStateException e) {
       log.warn("The place in the election lasts as long as the session: {}", e.toString());
     }
+    // Log last. A primary leaves if its disk hangs, and the log may be on that disk.
+    if (hasLed) {
+      logPlace();
+    }
   }
 
   /** Takes the present state of the latch, not the state when the event was sent. */
   private void onLatch(LeaderLatch which) {
-    if (which == latch) {
-      become(latch.hasLeadership());
+    if (which == latch && become(latch.hasLeadership())) {
+      logPlace();
     }
   }
 
-  private void become(boolean next) {
+  /** Returns whether that is a change. */
+  private boolean become(boolean next) {
     if (leading == next) {
-      return;
+      return false;
     }
     leading = next;
     if (next) {
-      log.info("Host {} is first in the election", hostId);
       listener.leadershipGained();
     } else {
-      log.info("Host {} is not first in the election any more", hostId);
       listener.leadershipLost();
     }
+    return true;
+  }
+
+  private void logPlace() {
+    log.info(
+        leading
+            ? "Host {} is first in the election"
+            : "Host {} is not first in the election any more",
+        hostId);
   }
 
   private void check(long nanos, boolean usable) {

@@ -158,7 +158,10 @@ public final class ClusterWatch {
     return replicas.ownHost();
   }
 
-  /** Asks all hosts for their state. Answers within about a second, even if no host does. */
+  /**
+   * Asks all hosts for their state. Answers within about a second, even if no host does. It takes
+   * longer only if {@link OwnHost#look} does.
+   */
   public void ask(Consumer<View> asker) {
     if (last != null && System.nanoTime() - lastNanos < FRESH_NANOS) {
       asker.accept(last);

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Sends the messages of a source, never faster than the receiver takes them. It reads from the
- * source only on the reader threads, one message at a time. While there is nothing to send, the
+ * source only on threads that may block, one message at a time. While there is nothing to send, the
  * stream needs no thread.
  */
 final class PacedStream<T> implements Runnable {

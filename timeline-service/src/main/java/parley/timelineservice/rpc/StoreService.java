@@ -13,6 +13,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -293,19 +294,13 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
 
   /**
    * Returns the size of the host's data, with linked folders. Files that disappear meanwhile count
-   * as nothing. Pictures are counted elsewhere, since there may be very many.
+   * as nothing. Pictures are counted elsewhere, since there may be very many, and their disk may
+   * hang.
    */
   private long dataBytes() {
     AtomicLong bytes = new AtomicLong(pictures.usage().bytes());
     FileVisitor<Path> sum =
         new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return folder.equals(pictures.path())
-                ? FileVisitResult.SKIP_SUBTREE
-                : FileVisitResult.CONTINUE;
-          }
-
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             bytes.addAndGet(attributes.size());
@@ -323,8 +318,13 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
           }
         };
     try {
-      Files.walkFileTree(
-          settings.data(), Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, sum);
+      for (String name :
+          Objects.requireNonNullElse(settings.data().toFile().list(), new String[0])) {
+        Path part = settings.data().resolve(name);
+        if (!part.equals(pictures.path())) {
+          Files.walkFileTree(part, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, sum);
+        }
+      }
     } catch (IOException e) {
       throw new UncheckedIOException("the visitor lets nothing fail", e);
     }
