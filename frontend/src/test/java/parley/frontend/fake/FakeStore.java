@@ -1,7 +1,9 @@
 package parley.frontend.fake;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.SetMultimap;
 import com.google.protobuf.ByteString;
 import io.grpc.ForwardingServerCall;
 import io.grpc.ForwardingServerCallListener;
@@ -111,7 +113,7 @@ public final class FakeStore implements AutoCloseable {
   private final StateMachine state = timeline.state();
   private final Map<Integer, Host> hosts = new LinkedHashMap<>();
   private final Set<FrontendStream> streams = new LinkedHashSet<>();
-  private final Map<String, FrontendStream> holders = new HashMap<>();
+  private final SetMultimap<String, FrontendStream> holders = LinkedHashMultimap.create();
   private final ScheduledExecutorService pump = Executors.newSingleThreadScheduledExecutor();
   private final Future<?> pumping;
   private final ArrayDeque<Runnable> held = new ArrayDeque<>();
@@ -313,6 +315,11 @@ public final class FakeStore implements AutoCloseable {
 
   public synchronized boolean isHeld(String name) {
     return holders.containsKey(name);
+  }
+
+  /** Returns whether a stream that goes through this host holds the name. */
+  public synchronized boolean isHeldThrough(int host, String name) {
+    return holders.get(name).stream().anyMatch(stream -> stream.host == host);
   }
 
   /** How often frontends have called a method of the store, such as {@code History}. */
@@ -895,10 +902,14 @@ public final class FakeStore implements AutoCloseable {
       hasEnded = true;
       streams.remove(this);
       holders.values().removeIf(stream -> stream == this);
+      List.copyOf(askedBy.keySet()).forEach(id -> onHeld(id, false));
     }
 
     private void onHello(FrontendHello hello) {
-      hello.getNamesList().forEach(name -> holders.put(name, this));
+      // A stream that its frontend has given up may come after its successor. Both hold the names.
+      if (!hasEnded) {
+        hello.getNamesList().forEach(name -> holders.put(name, this));
+      }
       isComplete = hello.getComplete();
       if (isComplete && hello.getRegister()) {
         long current = register(hello.getProducerId(), hello.getHost(), hello.getReplaces());
@@ -964,9 +975,9 @@ public final class FakeStore implements AutoCloseable {
     }
 
     private void onClaim(Claim claim) {
-      FrontendStream holder = holders.get(claim.getName());
+      FrontendStream holder = holders.get(claim.getName()).stream().findFirst().orElse(null);
       if (claim.getJoin() || holder == null) {
-        holders.putIfAbsent(claim.getName(), this);
+        holders.put(claim.getName(), this);
         answer(claim, true);
       } else {
         long id = holder.asked.size() + 1L;
@@ -980,10 +991,16 @@ public final class FakeStore implements AutoCloseable {
 
     private void onHeld(long id, boolean isHeld) {
       Claim claim = asked.get(id);
-      if (!isHeld) {
-        holders.put(claim.getName(), askedBy.get(id));
+      FrontendStream claimant = askedBy.remove(id);
+      if (claimant == null || claimant.hasEnded) {
+        return;
       }
-      askedBy.get(id).answer(claim, !isHeld);
+      if (isHeld) {
+        claimant.answer(claim, false);
+      } else {
+        holders.remove(claim.getName(), this);
+        claimant.onClaim(claim);
+      }
     }
 
     private void answer(Claim claim, boolean isGranted) {

@@ -77,7 +77,8 @@ class PrimaryChangeTest {
   void namesThatAreConnectedStaySoUnderTheNewPrimary() {
     client.login("stays");
     store.changePrimary(3);
-    await().until(() -> store.isHeld("stays"));
+    // A stream through the former primary would be replaced soon.
+    await().until(() -> store.isHeldThrough(3, "stays"));
     assertThat(cluster.client(1).login("stays")).isEqualTo("Invalid Username");
   }
 
