@@ -393,11 +393,11 @@ public final class Frontend implements AutoCloseable {
   /** Ends all connections at once, and everything else. */
   @Override
   public void close() {
+    loop.close(); // first, because it writes answers through the server's threads
     if (web != null) {
       web.close(); // before the server's threads, on which its calls end
     }
     server.close();
-    loop.close();
     pushSender.close();
     transcoder.close();
     pictures.close();
