@@ -180,7 +180,7 @@ class PictureTransfersTest {
             .build();
     var senders = List.of(begin(host), begin(host), begin(host));
 
-    // Whoever writes a file needs this lock.
+    // The store holds this lock while it writes a file.
     PictureStore lock = server.pictures;
     synchronized (lock) {
       for (var sender : senders) {
