@@ -11,12 +11,14 @@ import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.nio.channels.AsynchronousCloseException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import org.apache.curator.CuratorConnectionLossException;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.server.ZooKeeperThread;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +112,42 @@ class ServiceLogTest {
             "Refused",
             "An error occurred checking leadership."),
         errors);
+  }
+
+  @Test
+  void anErrorInAThreadOfZooKeeperReachesTheHandlerOfTheProcess() throws Exception {
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Dparley.log.file=" + folder.resolve("service.log"),
+                "-Dparley.log.bytes.max=100000",
+                "-Dparley.log.files=2",
+                "-cp",
+                System.getProperty("java.class.path"),
+                FailingThread.class.getName())
+            .redirectErrorStream(true)
+            .start();
+
+    String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertTrue(printed.contains("Handled in selector: java.lang.NoClassDefFoundError"), printed);
+  }
+
+  /** A process whose only work fails in a thread of ZooKeeper. */
+  static final class FailingThread extends ZooKeeperThread {
+    private FailingThread() {
+      super("selector");
+    }
+
+    public static void main(String[] arguments) {
+      Thread.setDefaultUncaughtExceptionHandler(
+          (thread, e) -> System.out.println("Handled in " + thread.getName() + ": " + e));
+      new FailingThread().start();
+    }
+
+    @Override
+    public void run() {
+      throw new NoClassDefFoundError();
+    }
   }
 
   @Test
