@@ -25,6 +25,12 @@ import parley.proto.v1.ParleyGrpc;
 class CrowdTest {
   private static final Duration LONG = Duration.ofSeconds(90);
 
+  /**
+   * How many streams open at once. A frontend gives up a stream that has waited for a minute. With
+   * all at once, the speed of the machine would decide whether the last one opens.
+   */
+  private static final int WAVE = 500;
+
   private final List<RawConnection> greedy = new ArrayList<>();
   private final List<RawHttp> browsers = new ArrayList<>();
   @AutoClose private final FakeStore store = new FakeStore();
@@ -107,8 +113,10 @@ class CrowdTest {
           clients.add(new ParleyClient(full.port()));
         }
         watches.add(clients.get(clients.size() - 1).watch("u" + i, ""));
+        if (watches.size() % WAVE == 0) {
+          awaitEach(watches.subList(i + 1 - WAVE, i + 1), each -> !each.cursor().isEmpty());
+        }
       }
-      awaitEach(watches, each -> !each.cursor().isEmpty());
       for (int i = 0; i < 1_000 / perConnection; i++) {
         RawConnection slow = greedy(full);
         RawConnection unread = greedy(full);
@@ -133,7 +141,7 @@ class CrowdTest {
    */
   private static void awaitEach(List<WatchStream> watches, Predicate<WatchStream> isServed) {
     for (WatchStream watch : watches) {
-      if (!isServed.test(watch)) {
+      if (!watch.hasEnded() && !isServed.test(watch)) {
         await().atMost(LONG).until(() -> watch.hasEnded() || isServed.test(watch));
       }
     }
