@@ -38,13 +38,23 @@ final class GuardedElections extends QuorumCnxManager {
   @Override
   public void receiveConnection(Socket socket) {
     if (hosts.admit(socket.getInetAddress(), socket.getLocalPort())) {
-      super.receiveConnection(socket);
+      receiveFromHost(socket);
       return;
     }
     try {
       socket.close();
     } catch (IOException e) {
       log.debug("{} was closed already", socket, e);
+    }
+  }
+
+  private void receiveFromHost(Socket socket) {
+    try {
+      super.receiveConnection(socket);
+    } catch (Error e) {
+      // ZooKeeper would close the port for good, and keep the error in a future that nobody reads.
+      Thread thread = Thread.currentThread();
+      thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
     }
   }
 }

@@ -14,6 +14,9 @@ import org.slf4j.LoggerFactory;
  * Writes gRPC's messages, which come by {@code java.util.logging}, into the log of the process.
  * Anybody who connects can cause messages with stack traces. So each message gets one line, and
  * each logger one message a minute. A severe message is a fault of Parley, and comes as a whole.
+ *
+ * <p>An error of the JVM in a severe message goes to the handler of uncaught errors. gRPC catches
+ * such errors, and the channel then fails every call for good.
  */
 final class GrpcLogHandler extends Handler {
   private static final org.slf4j.Logger log = LoggerFactory.getLogger(GrpcLogHandler.class);
@@ -38,6 +41,10 @@ final class GrpcLogHandler extends Handler {
     String words = formatter.formatMessage(record);
     if (record.getLevel().intValue() >= Level.SEVERE.intValue()) {
       log.error("{}: {}", record.getLoggerName(), words, record.getThrown());
+      if (record.getThrown() instanceof Error error) {
+        Thread thread = Thread.currentThread();
+        thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
+      }
     } else if (isLoggable(record) && mayTell(String.valueOf(record.getLoggerName()))) {
       // A stack trace may follow the first line, as text.
       String first = words.lines().findFirst().orElse("");
