@@ -1,10 +1,7 @@
 package parley.frontend.web;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
-import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
-import io.grpc.netty.shaded.io.netty.handler.codec.DecoderException;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.Attribute;
@@ -12,7 +9,6 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.DefaultHttpDat
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.FileUpload;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.HttpPostMultipartRequestDecoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.MemoryFileUpload;
-import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -25,9 +21,6 @@ import java.util.function.Consumer;
  */
 final class FormFile extends DefaultHttpDataFactory {
   private static final int FIELD_BYTES_MAX = 16 << 10;
-
-  /** These buffers need no release, so a client may leave at any time. */
-  private static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
 
   private final String name;
   private final Consumer<byte[]> file;
@@ -45,19 +38,15 @@ final class FormFile extends DefaultHttpDataFactory {
     this.name = name;
     this.file = file;
     this.fields = fields;
-    decoder = new HttpPostMultipartRequestDecoder(this, head);
+    decoder = Forms.parse(() -> new HttpPostMultipartRequestDecoder(this, head));
   }
 
   /** Parses the next part of the form. */
   void take(byte[] bytes) {
-    try {
-      decoder.offer(new DefaultHttpContent(HEAP.buffer(bytes.length).writeBytes(bytes)));
-      while (!incomplete.isEmpty() && incomplete.peek().isCompleted()) {
-        Attribute field = incomplete.remove();
-        fields.accept(field.getName(), field.getValue());
-      }
-    } catch (DecoderException | IOException e) {
-      throw Request.invalid("the body is no form, or a field is too long: " + e.getMessage());
+    Forms.parse(() -> decoder.offer(new DefaultHttpContent(Forms.buffer(bytes))));
+    while (!incomplete.isEmpty() && incomplete.peek().isCompleted()) {
+      Attribute field = incomplete.remove();
+      fields.accept(field.getName(), Forms.parse(field::getValue));
     }
   }
 

@@ -15,7 +15,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
-import io.grpc.netty.shaded.io.netty.handler.codec.DecoderException;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
@@ -28,7 +27,6 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.InterfaceHttpD
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -345,28 +343,22 @@ public final class Request {
   }
 
   private void addForm() {
-    HttpPostRequestDecoder form = null;
-    try {
-      form =
-          new HttpPostRequestDecoder(
-              new DefaultHttpDataFactory(false),
-              new DefaultFullHttpRequest(
-                  head.protocolVersion(),
-                  head.method(),
-                  head.uri(),
-                  body.duplicate(),
-                  head.headers(),
-                  head.headers()));
-      for (InterfaceHttpData each : form.getBodyHttpDatas()) {
-        if (each instanceof Attribute field) {
-          addValue(field.getName(), field.getValue());
-        }
-      }
-    } catch (DecoderException | IOException e) {
-      throw invalid("the body is no form");
-    } finally {
-      if (form != null) {
-        form.destroy();
+    HttpRequest whole =
+        new DefaultFullHttpRequest(
+            head.protocolVersion(),
+            head.method(),
+            head.uri(),
+            Forms.buffer(ByteBufUtil.getBytes(body)),
+            head.headers(),
+            head.headers());
+    List<InterfaceHttpData> form =
+        Forms.parse(
+            () ->
+                new HttpPostRequestDecoder(new DefaultHttpDataFactory(false), whole)
+                    .getBodyHttpDatas());
+    for (InterfaceHttpData each : form) {
+      if (each instanceof Attribute field) {
+        addValue(field.getName(), Forms.parse(field::getValue));
       }
     }
   }

@@ -11,7 +11,10 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Photos;
 
 /** Apps upload pictures, and show them in posts and as avatars. */
@@ -66,12 +69,16 @@ class MediaTest extends MastodonTest {
   }
 
   private HttpResponse<String> send(String what, Form form) throws Exception {
+    return send(what, "boundary=" + BOUNDARY, form);
+  }
+
+  private HttpResponse<String> send(String what, String ofType, Form form) throws Exception {
     String[] words = what.split(" ");
     return http.client()
         .send(
             http.request(words[1])
                 .header("authorization", "Bearer " + alice)
-                .header("content-type", "multipart/form-data; boundary=" + BOUNDARY)
+                .header("content-type", "multipart/form-data; " + ofType)
                 .method(words[0], BodyPublishers.ofByteArray(form.end()))
                 .build(),
             BodyHandlers.ofString());
@@ -195,6 +202,24 @@ class MediaTest extends MastodonTest {
         .contains("Profiles have no header");
     assertThat(as(alice, "POST /api/v1/statuses", "status", "x", "media_ids[]", "1").statusCode())
         .isEqualTo(404);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"POST /api/v2/media", "POST /api/v1/statuses"})
+  void aFormWithBrokenHeadersIsRefusedWithAReason(String what) throws Exception {
+    List<HttpResponse<String>> answers =
+        List.of(
+            send(what, "boundary=", new Form()),
+            send(what, "boundary=\"", new Form()),
+            send(what, "charset=unknown; boundary=" + BOUNDARY, new Form()),
+            send(what, new Form().part("name=\"file\"; filename", new byte[1])),
+            send(
+                what, new Form().part("name=\"a\"\r\nContent-Type: multipart/mixed", new byte[1])));
+
+    for (HttpResponse<String> answer : answers) {
+      assertThat(answer.body()).contains("The body is no form");
+      assertThat(answer.statusCode()).isEqualTo(422);
+    }
   }
 
   @Test
