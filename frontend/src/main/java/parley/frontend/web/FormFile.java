@@ -8,6 +8,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.Attribute;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.DefaultHttpDataFactory;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.FileUpload;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.HttpPostMultipartRequestDecoder;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.HttpPostRequestDecoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.MemoryFileUpload;
 import java.nio.charset.Charset;
 import java.util.ArrayDeque;
@@ -38,6 +39,9 @@ final class FormFile extends DefaultHttpDataFactory {
     this.name = name;
     this.file = file;
     this.fields = fields;
+    if (!Forms.parse(() -> HttpPostRequestDecoder.isMultipart(head))) {
+      throw Request.invalid("the body is no form: name its boundary in the content type");
+    }
     decoder = Forms.parse(() -> new HttpPostMultipartRequestDecoder(this, head));
   }
 

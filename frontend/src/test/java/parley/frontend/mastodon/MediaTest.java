@@ -223,6 +223,15 @@ class MediaTest extends MastodonTest {
   }
 
   @Test
+  void anUploadWithoutABoundaryIsRefusedWithAReason() throws Exception {
+    Form form = new Form().file("file", Photos.jpeg(9, 9));
+    HttpResponse<String> answer = send("POST /api/v2/media", "charset=utf-8", form);
+
+    assertThat(answer.body()).contains("name its boundary");
+    assertThat(answer.statusCode()).isEqualTo(422);
+  }
+
+  @Test
   void appsLearnWhatPicturesMayBe() throws Exception {
     JsonObject limits =
         json("", "GET /api/v2/instance")
