@@ -3,6 +3,8 @@ package parley.frontend.web;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpContent;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpRequest;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.Attribute;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.DefaultHttpDataFactory;
@@ -12,6 +14,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.HttpPostReques
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.MemoryFileUpload;
 import java.nio.charset.Charset;
 import java.util.ArrayDeque;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -39,10 +42,18 @@ final class FormFile extends DefaultHttpDataFactory {
     this.name = name;
     this.file = file;
     this.fields = fields;
-    if (!Forms.parse(() -> HttpPostRequestDecoder.isMultipart(head))) {
+    if (!namesBoundary(head)) {
       throw Request.invalid("the body is no form: name its boundary in the content type");
     }
     decoder = Forms.parse(() -> new HttpPostMultipartRequestDecoder(this, head));
+  }
+
+  /** Netty's check knows the type in small letters only, although its parser takes any. */
+  private static boolean namesBoundary(HttpRequest head) {
+    String type = head.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
+    HttpRequest small = new DefaultHttpRequest(head.protocolVersion(), head.method(), head.uri());
+    small.headers().set(HttpHeaderNames.CONTENT_TYPE, type.toLowerCase(Locale.ROOT));
+    return Forms.parse(() -> HttpPostRequestDecoder.isMultipart(small));
   }
 
   /** Parses the next part of the form. */

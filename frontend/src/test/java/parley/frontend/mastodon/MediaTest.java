@@ -73,12 +73,16 @@ class MediaTest extends MastodonTest {
   }
 
   private HttpResponse<String> send(String what, String ofType, Form form) throws Exception {
+    return sendAs(what, "multipart/form-data; " + ofType, form);
+  }
+
+  private HttpResponse<String> sendAs(String what, String type, Form form) throws Exception {
     String[] words = what.split(" ");
     return http.client()
         .send(
             http.request(words[1])
                 .header("authorization", "Bearer " + alice)
-                .header("content-type", "multipart/form-data; " + ofType)
+                .header("content-type", type)
                 .method(words[0], BodyPublishers.ofByteArray(form.end()))
                 .build(),
             BodyHandlers.ofString());
@@ -229,6 +233,15 @@ class MediaTest extends MastodonTest {
 
     assertThat(answer.body()).contains("name its boundary");
     assertThat(answer.statusCode()).isEqualTo(422);
+  }
+
+  @Test
+  void theTypeOfAnUploadMayHaveCapitals() throws Exception {
+    Form form = new Form().file("file", Photos.jpeg(9, 9));
+    HttpResponse<String> answer =
+        sendAs("POST /api/v2/media", "Multipart/Form-Data; boundary=" + BOUNDARY, form);
+
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
   }
 
   @Test
