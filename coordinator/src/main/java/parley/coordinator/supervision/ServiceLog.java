@@ -73,7 +73,7 @@ public final class ServiceLog extends ContextAwareBase implements Configurator {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
     LIBRARIES.forEach((name, level) -> logging.getLogger(name).setLevel(level));
-    ZooKeeperThreadErrors.install(logging);
+    LibraryThreadErrors.install(logging);
     Logger root = logging.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.INFO);
     root.addAppender(appender(logging, file));

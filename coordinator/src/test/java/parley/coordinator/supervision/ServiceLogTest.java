@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator.ExecutionStatus;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import io.grpc.netty.shaded.io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.nio.channels.AsynchronousCloseException;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.ThreadFactory;
 import org.apache.curator.CuratorConnectionLossException;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.server.ZooKeeperThread;
@@ -116,6 +118,15 @@ class ServiceLogTest {
 
   @Test
   void anErrorInAThreadOfZooKeeperReachesTheHandlerOfTheProcess() throws Exception {
+    assertHandled(FailingThread.class);
+  }
+
+  @Test
+  void anErrorThatEndsALoopOfNettyReachesTheHandlerOfTheProcess() throws Exception {
+    assertHandled(FailingLoop.class);
+  }
+
+  private void assertHandled(Class<?> main) throws Exception {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -124,12 +135,34 @@ class ServiceLogTest {
                 "-Dparley.log.files=2",
                 "-cp",
                 System.getProperty("java.class.path"),
-                FailingThread.class.getName())
+                main.getName())
             .redirectErrorStream(true)
             .start();
 
     String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertTrue(printed.contains("Handled in selector: java.lang.NoClassDefFoundError"), printed);
+  }
+
+  private static void printUncaughtErrors() {
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, e) -> System.out.println("Handled in " + thread.getName() + ": " + e));
+  }
+
+  /** A process whose only work fails in a loop of Netty. */
+  static final class FailingLoop extends SingleThreadEventExecutor {
+    private FailingLoop(ThreadFactory threads) {
+      super(null, threads, true);
+    }
+
+    public static void main(String[] arguments) {
+      printUncaughtErrors();
+      new FailingLoop(task -> new Thread(task, "selector")).execute(() -> {});
+    }
+
+    @Override
+    protected void run() {
+      throw new NoClassDefFoundError();
+    }
   }
 
   /** A process whose only work fails in a thread of ZooKeeper. */
@@ -139,8 +172,7 @@ class ServiceLogTest {
     }
 
     public static void main(String[] arguments) {
-      Thread.setDefaultUncaughtExceptionHandler(
-          (thread, e) -> System.out.println("Handled in " + thread.getName() + ": " + e));
+      printUncaughtErrors();
       new FailingThread().start();
     }
 
