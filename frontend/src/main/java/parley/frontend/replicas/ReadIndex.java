@@ -70,6 +70,8 @@ public final class ReadIndex {
     waiting.removeIf(read -> !read.isWanted());
     asked.removeIf(read -> !read.isWanted());
     confirmed.forEach(round -> round.removeIf(read -> !read.isWanted()));
+    // If all asked reads are gone, the answer is ignored, and would not start the next question.
+    maybeAsk();
   }
 
   void onPrimaryConnected(ReadIndexStream opened) {

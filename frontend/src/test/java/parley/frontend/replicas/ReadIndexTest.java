@@ -1,0 +1,76 @@
+package parley.frontend.replicas;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import parley.frontend.delivery.AppliedTimeline;
+
+/** Each read runs after a question of its own time, whatever the clients of other reads do. */
+class ReadIndexTest {
+  private final AppliedTimeline timeline = new AppliedTimeline(null);
+  private final ReadIndex reads = new ReadIndex(timeline);
+  private final List<Long> questions = new ArrayList<>();
+
+  @BeforeEach
+  void connect() {
+    timeline.start(1, 0);
+    reads.onPrimaryConnected(questions::add);
+  }
+
+  @Test
+  void aReadWaitsForTheNextQuestion() {
+    Client first = read();
+    Client second = read();
+
+    answer(0);
+    assertThat(first.hasRead).isTrue();
+    assertThat(second.hasRead).isFalse();
+
+    answer(1);
+    assertThat(second.hasRead).isTrue();
+  }
+
+  @Test
+  void aReadGoesOnIfTheClientBeforeItHasLeft() {
+    Client first = read();
+    Client second = read();
+    first.hasLeft = true;
+    reads.dropUnwanted();
+
+    answer(0);
+    assertThat(second.hasRead).isFalse();
+    assertThat(questions).hasSize(2);
+
+    answer(1);
+    assertThat(second.hasRead).isTrue();
+    assertThat(first.hasRead).isFalse();
+  }
+
+  private Client read() {
+    Client client = new Client();
+    reads.read(client);
+    return client;
+  }
+
+  private void answer(int question) {
+    reads.onConfirmed(questions.get(question), 0);
+  }
+
+  private static final class Client implements ReadIndex.Read {
+    boolean hasLeft;
+    boolean hasRead;
+
+    @Override
+    public void onCurrent() {
+      hasRead = true;
+    }
+
+    @Override
+    public boolean isWanted() {
+      return !hasLeft;
+    }
+  }
+}
