@@ -74,7 +74,7 @@ class StrangersTest {
     String address = OwnAddress.draw() + ":3056";
     ManagedChannel stranger = NettyChannelBuilder.forTarget(address).usePlaintext().build();
     StoreClient frontend = new StoreClient(List.of(address), 1, ThreeReplicas.INCARNATION);
-    try (SmallProcess process = new SmallProcess(folder, address)) {
+    try (SmallProcess process = new SmallProcess(folder.resolve("data"), address)) {
       await().atMost(ThreeReplicas.PATIENCE).until(() -> frontend.register(0) != null);
       List<Entry> commands = crowd();
       for (int from = 0; from < commands.size(); from += AT_ONCE) {
