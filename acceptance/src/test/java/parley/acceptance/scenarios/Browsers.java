@@ -327,6 +327,13 @@ interface Browsers extends Scenario {
       wanderer.type("[name=name]", "wanderer");
       wanderer.click("main form button");
       wanderer.awaitShown("Live at");
+      // A view whose answer comes just after the page was left asks for another stream.
+      wanderer.runAsync(
+          """
+          const { watch } = await import('/net.js');
+          const late = () => watch('/v1/users/wanderer/home/events', {}, { event() {}, lost() {} });
+          addEventListener('pagehide', () => setTimeout(late), { once: true });
+          """);
       wanderer.goTo("/api");
       assertThat(wanderer.run("return sessionStorage.stream")).isEqualTo("closed");
 

@@ -315,6 +315,13 @@ async function* eventsOf(response, abort) {
   }
 }
 
+// Browsers keep the pages behind their Back button, with open connections and without timers. Six of them would take
+// all connections to a host. Timers still fire for a moment after `pagehide`, so new streams wait for `back`.
+let back;
+addEventListener('pagehide', () => {
+  back = new Promise(resolve => addEventListener('pageshow', resolve, { once: true }));
+});
+
 /**
  * Passes on each event behind a cursor, once and in order, even if hosts or connections fail. Returns a function that
  * ends this. A hidden page closes its connection, because browsers have few, and continues later.
@@ -330,11 +337,9 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
     clearTimeout(hiding);
     hiding = document.hidden && setTimeout(() => abort(), HIDDEN_MS);
   };
-  // Browsers keep the pages behind their Back button, with open connections and without timers. Six of them would take
-  // all connections to a host.
-  let back;
+  let wasLeft;
   const onLeaving = () => {
-    back = new Promise(resolve => addEventListener('pageshow', resolve, { once: true }));
+    wasLeft = true;
     abort();
   };
   document.addEventListener('visibilitychange', onVisibility);
@@ -365,7 +370,8 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
   }
 
   (async () => {
-    while (!stopped) {
+    for (await back; !stopped; await back) {
+      wasLeft = false;
       const base = bases[0];
       const used = token();
       try {
@@ -383,10 +389,10 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
           continue;
         }
       }
-      if (back) {
-        await back;
-        back = undefined;
-      } else if (document.hidden) {
+      if (wasLeft) {
+        continue; // the host is not to blame
+      }
+      if (document.hidden) {
         await new Promise(resolve => document.addEventListener('visibilitychange', resolve, { once: true }));
       } else if (!stopped) {
         leave(base);
