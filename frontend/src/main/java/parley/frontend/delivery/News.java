@@ -16,6 +16,7 @@ import parley.log.PostingKeys;
 public final class News {
   private final Set<String> noticed = new HashSet<>();
   private final Set<String> inTalks = new HashSet<>();
+  private final Set<String> talkReaders = new HashSet<>();
   private final Set<String> withPush = new HashSet<>();
   private final List<Long> announcements = new ArrayList<>();
 
@@ -25,6 +26,9 @@ public final class News {
     addNoticed(entry.command());
     if (entry.command().revealsTalk()) {
       inTalks.addAll(entry.command().users());
+      if (entry.command() instanceof Command.MarkRead read) {
+        talkReaders.add(read.user());
+      }
     } else if (entry.command() instanceof Command.SetPush set) {
       withPush.add(set.name());
     } else if (entry.isAnnouncement()) {
@@ -51,6 +55,7 @@ public final class News {
   }
 
   void tell(NoticeListener listener) {
+    talkReaders.forEach(listener::onTalkRead);
     noticed.forEach(listener::onNoticed);
     inTalks.forEach(listener::onTalkChanged);
     withPush.forEach(listener::onPushChanged);

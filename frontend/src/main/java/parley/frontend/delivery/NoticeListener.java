@@ -22,6 +22,9 @@ public interface NoticeListener {
    */
   default void onTalkChanged(String user) {}
 
+  /** This user has marked a talk as read. {@link #onTalkChanged} follows. */
+  default void onTalkRead(String user) {}
+
   /** The post at this index is an announcement, and so is new for everybody. */
   default void onAnnounced(long index) {}
 

@@ -83,6 +83,14 @@ final class Inboxes implements NoticeListener, AccessListener {
     onChange(new Owner(user, true));
   }
 
+  @Override
+  public void onTalkRead(String user) {
+    UserInbox inbox = byOwner.get(new Owner(user, true));
+    if (inbox != null) {
+      inbox.hasReadTalk = true;
+    }
+  }
+
   private void onChange(Owner owner) {
     UserInbox inbox = byOwner.get(owner);
     if (inbox != null) {
@@ -140,6 +148,12 @@ final class Inboxes implements NoticeListener, AccessListener {
 
     private int unreadTalks;
 
+    /**
+     * Whether to send the next count even if it is the same. A message may come and be read between
+     * two counts. Another window then shows it as unread, and nothing else tells it to look again.
+     */
+    private boolean hasReadTalk;
+
     UserInbox(Owner owner) {
       this.owner = owner;
     }
@@ -182,7 +196,8 @@ final class Inboxes implements NoticeListener, AccessListener {
               .toArray();
       byte[] before = message;
       message = HomeTimelineMessages.inbox(unread, unreadTalks);
-      if (!Arrays.equals(message, before)) {
+      if (hasReadTalk || !Arrays.equals(message, before)) {
+        hasReadTalk = false;
         watches.forEach(watch -> watch.deliverInbox(message));
       }
       state = State.PAUSING;

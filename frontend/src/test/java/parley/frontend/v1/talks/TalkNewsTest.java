@@ -148,6 +148,20 @@ class TalkNewsTest {
   }
 
   @Test
+  void aWindowLearnsThatAMessageWasReadBeforeItWasCounted() {
+    WatchStream window = window(2, "with_messages: true");
+    awaitUnreadTalks(List.of(window), 0);
+    bob.markRead(alice.write("Hi", "bob"));
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(window.inboxes())
+                    .hasSizeGreaterThan(1)
+                    .last()
+                    .returns(0, Inbox::getUnreadTalks));
+  }
+
+  @Test
   void anOperatorNeitherGetsMessagesNorMarksThem() {
     TalkMessage message = alice.write("Hi", "bob");
     Person operator = new Person("bob", cluster.operator(1));
