@@ -97,7 +97,9 @@ interface Communities extends Operated {
     teacher.goTo("/community?show=links");
     teacher.choose("main form button");
     String link = takeLink(teacher);
-    dora.goTo(link);
+    dora.goTo(link.substring(0, link.length() - 1));
+    dora.awaitShown("Check that it is complete");
+    dora.goTo(link.replace("/invite/", "/INVITE/") + ")./");
     dora.awaitShown("teacher invites you to join.");
     dora.run(LOSE_ANSWER);
     enter(dora, "dora");

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeStore;
@@ -236,6 +237,16 @@ class CommunityCommandsTest extends ClusterCommandTest {
     lines(withdraw);
     run(withdraw).assertSays(1, "there is no invitation");
     pipe(PASSWORD, "account eve --invitation " + links.get(1)).assertSays(1, "no longer works");
+  }
+
+  @Test
+  void aLinkWorksInCapitalsAndWithPunctuationButNotCutShort() {
+    store.setCommunity(true, Joiners.INVITED);
+    String link = lines("invite" + onHost).get(0);
+    String account = "account dora --invitation ";
+    pipe(PASSWORD, account + link.substring(0, link.length() - 1)).assertSays(1, "has no typos");
+    assertThat(pipe(PASSWORD, account + "<" + link.toUpperCase(Locale.ROOT) + ">.").out())
+        .isEqualTo("created the account dora, and signed in\n");
   }
 
   @Test

@@ -18,6 +18,7 @@ import parley.client.v1.Community.Overview;
 import parley.client.v1.Community.Standing;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
+import parley.common.InvitationCode;
 
 /**
  * Signs a user in on this machine. It creates the account or its password before, if one is
@@ -73,10 +74,7 @@ final class SignInSteps {
     try (ParleyClient client = callers.cluster().connect()) {
       Offer offer =
           ParleyClient.await(client.community().offer(link))
-              .orElseThrow(
-                  () ->
-                      new UserError(
-                          "This link no longer works. Ask the person who sent it for a new one."));
+              .orElseThrow(() -> new UserError(InvitationCode.explainRefusal(link)));
       if (offer.forUser().isEmpty()) {
         return signUp(client, link);
       }

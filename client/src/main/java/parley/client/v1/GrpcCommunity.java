@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import parley.client.v1.RetryRules.Repeat;
+import parley.common.InvitationCode;
 import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.BlockUserRequest;
 import parley.proto.v1.BlockUserResponse;
@@ -37,8 +36,6 @@ import parley.proto.v1.UpdateUserRequest;
 
 /** Makes the calls about the community. */
 record GrpcCommunity(GrpcParleyClient client) implements Community {
-
-  private static final Pattern CODE_IN_ADDRESS = Pattern.compile("/invite/(\\p{Alnum}+)");
 
   @Override
   public CompletableFuture<Overview> overview() {
@@ -213,9 +210,9 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
             });
   }
 
+  /** Extracts the code, because hosts of earlier releases accept nothing around it. */
   private static String code(String link) {
-    Matcher address = CODE_IN_ADDRESS.matcher(link);
-    return address.find() ? address.group(1) : link.strip();
+    return InvitationCode.find(link).orElse(link.strip());
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import parley.common.InvitationCode;
 import parley.frontend.web.Response;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -32,21 +33,20 @@ final class SignUpEndpoints {
       Status.UNAUTHENTICATED.withDescription(
           "an app needs its own token to sign somebody up: use the grant_type client_credentials");
 
-  private static final Status ENDED =
-      Status.UNAUTHENTICATED.withDescription(
-          "This link no longer works. Ask the person who sent it for a new one.");
-
   private SignUpEndpoints() {}
 
   /** Answers with the code of a link that lets new members in. */
   static CompletionStage<Response> invitation(AppRequest request) {
-    String code = request.http().part("code");
+    String sent = request.http().part("code");
+    String code = InvitationCode.find(sent).orElse(sent);
     return request
         .community(code)
         .thenApply(
             community -> {
               if (!community.hasInvitation()) {
-                throw ENDED.asRuntimeException();
+                throw Status.UNAUTHENTICATED
+                    .withDescription(InvitationCode.explainRefusal(code))
+                    .asRuntimeException();
               }
               if (!community.getInvitation().getForUser().isEmpty()) {
                 throw AppRequest.notFound("This link sets a new password. Open it in a browser.");

@@ -254,7 +254,7 @@ final class SignInMethods {
           if (CommunityReader.isLinkFor(request.getName(), view)) {
             replacePassword(call, request);
           } else {
-            CallError.linkEnded().end(call);
+            CallError.linkRefused(request.getInvitation()).end(call);
           }
         });
   }
@@ -291,10 +291,15 @@ final class SignInMethods {
     passwords.hash(
         call,
         request.getNewPassword(),
-        hash -> storeHash(call, new Command.SetPassword(request.getName(), hash, link, 0)));
+        hash ->
+            storeHash(
+                call,
+                request.getInvitation(),
+                new Command.SetPassword(request.getName(), hash, link, 0)));
   }
 
-  private void storeHash(UnaryCall<?, SetPasswordResponse> call, Command.SetPassword command) {
+  private void storeHash(
+      UnaryCall<?, SetPasswordResponse> call, String code, Command.SetPassword command) {
     services.submit(
         call,
         command.hasLink() ? Principal.ANYBODY : userNamed(command.name()),
@@ -308,7 +313,7 @@ final class SignInMethods {
                             "new_password",
                             "the new_password is empty; an administrator needs one"))
                     .end(call);
-            case NOT_INVITED -> CallError.linkEnded().end(call);
+            case NOT_INVITED -> CallError.linkRefused(code).end(call);
             case INVALID_USER -> CallError.noUser(new NamedUser("name", command.name())).end(call);
             default -> CallError.unexpected(outcome).end(call);
           }

@@ -135,7 +135,7 @@ final class SignUpMethod {
 
   private CallError notInvited(CreateUserRequest request) {
     if (!request.getInvitation().isEmpty()) {
-      return CallError.linkEnded();
+      return CallError.linkRefused(request.getInvitation());
     }
     boolean couldAsk =
         services.settings().joiners() == Joiners.APPROVED && request.getPassword().isEmpty();

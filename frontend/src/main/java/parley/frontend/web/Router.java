@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 
 /**
  * Finds the handler for a request. A route looks like {@code GET /v1/users/{name}}. The first one
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 public final class Router {
   private final List<Route> routes = new ArrayList<>();
   private final Map<String, Handler> areas = new LinkedHashMap<>();
+  private final Map<Pattern, String> rewrites = new LinkedHashMap<>();
   private final Handler otherwise;
 
   /** Answers requests on the connection's thread, so it must not wait. */
@@ -134,6 +136,15 @@ public final class Router {
     return this;
   }
 
+  /**
+   * Routes the paths that match a pattern as another path.
+   *
+   * @param replacement may refer to the pattern's groups, such as {@code $1}
+   */
+  void addRewrite(Pattern pattern, String replacement) {
+    rewrites.put(pattern, replacement);
+  }
+
   /** Returns all routes, each as it was added. */
   List<String> routes() {
     return routes.stream().map(Route::name).distinct().toList();
@@ -177,7 +188,11 @@ public final class Router {
         .findFirst();
   }
 
-  private String[] split(String path) {
+  private String[] split(String sent) {
+    String path = sent;
+    for (Map.Entry<Pattern, String> rewrite : rewrites.entrySet()) {
+      path = rewrite.getKey().matcher(path).replaceFirst(rewrite.getValue());
+    }
     boolean isOpen = path.endsWith("/") && area(path).isPresent();
     return path.substring(0, path.length() - (isOpen ? 1 : 0)).split("/", -1);
   }

@@ -45,6 +45,9 @@ public final class Web implements AutoCloseable {
           "/login",
           "/signup");
 
+  /** QR codes turn a link into capitals, and mail programs append a slash or more. */
+  private static final Pattern ALTERED_LINK = Pattern.compile("(?i)^/invite/+([^/]+).*");
+
   /** The header that limits what a page may load. */
   static final String POLICY = "content-security-policy";
 
@@ -107,6 +110,7 @@ public final class Web implements AutoCloseable {
     ParleyRoutes.addTo(router);
     PictureRoutes.addTo(router, pictures);
     PAGES.forEach(page -> router.add("GET " + page, request -> done(page("index", request))));
+    router.addRewrite(ALTERED_LINK, "/invite/$1");
     router.add("GET /api", request -> done(page("api", request).with(POLICY, policy(List.of()))));
   }
 

@@ -33,8 +33,11 @@ let madeFor;
 
 // ------------------------------------------------------------ views
 
+/** The path of a link, also in capitals or with more after the code. The host finds the code in the group. */
+const LINK = /^\/invite\/+([^/]+)/i;
+
 /** Returns whether this address is a way in. Its view goes on by itself after the sign-in. */
-const isEntrance = url => /^\/(login|signup|invite\/[^/]+)$/.test(url.pathname);
+const isEntrance = url => /^\/(login|signup)$/.test(url.pathname) || LINK.test(url.pathname);
 
 function viewOf(url, place) {
   const parameters = Object.fromEntries(url.searchParams);
@@ -42,7 +45,7 @@ function viewOf(url, place) {
   if (madeFor !== 'reader' && !isEntrance(url)) {
     return madeFor === 'waits' ? waitingView() : loginView({ go });
   }
-  const [, code] = url.pathname.match(/^\/invite\/([^/]+)$/) ?? [];
+  const [, code] = url.pathname.match(LINK) ?? [];
   const [, name, index] = url.pathname.match(/^\/@([^/]+)(?:\/(\d+))?$/) ?? [];
   const [, tag] = url.pathname.match(/^\/tags\/([^/]+)$/) ?? [];
   const [messages, part] = url.pathname.match(/^\/messages(?:\/(new|\d+))?$/) ?? [];

@@ -21,6 +21,8 @@ const PASSWORD_BYTES_MIN = 8;
 const PASSWORD_BYTES_MAX = 72;
 const WAITING_POLL_MS = 5_000;
 const LINK_ENDED = 'This link no longer works. Ask the person who sent it for a new one.';
+const LINK_MISTYPED =
+  'This link isn’t valid. Check that it is complete and has no typos, or ask the person who sent it for a new one.';
 
 const takesPasswords = limits.takesPasswords === 'true';
 
@@ -410,14 +412,14 @@ function newPasswordForm(name, invitation, done) {
 
 /** The view of a link. It lets a new member sign up, or a member choose a new password. */
 export async function inviteView({ code, go }) {
-  const [{ invitation }] = await Promise.all([
+  const [{ invitation, invitationMistyped }] = await Promise.all([
     call('GET', `/v1/community${query({ invitation: code })}`),
     communityKnown(),
   ]);
   if (!invitation) {
     return entrance(
-      'Link expired',
-      notice(LINK_ENDED),
+      invitationMistyped ? 'Check the link' : 'Link expired',
+      notice(invitationMistyped ? LINK_MISTYPED : LINK_ENDED),
       me() ? h('a', { class: 'button', href: '/' }, 'Go to Home') : orSignIn(),
     );
   }

@@ -9,6 +9,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,12 +148,36 @@ class SignUpTest extends MastodonTest {
     String dora = token(signUp(app, "invite_code", code));
     assertThat(ids(dora, "GET /api/v1/timelines/public")).containsExactly(post);
 
-    for (String ended : List.of(code, "0".repeat(32), "x")) {
+    for (String ended : List.of(code, "0".repeat(32))) {
       assertThat(refusal(check(ended)))
           .isEqualTo("401 This link no longer works. Ask the person who sent it for a new one.");
     }
     assertThat(refusal(signUp(app, "username", "emil", "invite_code", code)))
         .startsWith("403 This link no longer works.");
+  }
+
+  @Test
+  void aLinkWorksAsMailProgramsAndQrCodesPassItOn() throws Exception {
+    setCommunity(true, Joiners.INVITED);
+    String code = link("");
+    String path = "/invite/" + code;
+    for (String altered :
+        List.of(
+            path + ".",
+            path + ")",
+            path + "/",
+            path + "/).",
+            path + "%20",
+            path + "%E3%80%82",
+            path + "&utm_source=" + "x".repeat(300),
+            path.toUpperCase(Locale.ROOT))) {
+      assertThat(fields(http.get(altered, "accept", "application/json"), "invite_code"))
+          .as(altered)
+          .isEqualTo(code);
+      assertThat(http.get(altered).statusCode()).as(altered).isEqualTo(200);
+    }
+    assertThat(refusal(check(code.substring(1)))).startsWith("401 This link isn't valid.");
+    token(signUp(app, "invite_code", code.toUpperCase(Locale.ROOT) + "."));
   }
 
   @Test

@@ -3,6 +3,7 @@ package parley.frontend.v1.community;
 import io.grpc.Status;
 import java.util.List;
 import java.util.function.Consumer;
+import parley.common.InvitationCode;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
@@ -65,20 +66,20 @@ public final class CommunityMethods {
           if (pushKeys.isMissing(view)) {
             pushKeys.make(call, () -> reply(call, code));
           } else {
-            call.reply(encode(view, call.caller()));
+            call.reply(encode(view, call.caller(), code));
           }
         });
   }
 
   private void reply(UnaryCall<?, Community> call, String code) {
-    read(call, code, view -> call.reply(encode(view, call.caller())));
+    read(call, code, view -> call.reply(encode(view, call.caller(), code)));
   }
 
   private void read(PendingCall call, String code, Consumer<CommunityView> then) {
     readings.whenCurrent(call, () -> community.read(call, code, then));
   }
 
-  private Community encode(CommunityView view, Principal caller) {
+  private Community encode(CommunityView view, Principal caller, String code) {
     CommunitySettings settings = view.settings();
     Community.Builder encoded =
         Community.newBuilder()
@@ -95,6 +96,8 @@ public final class CommunityMethods {
             .setContact(settings.contact())
             .addAllAdministrators(view.administrators())
             .setPushKey(pushKeys.shown(view))
+            .setInvitationMistyped(
+                !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
             .setWaiting(view.waiting())
             .setOpenReports(view.reports().size());
     view.ofLink().map(InvitationMethods::encodeForInvited).ifPresent(encoded::setInvitation);
@@ -130,7 +133,7 @@ public final class CommunityMethods {
         view -> {
           CommunitySettings wanted = change.applyTo(view.settings());
           if (wanted.equals(view.settings())) {
-            call.reply(encode(view, call.caller()));
+            call.reply(encode(view, call.caller(), ""));
           } else if (view.settings().closed()
               && !wanted.closed()
               && call.caller() != Principal.OPERATOR) {

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
+import parley.common.InvitationCode;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
@@ -30,7 +31,7 @@ public final class CommunityReader {
    * Refuses a request's field {@code invitation} that is too long. The error does not repeat it.
    */
   public static void checkCode(String code) throws InvalidInput {
-    if (code.length() > CODE_CHARS_MAX) {
+    if (code.length() > CODE_CHARS_MAX && InvitationCode.find(code).isEmpty()) {
       throw new InvalidInput(
           "invitation",
           "the invitation is too long: send only the part of the link behind /invite/");
@@ -51,7 +52,7 @@ public final class CommunityReader {
         Hashing.sha256()
             .newHasher()
             .putLong(services.timeline().cluster())
-            .putString(code, StandardCharsets.UTF_8)
+            .putString(InvitationCode.find(code).orElse(code), StandardCharsets.UTF_8)
             .hash()
             .asBytes());
   }

@@ -2,10 +2,10 @@ package parley.frontend.v1.community;
 
 import io.grpc.Status;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import parley.common.InvitationCode;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -35,7 +35,6 @@ import parley.proto.v1.RemoveInvitationResponse;
  * has the codes of links. No error and no log file may repeat one. Owned by the loop.
  */
 public final class InvitationMethods {
-  private static final int CODE_BYTES = 16;
   private static final int MEMBER_DAYS = 7;
   private static final int PASSWORD_DAYS = 1;
 
@@ -108,7 +107,8 @@ public final class InvitationMethods {
   }
 
   private void submit(UnaryCall<?, AddInvitationsResponse> call, Wish wish) {
-    List<String> codes = Stream.generate(this::drawCode).limit(wish.links()).toList();
+    List<String> codes =
+        Stream.generate(() -> InvitationCode.generate(random)).limit(wish.links()).toList();
     long untilMs =
         wish.days() == 0 ? 0 : services.time().nowMs() + TimeUnit.DAYS.toMillis(wish.days());
     Command command =
@@ -141,13 +141,6 @@ public final class InvitationMethods {
             default -> CallError.unexpected(outcome).end(call);
           }
         });
-  }
-
-  /** Mastodon's app for Android recognizes only codes of letters and digits. */
-  private String drawCode() {
-    byte[] code = new byte[CODE_BYTES];
-    random.nextBytes(code);
-    return HexFormat.of().formatHex(code);
   }
 
   private void reply(

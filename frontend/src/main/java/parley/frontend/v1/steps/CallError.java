@@ -10,6 +10,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
+import parley.common.InvitationCode;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
@@ -167,8 +168,8 @@ public record CallError(Status status, Metadata details) {
   }
 
   /** The link has ended, was used up or withdrawn, or never existed. The text omits its code. */
-  public static CallError linkEnded() {
-    String text = "This link no longer works. Ask the person who sent it for a new one.";
+  public static CallError linkRefused(String code) {
+    String text = InvitationCode.explainRefusal(code);
     return of(Code.PERMISSION_DENIED, text, field("invitation", text));
   }
 

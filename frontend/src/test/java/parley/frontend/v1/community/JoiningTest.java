@@ -24,6 +24,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -85,6 +86,7 @@ class JoiningTest {
   /** No command is sent for a dead link, and so no password is hashed for one. */
   private void assertEnded(String code) {
     assertThat(lookAt(code).hasInvitation()).isFalse();
+    assertThat(lookAt(code).getInvitationMistyped()).isFalse();
     int submits = store.calls("Submit");
     assertRefused(Code.PERMISSION_DENIED, ENDED, () -> join("late", code));
     assertThat(store.calls("Submit")).isEqualTo(submits);
@@ -112,6 +114,39 @@ class JoiningTest {
     ann.call(getRemoveInvitationMethod(), "index: " + invitation.getIndex());
     assertEnded(made.getCodes(1));
     assertThat(ann.call(getListInvitationsMethod(), "").getInvitationsList()).isEmpty();
+  }
+
+  @Test
+  void linksWorkInCapitalsAndWithTextAfterTheCode() {
+    String altered = link("").toUpperCase(Locale.ROOT) + "&utm_source=" + "x".repeat(300);
+    assertThat(lookAt(altered).hasInvitation()).isTrue();
+    join("bob", altered);
+    assertEnded(altered);
+
+    stranger.call(
+        getSetPasswordMethod(),
+        "name: 'bob' new_password: 'a new one' invitation: '%s).'"
+            .formatted(link("for_user: 'bob'")));
+    assertThat(stranger.call(getSignInMethod(), "name: 'bob' password: 'a new one'").getName())
+        .isEqualTo("bob");
+  }
+
+  @Test
+  void aMistypedLinkIsNotCalledExpired() {
+    String code = link("");
+    String rest = code.substring(1);
+    for (String typed : List.of(rest, "o" + rest, (code.startsWith("0") ? "1" : "0") + rest)) {
+      assertThat(lookAt(typed).getInvitationMistyped()).isTrue();
+      assertRefused(Code.PERMISSION_DENIED, "has no typos", () -> join("bob", typed));
+      assertRefused(
+          Code.PERMISSION_DENIED,
+          "has no typos",
+          () ->
+              stranger.call(
+                  getSetPasswordMethod(),
+                  "name: 'ann' new_password: '12345678' invitation: '%s'".formatted(typed)));
+    }
+    assertThat(lookAt("").getInvitationMistyped()).isFalse();
   }
 
   @Test
