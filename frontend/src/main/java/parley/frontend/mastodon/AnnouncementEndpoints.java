@@ -1,12 +1,12 @@
 package parley.frontend.mastodon;
 
 import com.google.common.collect.Lists;
+import com.google.gson.JsonArray;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
 import parley.proto.v1.ListAnnouncementsRequest;
-import parley.proto.v1.ListAnnouncementsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
@@ -20,31 +20,27 @@ final class AnnouncementEndpoints {
 
   /** Lists announcements, the oldest first. */
   static CompletionStage<Response> list(AppRequest request) {
-    CompletionStage<List<Post>> all = read(request);
-    return all.thenCompose(
-        posts ->
-            request
-                .naming(Entities.names(posts))
-                .thenCombine(
-                    posts.isEmpty() || request.viewer().isEmpty()
-                        ? CompletableFuture.completedStage(0L)
-                        : NotificationEndpoints.furthestRead(request),
-                    (entities, readIndex) ->
-                        Response.json(entities.announcements(Lists.reverse(posts), readIndex))));
+    return read(request).thenCompose(posts -> entities(request, posts)).thenApply(Response::json);
   }
 
-  private static CompletionStage<List<Post>> read(AppRequest request) {
+  /** Reads the current announcements, the oldest first. */
+  static CompletionStage<List<Post>> read(AppRequest request) {
     return request
         .call(
             ParleyGrpc.getListAnnouncementsMethod(),
             ListAnnouncementsRequest.newBuilder().setViewer(request.viewer()).build())
-        .thenApply(ListAnnouncementsResponse::getPostsList);
+        .thenApply(found -> Lists.reverse(found.getPostsList()));
   }
 
-  /** Reads the announcement at an index; the list is empty if there is none. */
-  static CompletionStage<List<Post>> find(AppRequest request, long index) {
-    return read(request)
-        .thenApply(all -> all.stream().filter(post -> post.getIndex() == index).toList());
+  /** Converts announcements for the app's user. */
+  static CompletionStage<JsonArray> entities(AppRequest request, List<Post> posts) {
+    return request
+        .naming(Entities.names(posts))
+        .thenCombine(
+            posts.isEmpty() || request.viewer().isEmpty()
+                ? CompletableFuture.completedStage(0L)
+                : NotificationEndpoints.furthestRead(request),
+            (entities, readIndex) -> entities.announcements(posts, readIndex));
   }
 
   /** Only checks the token. Apps call this whenever they show an announcement. */

@@ -1,5 +1,6 @@
 package parley.frontend.mastodon;
 
+import com.google.common.primitives.Longs;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
@@ -34,8 +35,8 @@ import parley.proto.v1.WatchHomeTimelineResponse;
  * <p>{@code parley.v1} streams home timelines, but not the public one. So this class asks for new
  * public posts whenever the home timeline sends a message. It sends one at least every 5 s. A slow
  * client gets fewer such messages, and so fewer public posts, too. The home timeline also tells of
- * all deleted and edited posts, of messages, and when there are new notifications, which this class
- * reads.
+ * all deleted and edited posts, of messages, and when there are new notifications or announcements,
+ * which this class reads.
  *
  * <p>Each read has the app's token. All streams of a connection end with its home timeline, and so
  * when its user is out.
@@ -57,6 +58,7 @@ final class LiveTimelines {
   private static final String TYPE = "text/event-stream";
 
   private final AppRequest request;
+  private final AnnouncementStream announcements;
 
   /** The streams to which the app has subscribed, without public ones. */
   private final Set<String> streams = new HashSet<>();
@@ -77,6 +79,7 @@ final class LiveTimelines {
 
   private LiveTimelines(AppRequest request) {
     this.request = request;
+    this.announcements = new AnnouncementStream(request);
   }
 
   /**
@@ -98,8 +101,9 @@ final class LiveTimelines {
         .thenCompose(
             newest -> {
               newest.getNotificationsList().forEach(live::begin);
-              return MessageEndpoints.withThemIfAllowed(live::watch);
+              return live.announcements.open();
             })
+        .thenCompose(done -> MessageEndpoints.withThemIfAllowed(live::watch))
         .thenApply(events -> Response.live(TYPE, client -> live.begin(events, client)));
   }
 
@@ -112,10 +116,11 @@ final class LiveTimelines {
             .setFewerReplies(true)
             .setWithOwn(true)
             .setWithInbox(true)
+            .setWithAnnouncements(true)
             .setWithMessages(withMessages)
             .build(),
         TYPE,
-        this::onHomeEvent);
+        this::onEvent);
   }
 
   private void begin(Notification newest) {
@@ -198,13 +203,21 @@ final class LiveTimelines {
     return Json.object("error", problem, "status", 400).toString();
   }
 
+  private CompletionStage<String> onEvent(WatchHomeTimelineResponse event) {
+    return announcements
+        .onEvent(event, (name, payload) -> tellEach(name, payload, List.of(HOME)))
+        .thenCompose(done -> onHomeEvent(event));
+  }
+
   /**
    * Converts an event for the app's home timeline. Returns an empty text if Mastodon has no such
    * event, or if the app does not want it.
    */
   private CompletionStage<String> onHomeEvent(WatchHomeTimelineResponse event) {
     tellPublic();
-    newestNotification = Math.max(newestNotification, event.getInbox().getNewestIndex());
+    newestNotification =
+        Longs.max(
+            newestNotification, event.getInbox().getNewestIndex(), event.getAnnouncementIndex());
     tellNotifications();
     if (event.hasMessage() && client != null) {
       return tellMessage(event.getMessage()).thenApply(done -> "");

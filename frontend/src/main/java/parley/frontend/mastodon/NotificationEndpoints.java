@@ -24,7 +24,11 @@ import parley.proto.v1.Range;
 import parley.proto.v1.Report;
 import parley.proto.v1.TalkMessage;
 
-/** Lists a user's notifications, and stores how far the user has read. */
+/**
+ * Lists a user's notifications, and stores how far the user has read. An announcement is listed as
+ * a mention: some apps take a push only as a signal to fetch this list, and others never ask for
+ * announcements.
+ */
 final class NotificationEndpoints {
   private static final int PAGE_MAX = 80;
 
@@ -84,20 +88,14 @@ final class NotificationEndpoints {
   }
 
   /**
-   * Reads one notification. An app asks for it when its phone rings. So this also finds those that
-   * no list has: announcements, and messages that are no longer the newest of their talks.
+   * Reads one notification. An app asks for it when its phone rings. So this also finds messages
+   * that no list has, because they are no longer the newest of their talks.
    */
   static CompletionStage<JsonObject> find(AppRequest request, long id) {
     String self = request.self();
     CompletionStage<JsonObject> listed =
         readWithoutMessages(request, PageLinks.only(id), 1)
-            .thenCompose(
-                found ->
-                    found.getNotificationsCount() > 0
-                        ? CompletableFuture.completedStage(found.getNotificationsList())
-                        : AnnouncementEndpoints.find(request, id)
-                            .thenApply(posts -> posts.stream().map(post -> of(post)).toList()))
-            .thenCompose(found -> entity(request, id, found));
+            .thenCompose(found -> entity(request, id, found.getNotificationsList()));
     return MessageEndpoints.orMessage(
         request, id, listed, found -> entity(request, id, of(found.message(), self)));
   }
@@ -112,16 +110,6 @@ final class NotificationEndpoints {
               }
               return one.get(0).getAsJsonObject();
             });
-  }
-
-  private static Notification of(Post announcement) {
-    return Notification.newBuilder()
-        .setKind(Notification.Kind.MENTION)
-        .setIndex(announcement.getIndex())
-        .setUser(announcement.getAuthor())
-        .setTime(announcement.getCreateTime())
-        .setPost(announcement)
-        .build();
   }
 
   /** Returns the notification of a message; none for the user's own one. */
@@ -184,6 +172,7 @@ final class NotificationEndpoints {
                 ParleyGrpc.getListNotificationsMethod(),
                 question
                     .setWithMessages(allowed && kinds.contains(Notification.Kind.MESSAGE))
+                    .setWithAnnouncements(kinds.contains(Notification.Kind.MENTION))
                     .build()));
   }
 
@@ -209,8 +198,8 @@ final class NotificationEndpoints {
   }
 
   /**
-   * Counts by reading, because the count of {@code parley.v1} includes kinds that apps lack, and no
-   * messages.
+   * Counts by reading, because the count of {@code parley.v1} includes kinds that apps lack, and
+   * neither messages nor announcements.
    */
   static CompletionStage<Response> countUnread(AppRequest request) {
     List<Notification.Kind> kinds = kinds(request);

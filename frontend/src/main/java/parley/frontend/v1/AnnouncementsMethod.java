@@ -2,9 +2,12 @@ package parley.frontend.v1;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.PostDetails;
 import parley.frontend.v1.pages.PostingPage;
@@ -35,33 +38,39 @@ final class AnnouncementsMethod {
   void list(UnaryCall<?, ListAnnouncementsResponse> call, ListAnnouncementsRequest request)
       throws InvalidInput {
     Viewer.check(services.rules(), request.getViewer());
-    readings.whenCurrent(call, () -> read(call, request.getViewer()));
+    readings.whenCurrent(call, () -> list(call, request.getViewer()));
   }
 
-  private void read(UnaryCall<?, ListAnnouncementsResponse> call, String viewer) {
+  private void list(UnaryCall<?, ListAnnouncementsResponse> call, String viewer) {
+    Consumer<List<Posting>> found =
+        postings ->
+            Viewer.find(
+                services, call, viewer, known -> reply(call, known, PostingPage.posts(postings)));
+    read(call, call.reader(), 0, services.timeline().appliedIndex(), found);
+  }
+
+  /** Reads the current announcements in the index range (after, upTo], newest first. */
+  void read(PendingCall call, Reader reader, long after, long upTo, Consumer<List<Posting>> then) {
     if (!services.knows(EntryCodec.TALK_FORMAT)) {
-      call.reply(ListAnnouncementsResponse.getDefaultInstance());
+      then.accept(List.of());
       return;
     }
     // A page that left out the old ones would read on through all of them.
     PostingPage.Selection newest =
         new PostingPage.Selection(
             List.of(PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY)),
-            call.reader(),
+            reader,
             posting -> true,
             LISTED_MAX,
             PageSize.BYTES_MAX);
-    PostingPage.Receiver found =
-        (postings, next) ->
-            Viewer.find(services, call, viewer, known -> reply(call, known, recent(postings)));
-    new PostingPage(services, call::isPending, newest, found)
-        .read(0, services.timeline().appliedIndex(), false);
+    new PostingPage(
+            services, call::isPending, newest, (postings, next) -> then.accept(recent(postings)))
+        .read(after, upTo, false);
   }
 
-  private List<Post> recent(List<Posting> postings) {
+  private List<Posting> recent(List<Posting> postings) {
     long sinceMs = services.time().nowMs() - SHOWN_MS;
-    return PostingPage.posts(
-        postings.stream().filter(posting -> posting.command().timeMs() > sinceMs).toList());
+    return postings.stream().filter(posting -> posting.command().timeMs() > sinceMs).toList();
   }
 
   private void reply(

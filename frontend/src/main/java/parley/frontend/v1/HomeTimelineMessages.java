@@ -93,6 +93,10 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
         .toByteArray();
   }
 
+  static byte[] announcement(long index) {
+    return WatchHomeTimelineResponse.newBuilder().setAnnouncementIndex(index).build().toByteArray();
+  }
+
   /** Encodes the fields that follow a post's hw2.Message; empty for most posts. */
   @Override
   public byte[] more(Command.Post post) {

@@ -47,12 +47,16 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
   private Selection selection;
 
   private boolean withInbox;
+  private boolean withAnnouncements;
 
   /** The user as a reader of messages; null unless the client has proved to be this user. */
   private Reader ofTalks;
 
   /** The newest state of the inbox that the client has not got yet; null if there is none. */
   private byte[] inbox;
+
+  /** The index of the newest announcement that the client has not got yet; 0 if there is none. */
+  private long announcementIndex;
 
   HomeTimelineWatch(
       FrontendServices services,
@@ -82,6 +86,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
             request.getWithOwn(),
             request.getWithMessages());
     withInbox = request.getWithInbox();
+    withAnnouncements = request.getWithAnnouncements();
     if (request.getCursor().isEmpty()) {
       readings.whenCurrent(this, () -> admit(services.timeline()::appliedIndex));
     } else {
@@ -173,7 +178,19 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
     maybeSendInbox();
   }
 
+  /** Reports a new announcement as soon as the client can take it, if the client has asked. */
+  void deliverAnnouncement(long index) {
+    if (withAnnouncements) {
+      announcementIndex = index;
+      maybeSendInbox();
+    }
+  }
+
   private void maybeSendInbox() {
+    if (announcementIndex != 0 && isReady()) {
+      client().send(HomeTimelineMessages.announcement(announcementIndex));
+      announcementIndex = 0;
+    }
     if (inbox != null && isReady()) {
       client().send(inbox);
       inbox = null;

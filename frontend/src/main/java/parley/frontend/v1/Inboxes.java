@@ -91,6 +91,14 @@ final class Inboxes implements NoticeListener, AccessListener {
     }
   }
 
+  @Override
+  public void onAnnounced(long index) {
+    byOwner.values().stream()
+        .flatMap(inbox -> inbox.watches.stream())
+        .toList()
+        .forEach(watch -> watch.deliverAnnouncement(index));
+  }
+
   private void onChange(Owner owner) {
     UserInbox inbox = byOwner.get(owner);
     if (inbox != null) {

@@ -1,6 +1,9 @@
 package parley.frontend.v1;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
@@ -42,6 +45,7 @@ final class NotificationMethods {
   private final PostDetails details;
   private final UnreadCount unreadCount;
   private final TalkNews talkNews;
+  private final AnnouncementsMethod announcements;
 
   NotificationMethods(
       FrontendServices services,
@@ -49,13 +53,15 @@ final class NotificationMethods {
       Pages pages,
       PostDetails details,
       UnreadCount unreadCount,
-      TalkNews talkNews) {
+      TalkNews talkNews,
+      AnnouncementsMethod announcements) {
     this.services = services;
     this.readings = readings;
     this.pages = pages;
     this.details = details;
     this.unreadCount = unreadCount;
     this.talkNews = talkNews;
+    this.announcements = announcements;
   }
 
   void list(UnaryCall<?, ListNotificationsResponse> call, ListNotificationsRequest request)
@@ -86,7 +92,13 @@ final class NotificationMethods {
       Stretch stretch,
       int size) {
     Stretch uncleared = stretch.after(account.clearedIndex());
-    Consumer<TalkNews.Page> read = news -> read(call, request, account, uncleared, news);
+    Consumer<TalkNews.Page> read =
+        news ->
+            readAnnouncements(
+                call,
+                request,
+                uncleared,
+                announced -> read(call, request, account, uncleared, news, announced));
     if (request.getWithMessages()) {
       NamedUser user = new NamedUser("user", request.getUser());
       talkNews.read(call, user, account, uncleared, size, read);
@@ -95,12 +107,31 @@ final class NotificationMethods {
     }
   }
 
+  /** Reads announcements apart from the user's own list, because mutes must not hide them. */
+  private void readAnnouncements(
+      PendingCall call,
+      ListNotificationsRequest request,
+      Stretch stretch,
+      Consumer<Map<Long, Command>> then) {
+    if (!request.getWithAnnouncements()) {
+      then.accept(Map.of());
+      return;
+    }
+    announcements.read(
+        call,
+        call.readerAs(request.getUser()),
+        stretch.behind(),
+        stretch.upTo(),
+        found -> then.accept(found.stream().collect(toMap(Posting::index, Posting::command))));
+  }
+
   private void read(
       UnaryCall<?, ListNotificationsResponse> call,
       ListNotificationsRequest request,
       PrivateAccount account,
       Stretch stretch,
-      TalkNews.Page news) {
+      TalkNews.Page news,
+      Map<Long, Command> announced) {
     String user = request.getUser();
     List<Kind> kinds = request.getKindsList();
     Viewer viewer = new Viewer(user, account.id(), true);
@@ -123,6 +154,7 @@ final class NotificationMethods {
           page.setUnread(unread.count()).setReadIndex(unread.readIndex());
           new PostingPage(services, call::isPending, selection, found)
               .with(news.commands())
+              .with(announced)
               .read(stretch);
         });
   }

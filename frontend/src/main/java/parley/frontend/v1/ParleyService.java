@@ -109,7 +109,8 @@ public final class ParleyService {
     SearchMethods searchMethods = new SearchMethods(services, pages);
     UnreadCount unreadCount = new UnreadCount(services);
     NotificationMethods notificationMethods =
-        new NotificationMethods(services, readings, pages, details, unreadCount, talkNews);
+        new NotificationMethods(
+            services, readings, pages, details, unreadCount, talkNews, announcements);
     Inboxes inboxes = new Inboxes(loop, unreadCount, talkNews);
     services.timeline().onNotices(inboxes);
     services.timeline().onAccess(inboxes);

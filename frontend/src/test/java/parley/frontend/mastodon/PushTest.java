@@ -2,14 +2,18 @@ package parley.frontend.mastodon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
+import static parley.log.Command.React.Kind.LIKE;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.BufferedReader;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
+import parley.log.Command;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
 
@@ -101,7 +105,10 @@ class PushTest extends MastodonTest {
       JsonElement found = json(ring.text("access_token"), "GET /api/v1/notifications/" + ring.id());
       assertThat(fields(found, "type", "account.acct", "status.id"))
           .isEqualTo("mention alice " + rungFor.get(i));
+      assertThat(ring.text("notification_type")).isEqualTo("mention");
     }
+    assertThat(ids(bob, "GET /api/v1/notifications"))
+        .containsExactly(announcement, message, mention);
   }
 
   private String announce(String fields) {
@@ -136,5 +143,56 @@ class PushTest extends MastodonTest {
                     .contains("Bad news", "/@alice/" + second)
                     .doesNotContain("details"));
     assertThat(as(bob, "GET /api/v1/notifications/" + post).statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void anAnnouncementIsListedAsAMention() throws Exception {
+    String before = post(newUser("carol"), "Hi @bob");
+    String first = announce("text: 'No school today'");
+    String like =
+        Long.toString(cluster.store().react("carol", LIKE, Long.parseLong(post(bob, "Yay"))));
+    String second = announce("text: 'Nor tomorrow, @bob'");
+    cluster.store().commit(new Command.Mute("bob", "alice", false));
+    String list = "GET /api/v1/notifications";
+
+    assertThat(pages(bob, list + "?limit=1")).containsExactly(second, like, first, before);
+    assertThat(ids(bob, list + "?limit=1&min_id=" + before)).containsExactly(first);
+    assertThat(fieldsOfEach(json(bob, list + "?types[]=mention"), "type", "status.id"))
+        .containsExactly("mention " + second, "mention " + first, "mention " + before);
+    assertThat(ids(bob, list + "?exclude_types[]=mention")).containsExactly(like);
+    JsonObject grouped = json(bob, "GET /api/v2/notifications?since_id=" + like).getAsJsonObject();
+    assertThat(fieldsOfEach(grouped.get("notification_groups"), "type", "status_id"))
+        .containsExactly("mention " + second);
+    assertThat(fieldsOfEach(grouped.get("statuses"), "id")).containsExactly(second);
+
+    json(bob, "POST /api/v1/markers", "notifications[last_read_id]", before);
+    assertThat(fields(json(bob, list + "/unread_count"), "count")).isEqualTo("3");
+    json(bob, "POST /api/v1/notifications/clear");
+    assertThat(ids(bob, list)).isEmpty();
+    assertThat(ids(bob, "GET /api/v1/announcements")).containsExactly(first, second);
+  }
+
+  @Test
+  void streamsReportNewEditedAndDeletedAnnouncements() throws Exception {
+    String older = announce("text: 'Welcome'");
+    try (BufferedReader events = listen(bob, "user")) {
+      String id = announce("text: 'No shcool'");
+      assertThat(fields(JsonParser.parseString(next(events, "announcement")), "id", "content"))
+          .isEqualTo(id + " <p>No shcool</p>");
+      assertThat(fields(JsonParser.parseString(next(events, "notification")), "type", "status.id"))
+          .isEqualTo("mention " + id);
+
+      json(alice, "PUT /api/v1/statuses/" + id, "status", "No school");
+      assertThat(fields(JsonParser.parseString(next(events, "announcement")), "id", "content"))
+          .isEqualTo(id + " <p>No school</p>");
+      next(events, "status.update");
+
+      json(alice, "DELETE /api/v1/statuses/" + older);
+      assertThat(next(events, "announcement.delete")).isEqualTo(older);
+      assertThat(next(events, "delete")).isEqualTo(older);
+
+      cluster.store().commit(new Command.RemoveUser("alice"));
+      assertThat(next(events, "announcement.delete")).isEqualTo(id);
+    }
   }
 }

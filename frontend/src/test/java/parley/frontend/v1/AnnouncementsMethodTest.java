@@ -7,6 +7,7 @@ import static parley.log.Command.React.Kind.LIKE;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getListAnnouncementsMethod;
 import static parley.proto.v1.ParleyGrpc.getListDeedsMethod;
+import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdatePostMethod;
 
 import io.grpc.Status.Code;
@@ -22,6 +23,8 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.Deed;
+import parley.proto.v1.ListNotificationsResponse;
+import parley.proto.v1.Notification;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
 
@@ -90,6 +93,25 @@ class AnnouncementsMethodTest {
     assertThat(listed(1)).extracting(Post::getText).containsExactly("Closed", "old");
     store.setTime(MONDAY_MS + 8 * DAY_MS);
     assertThat(listed(2)).extracting(Post::getText).containsExactly("Closed");
+  }
+
+  @Test
+  void notificationsIncludeCurrentAnnouncementsOnlyOnRequest() {
+    announce(ann(), "ann", "old");
+    store.setTime(MONDAY_MS + 8 * DAY_MS);
+    long current = announce(ann(), "ann", "current").getIndex();
+
+    assertThat(notifications("with_announcements: true").getNotificationsList())
+        .extracting(Notification::getIndex, Notification::getKind, Notification::getUser)
+        .containsExactly(tuple(current, Notification.Kind.MENTION, "ann"));
+    assertThat(notifications("")).isEqualTo(ListNotificationsResponse.getDefaultInstance());
+
+    store.commit(new Command.Block("bob", "ann", false));
+    assertThat(notifications("with_announcements: true").getNotificationsList()).isEmpty();
+  }
+
+  private ListNotificationsResponse notifications(String fields) {
+    return cluster.parleyClient(2).call(getListNotificationsMethod(), "user: 'bob' " + fields);
   }
 
   @Test

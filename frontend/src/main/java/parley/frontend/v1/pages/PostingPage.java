@@ -178,7 +178,7 @@ public final class PostingPage {
 
   private static Optional<Post> post(long index, Command command, Lookup.Found found) {
     long at = command instanceof React react ? react.index() : index;
-    return found.commands().get(at) instanceof Command.Post post
+    return (at == index ? command : found.commands().get(at)) instanceof Command.Post post
         ? Optional.of(PostMapping.encode(new IndexedPost(at, post)))
         : Optional.empty();
   }
