@@ -63,10 +63,22 @@ public final class TextLinks {
   private static final Pattern PUNCTUATION =
       Pattern.compile("(?![/#%&*@\\\\])[\\p{Po}\\p{Pi}\\p{Pf}]");
 
+  /**
+   * Matches where a name may begin: outside words and paths, after the underscores that open an
+   * emphasis, and after another name and a slash.
+   */
+  private static final String NAME_START =
+      "(?:(?<![\\w@\\uFF20/])|(?<=(?<![\\w@\\uFF20])_{1,3})"
+          + "|(?<=/)(?<=(?<![A-Za-z0-9])[@\\uFF20][\\w.:@-]{1,255}/))";
+
+  /** Matches an underscore that opens an emphasis. */
+  private static final Pattern EMPHASIS = Pattern.compile("(?<![\\w@\\uFF20])_");
+
   /** Matches a name, perhaps with a host behind it, as apps copy it. A mail address is no name. */
   private static final Pattern NAME =
       Pattern.compile(
-          "(?<![\\w@\\uFF20/])[@\\uFF20](?<name>[\\w.-]+)(?![.-]|://|"
+          NAME_START
+              + "[@\\uFF20](?<name>[\\w.-]+)(?![.-]|://|"
               + MORE_WORD
               + ")(?:@(?<host>[\\w.-]*\\w(?::\\d+)?)(?!"
               + MORE_WORD
@@ -142,7 +154,7 @@ public final class TextLinks {
       case '@', '\uFF20' ->
           users == NOBODY
               ? Optional.empty()
-              : match(NAME, start, text).flatMap(name -> name(start, name, users));
+              : match(NAME, start, text).flatMap(name -> name(text, name, users));
       case '#', '\uFF03' -> match(TAG, start, text).map(tag -> new Link(start, tag.group(), ""));
       case 'h', 'H' ->
           text.regionMatches(true, start, "http", 0, 4)
@@ -160,11 +172,35 @@ public final class TextLinks {
   // ------------------------------------------------------------------ names
 
   private static Optional<Link> name(
-      int start, Matcher written, Function<String, Optional<String>> users) {
+      String text, Matcher written, Function<String, Optional<String>> users) {
+    int start = written.start();
     String sign = written.group().substring(0, 1);
-    return readings(written)
+    return readings(text, written)
         .flatMap(name -> users.apply(name).map(user -> new Link(start, sign + name, user)).stream())
         .findFirst();
+  }
+
+  /**
+   * Adds the reading in which final underscores close an emphasis. It comes first in {@code
+   * _@mia_}, and last in {@code _ask @mia_}. Without an opening underscore there is none, so that a
+   * text for {@code @mia_} never reaches {@code mia}.
+   */
+  private static Stream<String> readings(String text, Matcher written) {
+    String whole = written.group().substring(1);
+    String name = whole.substring(0, endWithout(".-", whole));
+    int closing = name.length() - endWithout("_", name);
+    if (closing == 0 || closing == name.length()) {
+      return readings(written);
+    }
+    String before = text.substring(0, written.start());
+    int opening = before.length() - endWithout("_", before);
+    if (opening > 0) {
+      String inside = name.substring(0, name.length() - Math.min(opening, closing));
+      return Stream.concat(Stream.of(inside), readings(written));
+    }
+    return EMPHASIS.matcher(before).find()
+        ? Stream.concat(readings(written), Stream.of(name.substring(0, name.length() - closing)))
+        : readings(written);
   }
 
   /**

@@ -44,6 +44,13 @@ class TextLinksTest {
   }
 
   @Test
+  void aFinalUnderscoreIsPartOfANameUnlessAnotherOneOpensAnEmphasis() {
+    assertThat(TextLinks.names("_@mia_")).containsExactly("mia", "mia_");
+    assertThat(TextLinks.names("_ask @mia_")).containsExactly("mia_", "mia");
+    assertThat(TextLinks.names("snake_case @_bob @mia_")).containsExactly("_bob", "mia_");
+  }
+
+  @Test
   void oneUserAndOneTagCountOnce() {
     String text = "@bob #Tea @Bob #tea @bob #TEA #Cafe\u0301 #café";
     assertThat(TextLinks.names(text)).containsExactly("bob", "Bob");

@@ -8,7 +8,9 @@ const UNSPACED =
 const MORE_WORD = String.raw`\w|(?![${UNSPACED}])[\p{L}\p{M}]`;
 const TAG_LETTER = String.raw`\p{L}\p{M}\p{N}_\u05F3\u3003`;
 const TAG_JOINER = String.raw`\u200C\u200D\xB7\u2027\u30FB\uFF65\u30A0\u301C\uFF5E\u058A\u05BE\u05F4\u0F0B\u0F0C`;
-const NAME_START = String.raw`(?<![\w@\uFF20/])[@\uFF20]`;
+const NAME_START =
+  String.raw`(?=[@\uFF20])(?:(?<![\w@\uFF20/])|(?<=(?<![\w@\uFF20])_{1,3})` +
+  String.raw`|(?<=(?<![A-Za-z0-9])[@\uFF20][\w.:@\-]{1,255}\/))[@\uFF20]`;
 
 const ADDRESS_END =
   String.raw`[^!-~]\uFE0F|` +
@@ -20,6 +22,7 @@ const NAME = String.raw`${NAME_START}(?<name>[\w.\-]+)(?![.\-]|:\/\/|${MORE_WORD
 const TAG = String.raw`(?<!(?![\uFE00-\uFE0F\u20E3])[\p{L}\p{M}\p{N}_&\/#\uFF03])[#\uFF03](?=[\p{N}_]*\p{L})[${TAG_LETTER}${TAG_JOINER}]*[${TAG_LETTER}](?![${TAG_LETTER}]|:\/\/)`;
 
 const PUNCTUATION = /(?![/#%&*@\\])[\p{Po}\p{Pi}\p{Pf}]/u;
+const EMPHASIS = /(?<![\w@\uFF20])_/;
 const USUAL_NAME = /^\w+(?:[.-]\w+)*$/;
 const BRACKETS = { ')': '(', ']': '[', '}': '{' };
 
@@ -43,9 +46,9 @@ export function linksIn(text, userOf) {
   return links;
 }
 
-function linkOf({ 0: written, groups }, userOf) {
+function linkOf({ 0: written, groups, input, index }, userOf) {
   if (groups.name) {
-    const name = readings(groups).find(userOf);
+    const name = withEmphasis(readings(groups), written.slice(1), input.slice(0, index)).find(userOf);
     return name && { text: written[0] + name, user: userOf(name) };
   }
   return { text: /^h/i.test(written) ? withoutPunctuation(written) : written };
@@ -60,6 +63,27 @@ function readings({ name, host }) {
     : [withHost, name.slice(0, endWithout('.', name)), name, name.slice(0, end), name.split(/[.-]{2}/, 1)[0]].filter(
         Boolean,
       );
+}
+
+/**
+ * Adds the reading in which final underscores close an emphasis.
+ *
+ * @param {string[]} plain the other readings
+ * @param {string} whole the written name, without its @
+ * @param {string} before the text before it
+ * @returns {string[]}
+ */
+function withEmphasis(plain, whole, before) {
+  const name = whole.slice(0, endWithout('.-', whole));
+  const closing = name.length - endWithout('_', name);
+  if (closing === 0 || closing === name.length) {
+    return plain;
+  }
+  const opening = before.length - endWithout('_', before);
+  if (opening > 0) {
+    return [name.slice(0, -Math.min(opening, closing)), ...plain];
+  }
+  return EMPHASIS.test(before) ? [...plain, name.slice(0, -closing)] : plain;
 }
 
 function endWithout(signs, text) {
