@@ -1,6 +1,7 @@
 package parley.frontend.v1;
 
 import java.util.List;
+import java.util.function.LongConsumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -123,7 +124,8 @@ final class TimelineMethods {
     if (request.getTalk() == 0) {
       submit(call, user, request);
     } else {
-      talks.whenProven(call, user, reader -> submit(call, user, request));
+      LongConsumer mark = talk -> submit(call, user, request.toBuilder().setTalk(talk).build());
+      talks.whenProven(call, user, reader -> talks.findId(call, reader, request.getTalk(), mark));
     }
   }
 

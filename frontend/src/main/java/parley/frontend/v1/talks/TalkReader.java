@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
@@ -156,6 +157,20 @@ public final class TalkReader {
           }
         };
     ask(reader, lookup().talk(index).command(index), call.callback(answer));
+  }
+
+  /**
+   * Continues with the id of the talk that has a command at this index. If the reader sees none
+   * there, the index itself counts as the id, because the first message may be deleted.
+   */
+  public void findId(PendingCall call, Reader reader, long index, LongConsumer then) {
+    Consumer<FoundTalks> answer =
+        found ->
+            then.accept(
+                found.commands().get(index) instanceof Command.InTalk named
+                    ? named.talkAt(index)
+                    : index);
+    ask(reader, lookup().command(index), call.callback(answer));
   }
 
   /** The error repeats the index of the request. Administrators read deeds in talks of others. */

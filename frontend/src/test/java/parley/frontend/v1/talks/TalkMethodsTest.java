@@ -62,6 +62,19 @@ class TalkMethodsTest {
   }
 
   @Test
+  void markReadTakesAnyMessageForItsTalk() {
+    TalkMessage first = alice.write("One", "bob");
+    TalkMessage second = alice.write("Two", first.getTalk());
+    bob.markRead(second.toBuilder().setTalk(second.getIndex()).build());
+    assertThat(bob.talks()).map(Talk::getReadIndex).containsExactly(second.getIndex());
+
+    alice.delete(first);
+    TalkMessage third = alice.write("Three", first.getTalk());
+    bob.markRead(third);
+    assertThat(bob.talks()).map(Talk::getReadIndex).containsExactly(third.getIndex());
+  }
+
+  @Test
   void messagesComeInPagesAndOnlyMarkReadMarksThem() {
     TalkMessage first = alice.write("1", "bob");
     alice.write("2", "bob");
