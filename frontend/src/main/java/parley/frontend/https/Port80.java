@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import parley.frontend.web.BodyLength;
 
 /**
  * Serves port 80. It answers authorities, and sends all others to HTTPS. Each connection has one
@@ -78,8 +79,10 @@ public final class Port80 {
 
   /** One connection. On its thread only. */
   private final class Client extends SimpleChannelInboundHandler<HttpObject> {
-    /** Null before the request, and once it is answered. */
+    /** Null before the request. */
     private HttpRequest request;
+
+    private boolean isAnswered;
 
     private Future<?> end;
 
@@ -95,19 +98,22 @@ public final class Port80 {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject piece) {
-      if (piece.decoderResult().isFailure()) {
-        answer(context, response(HttpResponseStatus.BAD_REQUEST));
-      } else if (piece instanceof HttpRequest head) {
+      if (isAnswered) {
+        return;
+      }
+      if (piece instanceof HttpRequest head) {
         request = head;
       }
-      if (piece instanceof LastHttpContent && request != null) {
-        answer(context);
+      if (piece.decoderResult().isFailure() || BodyLength.ambiguity(request).isPresent()) {
+        isAnswered = true;
+        answer(context, response(HttpResponseStatus.BAD_REQUEST));
+      } else if (piece instanceof LastHttpContent) {
+        isAnswered = true;
+        answer(context, request);
       }
     }
 
-    private void answer(ChannelHandlerContext context) {
-      HttpRequest asked = request;
-      request = null;
+    private void answer(ChannelHandlerContext context, HttpRequest asked) {
       if (!asked.uri().startsWith(Challenges.PATH)) {
         answer(context, redirect(asked));
         return;

@@ -56,6 +56,7 @@ final class HeaderMemory implements HttpHeadersFactory {
 
     @Override
     public HttpHeaders add(CharSequence name, Object value) {
+      BodyLength.checkNextHeader(this, name, value.toString());
       int taken = HEADER_BYTES + name.length() + value.toString().length();
       bytes += taken;
       hold(taken);

@@ -32,6 +32,7 @@ import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateEvent;
 import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateHandler;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
@@ -224,6 +225,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     become(State.READING_BODY);
     if (request.protocolVersion().majorVersion() != 1) {
       refuse(400, "this is no HTTP/1.1, but " + request.protocolVersion());
+      return;
+    }
+    Optional<String> ambiguity = BodyLength.ambiguity(request);
+    if (ambiguity.isPresent()) {
+      refuse(400, ambiguity.get());
       return;
     }
     if (web.isStreamed(request)) {

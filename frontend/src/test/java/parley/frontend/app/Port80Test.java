@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.AmbiguousRequests;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.RawHttp;
 import parley.frontend.https.Challenges;
@@ -115,6 +117,15 @@ class Port80Test {
               stranger.send("GET /" + FOLDER + token + " HTTP/1.1\nHost: a.net\n\n").readAnswer())
           .startsWith("HTTP/1.1 404 ");
       assertThat(stranger.isEnded()).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource(AmbiguousRequests.ALL)
+  void ambiguousBodyLengthIsRefusedAndEndsTheConnection(String request) throws Exception {
+    try (RawHttp client = new RawHttp(one)) {
+      assertThat(client.send(request).readAnswer()).startsWith("HTTP/1.1 400 Bad Request");
+      assertThat(client.isEnded()).isTrue();
     }
   }
 

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.AmbiguousRequests;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.RawHttp;
 
@@ -77,6 +79,24 @@ class ConnectionTest {
     client.send(request);
     assertThat(client.readAnswer()).contains("400 Bad Request", "this is no HTTP/1.1");
     assertThat(client.isEnded()).isTrue();
+  }
+
+  @ParameterizedTest
+  @MethodSource(AmbiguousRequests.ALL)
+  @ValueSource(
+      strings =
+          "GET /livez HTTP/1.0\nConnection: keep-alive\nContent-Length: 0\nContent-Length: 5\n\n")
+  void ambiguousBodyLengthIsRefusedAndEndsTheConnection(String request) throws Exception {
+    assertThat(client.send(request).readAnswer()).startsWith("HTTP/1.1 400 Bad Request");
+    assertThat(client.isEnded()).isTrue();
+  }
+
+  @Test
+  void onlyOneChunkedIsAcceptedInAnyCase() throws Exception {
+    String request = "GET /livez HTTP/1.1\nTransfer-Encoding: %s\n\n0\n\n";
+    assertThat(client.send(request.formatted(" Chunked ")).readAnswer()).endsWith("ok\n");
+    assertThat(client.send(request.formatted("chunked, xchunked")).readAnswer())
+        .contains("400 Bad Request", "chunked, xchunked", "send exactly one");
   }
 
   @ParameterizedTest
