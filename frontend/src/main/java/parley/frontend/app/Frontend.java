@@ -217,7 +217,9 @@ public final class Frontend implements AutoCloseable {
             openCalls,
             fairRateLimit,
             settings.historyPosts());
-    PushSettings pushSettings = new PushSettings(settings.push(), settings.pushLocal());
+    PushSettings pushSettings =
+        PushSettings.of(
+            settings.push(), settings.pushLocal(), settings.pushContact(), settings.httpsName());
     pushSender = new PushSender(loop, services, replicas, pushSettings);
     ClusterWatch cluster =
         new ClusterWatch(loop, replicas, timeline::posts, ownHost, nowMs -> warning(tls, nowMs));

@@ -4,15 +4,23 @@ import java.time.DateTimeException;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
  * The result of one attempt to send a message.
  *
+ * @param status the HTTP status, or {@link #NO_STATUS}
  * @param waitMs how long the push service wants to be left alone; from a second to an hour
- * @param why a few words for the log. They never have the endpoint's path, which is a secret
+ * @param why one line for the log. It never has the endpoint's path, which is a secret
  */
-public record Answer(Kind kind, OptionalLong waitMs, String why) {
+public record Answer(Kind kind, int status, OptionalLong waitMs, String why) {
+  /** The status of an attempt that got no response. */
+  public static final int NO_STATUS = 0;
+
+  /** Microsoft's service answers 406 when it throttles a sender. */
+  private static final Set<Integer> TEMPORARY = Set.of(406, 408, 425, 429, 503);
+
   private static final long WAIT_MS_MIN = TimeUnit.SECONDS.toMillis(1);
   private static final long WAIT_MS_MAX = TimeUnit.HOURS.toMillis(1);
 
@@ -32,9 +40,9 @@ public record Answer(Kind kind, OptionalLong waitMs, String why) {
     SILENCE
   }
 
-  /** Creates an answer without a wait. */
+  /** Creates the result of an attempt that got no response. */
   public Answer(Kind kind, String why) {
-    this(kind, OptionalLong.empty(), why);
+    this(kind, NO_STATUS, OptionalLong.empty(), why);
   }
 
   /**
@@ -43,14 +51,23 @@ public record Answer(Kind kind, OptionalLong waitMs, String why) {
    */
   static Answer of(int status, String retryAfter, long nowMs) {
     String why = "status " + status;
-    if (status == 429 || status == 503) {
-      return new Answer(Kind.LATER, waitMs(retryAfter, nowMs), why);
-    } else if (status == 404 || status == 410) {
-      return new Answer(Kind.GONE, why);
+    return TEMPORARY.contains(status)
+        ? new Answer(Kind.LATER, status, waitMs(retryAfter, nowMs), why)
+        : new Answer(kind(status), status, OptionalLong.empty(), why);
+  }
+
+  private static Kind kind(int status) {
+    if (status == 404 || status == 410) {
+      return Kind.GONE;
     } else if (status / 100 == 5) {
-      return new Answer(Kind.LATER, why);
+      return Kind.LATER;
     }
-    return new Answer(status / 100 == 2 ? Kind.ACCEPTED : Kind.REFUSED, why);
+    return status / 100 == 2 ? Kind.ACCEPTED : Kind.REFUSED;
+  }
+
+  /** Adds the push service's own reason, unless it is empty. */
+  Answer because(String reason) {
+    return reason.isEmpty() ? this : new Answer(kind, status, waitMs, why + ": " + reason);
   }
 
   private static OptionalLong waitMs(String retryAfter, long nowMs) {

@@ -12,6 +12,7 @@ import java.security.KeyPair;
 import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import parley.log.Command;
 
@@ -57,12 +58,13 @@ public final class ClusterPushKey {
    * @param contact where the people of the push service find those of the cluster
    * @param nowMs the cluster's time
    */
-  String proof(Endpoint endpoint, String contact, long nowMs) throws GeneralSecurityException {
+  String proof(Endpoint endpoint, Optional<String> contact, long nowMs)
+      throws GeneralSecurityException {
     JsonObject json = new JsonObject();
     json.addProperty("aud", endpoint.origin());
     json.addProperty(
         "exp", TimeUnit.HOURS.toSeconds(TimeUnit.MILLISECONDS.toHours(nowMs) + VALID_HOURS));
-    json.addProperty("sub", contact);
+    contact.ifPresent(uri -> json.addProperty("sub", uri));
     String claims = json.toString();
     String proof = proofs.getIfPresent(claims);
     if (proof == null) {

@@ -97,7 +97,7 @@ final class Encryption {
     return hmac(hmac(salt, secret), Bytes.concat(purpose, new byte[] {1}));
   }
 
-  private static byte[] hmac(byte[] key, byte[] data) throws GeneralSecurityException {
+  static byte[] hmac(byte[] key, byte[] data) throws GeneralSecurityException {
     Mac mac = Mac.getInstance("HmacSHA256");
     mac.init(new SecretKeySpec(key, "HmacSHA256"));
     return mac.doFinal(data);

@@ -92,8 +92,10 @@ public final class PushClient implements AutoCloseable {
       return new Answer(Answer.Kind.UNSENT, "push.local does not name its push service");
     }
     try {
-      ServiceConnection.Head head = post(endpoint.get(), request.encode(endpoint.get()));
-      return Answer.of(head.status(), head.header("retry-after"), request.nowMs());
+      ServiceConnection.Response response = post(endpoint.get(), request.encode(endpoint.get()));
+      ServiceConnection.Head head = response.head();
+      return Answer.of(head.status(), head.header("retry-after"), request.nowMs())
+          .because(RefusalReason.of(response, endpoint.get()));
     } catch (Dialer.NotPublicException e) {
       return new Answer(Answer.Kind.UNSENT, e.getMessage());
     } catch (IOException e) {
@@ -103,7 +105,7 @@ public final class PushClient implements AutoCloseable {
     }
   }
 
-  private ServiceConnection.Head post(Endpoint endpoint, byte[] request) throws IOException {
+  private ServiceConnection.Response post(Endpoint endpoint, byte[] request) throws IOException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(deadlineMs);
     Optional<ServiceConnection> kept = takeIdle(endpoint.origin());
     if (kept.isPresent()) {
@@ -129,18 +131,18 @@ public final class PushClient implements AutoCloseable {
   }
 
   /** A timer ends the exchange. A limit for each read would let an answer drip in for hours. */
-  private ServiceConnection.Head exchange(
+  private ServiceConnection.Response exchange(
       ServiceConnection connection, byte[] request, long deadlineNanos) throws IOException {
     busy.add(connection);
     try {
       Future<?> end =
           timer.schedule(
               connection::close, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-      ServiceConnection.Head head = connection.exchange(request);
+      ServiceConnection.Response response = connection.exchange(request);
       if (end.cancel(false) && connection.isOpen()) {
         keepIdle(connection);
       }
-      return head;
+      return response;
     } catch (IOException | RuntimeException e) {
       connection.close();
       if (System.nanoTime() - deadlineNanos >= 0) {

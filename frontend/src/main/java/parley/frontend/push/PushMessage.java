@@ -11,7 +11,8 @@ import com.google.gson.JsonObject;
  * @param type mention, favourite, reblog or follow. Some apps refuse all other words
  * @param icon the path of a picture
  * @param url the path that Parley's page opens
- * @param topic a push service keeps only the newest waiting message of a topic; empty for none
+ * @param topic a push service keeps only the newest waiting message of a topic; empty for none. The
+ *     service gets only a keyed hash of it
  * @param isUrgent whether the message should wake a phone that saves its battery
  */
 public record PushMessage(

@@ -1,11 +1,13 @@
 package parley.frontend.push;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ProtocolException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -24,8 +26,14 @@ final class ServiceConnection {
   private static final int HEAD_BYTES_MAX = 16_384;
   private static final Pattern STATUS = Pattern.compile("HTTP/1\\.([01]) ([1-9]\\d\\d)( .*)?");
 
-  /** A longer body is not read, and its connection is not used again. */
+  /** The connection is not used again after a longer body. */
   private static final Pattern SHORT_LENGTH = Pattern.compile("\\d{1,4}");
+
+  private static final Pattern CHUNK_SIZE = Pattern.compile("(\\p{XDigit}{1,7})(;.*)?");
+  private static final int ERROR_BYTES_MAX = 2_048;
+
+  /** An error's body only serves the log, so a thread waits no longer for its next byte. */
+  private static final int ERROR_WAIT_MS = 1_000;
 
   private final String origin;
   private final Socket plain;
@@ -43,6 +51,13 @@ final class ServiceConnection {
       return headers.getOrDefault(name, "");
     }
   }
+
+  /**
+   * An answer of the push service.
+   *
+   * @param error the beginning of the body; empty after a success
+   */
+  record Response(Head head, String error) {}
 
   /**
    * @param secure the same connection, with TLS if it has that
@@ -63,15 +78,21 @@ final class ServiceConnection {
   }
 
   /** Sends a request, and waits for the answer until somebody closes the connection. */
-  Head exchange(byte[] request) throws IOException {
+  Response exchange(byte[] request) throws IOException {
     secure.getOutputStream().write(request);
     headBytesLeft = HEAD_BYTES_MAX;
     Head head = readHead();
     while (head.status() < 200) {
       head = readHead();
     }
-    skipBodyOrClose(head);
-    return head;
+    ByteArrayOutputStream error = new ByteArrayOutputStream();
+    try {
+      readBody(head, error);
+    } catch (IOException e) {
+      LOG.debug("{} has sent its status, but not its whole answer", origin, e);
+      close();
+    }
+    return new Response(head, error.toString(StandardCharsets.UTF_8));
   }
 
   private Head readHead() throws IOException {
@@ -102,20 +123,47 @@ final class ServiceConnection {
     throw new ProtocolException("the answer has too many headers");
   }
 
-  private void skipBodyOrClose(Head head) {
+  /** Keeps the beginning of an error's body. Closes the connection unless it can be used again. */
+  private void readBody(Head head, ByteArrayOutputStream error) throws IOException {
     String length = head.status() == 204 ? "0" : head.header("content-length");
-    if (!head.isHttp11()
-        || head.header("connection").equalsIgnoreCase("close")
-        || !head.header("transfer-encoding").isEmpty()
-        || !SHORT_LENGTH.matcher(length).matches()) {
-      close();
-      return;
+    boolean isChunked = !head.header("transfer-encoding").isEmpty();
+    boolean isShort = !isChunked && SHORT_LENGTH.matcher(length).matches();
+    if (head.status() / 100 != 2) {
+      plain.setSoTimeout(ERROR_WAIT_MS);
+      if (isChunked) {
+        copyChunks(error);
+      } else {
+        copy(isShort ? Integer.parseInt(length) : ERROR_BYTES_MAX, error);
+      }
+      plain.setSoTimeout(0);
     }
-    try {
-      in.skipNBytes(Integer.parseInt(length));
-    } catch (IOException e) {
-      LOG.debug("{} has sent its status, but not its whole answer", origin, e);
+    if (isShort && head.isHttp11() && !head.header("connection").equalsIgnoreCase("close")) {
+      in.skipNBytes(Integer.parseInt(length) - error.size());
+    } else {
       close();
+    }
+  }
+
+  private void copyChunks(ByteArrayOutputStream error) throws IOException {
+    while (error.size() < ERROR_BYTES_MAX) {
+      Matcher size = CHUNK_SIZE.matcher(readLine());
+      int bytes = size.matches() ? Integer.parseInt(size.group(1), 16) : 0;
+      if (bytes == 0) {
+        return;
+      }
+      copy(bytes, error);
+      readLine();
+    }
+  }
+
+  /** Copies byte by byte, so that a body that breaks off keeps its beginning. */
+  private void copy(int bytes, ByteArrayOutputStream error) throws IOException {
+    for (int left = Math.min(bytes, ERROR_BYTES_MAX - error.size()); left > 0; left--) {
+      int next = in.read();
+      if (next < 0) {
+        throw new EOFException("the body has ended");
+      }
+      error.write(next);
     }
   }
 

@@ -185,7 +185,11 @@ public final class FakePhone {
     assertThat(signature.verify(bytes(parts[2]))).as("the signature is right").isTrue();
     JsonObject claims = json(bytes(parts[1]));
     assertThat(claims.get("aud").getAsString()).isEqualTo(origin);
-    assertThat(claims.get("sub").getAsString()).startsWith("https://");
+    if (claims.has("sub")) {
+      assertThat(claims.get("sub").getAsString())
+          .matches("(https://|mailto:.+@)[a-z\\d.-]+\\.[a-z]+([:/].*)?")
+          .doesNotContainPattern("\\.local(host)?\\b");
+    }
     return claims;
   }
 

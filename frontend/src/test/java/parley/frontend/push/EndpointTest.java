@@ -89,7 +89,7 @@ class EndpointTest {
 
   @Test
   void onlyNamedServicesAreLocal() {
-    PushSettings settings = new PushSettings(true, LOCAL);
+    PushSettings settings = new PushSettings(true, LOCAL, Optional.empty());
     assertThat(List.of("ntfy.school.lan:8443", "10.0.0.9")).allMatch(settings::isLocal);
     assertThat(List.of("ntfy.school.lan", "push.example.net")).noneMatch(settings::isLocal);
   }

@@ -19,6 +19,7 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.PemFiles;
 import parley.frontend.push.Answer.Kind;
 
@@ -61,7 +64,7 @@ class PushClientTest {
 
   private PushClient client(int deadlineMs) {
     Set<String> local = Set.of("http://" + own, "https://" + own, "https://" + named);
-    return new PushClient(new PushSettings(true, local), dialer(), deadlineMs);
+    return new PushClient(new PushSettings(true, local, Optional.empty()), dialer(), deadlineMs);
   }
 
   private CompletableFuture<Answer> send(PushClient client, String endpoint) {
@@ -77,7 +80,8 @@ class PushClientTest {
             false);
     PushMessage message = new PushMessage(1, "mention", "Hello", "", "/", "/", "", true);
     CompletableFuture<Answer> answer = new CompletableFuture<>();
-    client.send(new PushRequest(key, subscription, "", message, 0), answer::complete);
+    client.send(
+        new PushRequest(key, Optional.empty(), subscription, "", message, 0), answer::complete);
     return answer;
   }
 
@@ -152,9 +156,58 @@ class PushClientTest {
     assertThat(answered("220 mail ready\r\n").why()).contains("no HTTP");
   }
 
-  private Answer answered(String text) throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Content-Length: 11\r\n\r\nBadJwtToken",
+        "Content-Length: 500\r\n\r\nBadJwtToken",
+        "Connection: close\r\n\r\n<html>\n<h1>BadJwtToken</h1>\n</html>",
+        "Transfer-Encoding: chunked\r\n\r\n3\r\nBad\r\n8;a=b\r\nJwtToken\r\n0\r\n\r\n",
+        "X-WNS-Error-Description: BadJwtToken\r\nContent-Length: 0\r\n\r\n"
+      })
+  void refusalHasTheReasonOfTheService(String rest) throws Exception {
+    assertThat(answered("HTTP/1.1 403 Forbidden\r\n" + rest).why())
+        .isEqualTo("status 403: BadJwtToken");
+  }
+
+  @Test
+  void reasonIsOneShortPrintableLineWithoutSecrets() throws Exception {
+    String body =
+        "no push to /push/AbCd1234?k=s3\r\n\u001b[2J for AbCd1234 with k=%s, %s"
+            .formatted(key.publicText(), "sorry ".repeat(1_000));
+
+    String why =
+        answered("/push/AbCd1234?k=s3", "HTTP/1.1 400 x\r\nContent-Length: 99999\r\n\r\n" + body)
+            .why();
+
+    assertThat(why)
+        .startsWith(
+            "status 400: no push to (left out) \uFFFD[2J for (left out) with k=(left out), sorry")
+        .endsWith("…")
+        .hasSize("status 400: ".length() + 200);
+  }
+
+  @Test
+  void connectionIsUsedAgainAfterALongRefusal() throws Exception {
     try (PushClient client = client(PATIENT_MS)) {
-      CompletableFuture<Answer> answer = send(client, "http://" + own + "/");
+      CompletableFuture<Answer> first = send(client, "http://" + own + "/a");
+      try (Socket socket = server.accept()) {
+        answer(socket, "HTTP/1.1 400 x\r\nContent-Length: 3000\r\n\r\n" + "no ".repeat(1_000));
+        assertThat(first.get().kind()).isEqualTo(Kind.REFUSED);
+        CompletableFuture<Answer> second = send(client, "http://" + own + "/a");
+        answer(socket, CREATED);
+        assertThat(second.get().why()).isEqualTo("status 201");
+      }
+    }
+  }
+
+  private Answer answered(String text) throws Exception {
+    return answered("/", text);
+  }
+
+  private Answer answered(String target, String text) throws Exception {
+    try (PushClient client = client(PATIENT_MS)) {
+      CompletableFuture<Answer> answer = send(client, "http://" + own + target);
       try (Socket socket = server.accept()) {
         answer(socket, text);
         return answer.get(PATIENT_MS / 2, TimeUnit.MILLISECONDS);
@@ -256,7 +309,8 @@ class PushClientTest {
 
   @Test
   void serviceThatPushLocalNoLongerNamesIsNotCalled() throws Exception {
-    try (PushClient client = new PushClient(new PushSettings(true, Set.of()), dialer(), 300)) {
+    try (PushClient client =
+        new PushClient(new PushSettings(true, Set.of(), Optional.empty()), dialer(), 300)) {
       assertThat(send(client, "http://" + own + "/").get().kind()).isEqualTo(Kind.UNSENT);
     }
   }
@@ -283,6 +337,7 @@ class PushClientTest {
   void waitsComeFromSecondsOrDatesAndEndWithinAnHour() {
     assertThat(Answer.of(503, "Thu, 01 Jan 1970 00:02:00 GMT", 20_000).waitMs()).hasValue(100_000);
     assertThat(Answer.of(429, "999999999999999999", 0).waitMs()).hasValue(3_600_000);
+    assertThat(Answer.of(406, "7", 0).waitMs()).hasValue(7_000);
     assertThat(Answer.of(429, "0", 0).waitMs()).hasValue(1_000);
     assertThat(Answer.of(429, "soon", 0).waitMs()).isEmpty();
     assertThat(Answer.of(500, "7", 0).waitMs()).isEmpty();

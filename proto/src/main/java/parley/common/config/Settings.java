@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  * @param push push: whether phones and browsers may subscribe to notifications
  * @param pushLocal push.local: push services that need no public address, each like {@code
  *     https://ntfy.school.lan:443}
+ * @param pushContact push.contact: the operator's e-mail address or URL for push services, or empty
  * @param nameBytesMax name.bytes.max: longest user name, in bytes of UTF-8
  * @param textBytesMax text.bytes.max: longest text of a post, in bytes of UTF-8
  * @param picturesDayMb pictures.day.mb: megabytes that a user's pictures of one day may take on a
@@ -91,6 +92,7 @@ public record Settings(
     String tlsKey,
     boolean push,
     Set<String> pushLocal,
+    String pushContact,
     int nameBytesMax,
     int textBytesMax,
     int picturesDayMb,
@@ -171,6 +173,7 @@ public record Settings(
             keys.text("tls.key"),
             keys.word("push", "yes", "no").equals("yes"),
             keys.services("push.local"),
+            keys.text("push.contact"),
             keys.number("name.bytes.max", 64, 1, 1_024),
             keys.number("text.bytes.max", 4_096, 1, 65_536),
             keys.number("pictures.day.mb", 100, 1, 1 << 20),

@@ -1,6 +1,7 @@
 package parley.frontend.v1.push;
 
 import com.google.protobuf.ByteString;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -17,6 +18,7 @@ import parley.frontend.push.PushSettings;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
+import parley.log.CommunitySettings;
 
 /** Takes messages to push services, and acts on their answers. Owned by the loop. */
 final class Courier {
@@ -28,6 +30,7 @@ final class Courier {
   private final PushSettings settings;
   private final PushClient client;
   private final Reachability reachability;
+  private final Refusals refusals = new Refusals();
   private Optional<ClusterPushKey> key = Optional.empty();
   private long triedIndex;
 
@@ -51,6 +54,11 @@ final class Courier {
     return triedIndex;
   }
 
+  /** See {@link Refusals#refusing}. */
+  List<Refusals.Refusing> refusing() {
+    return refusals.refusing(time.nowMs());
+  }
+
   /** Returns from when on the push service of this phone may be tried. */
   long readyMs(Recipient recipient) {
     return reachability.readyMs(service(recipient));
@@ -72,6 +80,13 @@ final class Courier {
     }
   }
 
+  /** Ends a subscription, unless its token has a newer one by now. */
+  void unsubscribe(Recipient recipient, String why) {
+    LOG.info("A subscription of {} at {} ends: {}", recipient.user(), service(recipient), why);
+    // Each outcome means that this subscription is over.
+    services.commands(Principal.OPERATOR, (end, outcome, index) -> {}).add(recipient.end());
+  }
+
   /** Reads the mark, and remembers the key if there is one. */
   void readCommunity(long asOfIndex, Consumer<CommunityView> then) {
     Consumer<CommunityView> found =
@@ -88,10 +103,16 @@ final class Courier {
   private PushRequest request(Recipient recipient, Ring ring) {
     return new PushRequest(
         key.orElseThrow(),
+        contact(recipient),
         recipient.subscription(),
         recipient.subscribed().accessToken(),
         ring.message(),
         time.nowMs());
+  }
+
+  private Optional<String> contact(Recipient recipient) {
+    String community = services.timeline().settings().map(CommunitySettings::contact).orElse("");
+    return settings.contact(community, recipient.subscription().origin());
   }
 
   private void onAnswer(Recipient recipient, Ring ring, Answer answer, Runnable then) {
@@ -100,11 +121,10 @@ final class Courier {
     Phone phone = recipient.phone();
     triedIndex = Math.max(triedIndex, ring.index());
     reachability.onAnswer(service, answer, nowMs);
+    refusals.onAnswer(service, recipient.subscribed().index(), answer, nowMs);
     boolean wasRefused = phone.isRefused();
     if (phone.onAnswer(ring, answer, nowMs)) {
-      LOG.info("A subscription of {} at {} ends: {}", recipient.user(), service, answer.why());
-      // Each outcome means that this subscription is over.
-      services.commands(Principal.OPERATOR, (end, outcome, index) -> {}).add(recipient.end());
+      unsubscribe(recipient, answer.why());
     } else if (phone.isRefused() && !wasRefused) {
       LOG.warn("A phone of {} at {} stays silent: {}", recipient.user(), service, answer.why());
     }

@@ -1,6 +1,8 @@
 package parley.frontend.v1.push;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
@@ -16,6 +18,7 @@ import parley.log.EntryCodec;
  */
 public final class PushSender implements NoticeListener, AutoCloseable {
   private static final int TICK_MS = 200;
+  private static final int NAMED_SERVICES_MAX = 3;
 
   private final FrontendLoop loop;
   private final FrontendServices services;
@@ -71,10 +74,30 @@ public final class PushSender implements NoticeListener, AutoCloseable {
 
   /** Returns why phones stay silent, in one line for operators; empty if nothing is wrong. */
   public String problem() {
-    return shift.flatMap(Shift::lostService).map(this::problem).orElse("");
+    return shift
+        .flatMap(Shift::lostService)
+        .map(this::unreachable)
+        .or(
+            () ->
+                shift.map(Shift::refusingServices).filter(all -> !all.isEmpty()).map(this::refused))
+        .orElse("");
   }
 
-  private String problem(String service) {
+  /** Quotes no reason, because strangers read the status and users choose the services. */
+  private String refused(List<Refusals.Refusing> all) {
+    String named =
+        all.stream()
+            .limit(NAMED_SERVICES_MAX)
+            .map(one -> "%s (status %d)".formatted(one.service(), one.status()))
+            .collect(Collectors.joining(", ", "", all.size() > NAMED_SERVICES_MAX ? ", …" : ""));
+    boolean mayNeedContact =
+        settings.contact().isEmpty()
+            && all.stream().anyMatch(one -> one.status() == 401 || one.status() == 403);
+    return "all push notifications are refused by %s; this host's frontend log has the reason%s"
+        .formatted(named, mayNeedContact ? "; try push.contact in parley.conf" : "");
+  }
+
+  private String unreachable(String service) {
     // No proxy stands before the operator's own service.
     String advice =
         settings.isLocal(service)

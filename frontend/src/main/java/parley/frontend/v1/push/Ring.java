@@ -80,7 +80,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   /** Warns that the token of the subscription at this index ends within a day. */
   static Ring farewell(long index, String user) {
     String body = "Sign in again, or this phone will stay silent from tomorrow on.";
-    return own(index, user, "Your sign-in ends soon", body, "sign-in1");
+    return own(index, user, "Your sign-in ends soon", body, "sign-in " + user);
   }
 
   private static Ring own(long index, String user, String title, String body, String topic) {
@@ -128,9 +128,8 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
     }
   }
 
-  /** RFC 8030 writes topics in base64url. With a multiple of four characters, they decode. */
   private static String topic(Post post) {
-    return "post-%019d".formatted(post.getIndex());
+    return "post " + post.getIndex();
   }
 
   private static String body(Post post) {

@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -102,15 +102,11 @@ final class Round implements PendingCall {
   }
 
   private void onAccount(PushAccount account, long announcedIndex) {
-    Set<ByteString> living = new HashSet<>();
-    for (PushAccount.Subscribed subscribed : account.subscriptions()) {
-      Optional<Subscription> subscription = Subscription.decode(subscribed.subscription());
-      if (subscription.isPresent() && subscribed.token().expiresMs() > nowMs()) {
-        living.add(subscribed.token().digest());
-        admit(subscribed, subscription.get());
-      }
-    }
-    phones.keySet().retainAll(living);
+    List<Recipient> recipients = withoutReplaced(recipients(account));
+    phones
+        .keySet()
+        .retainAll(recipients.stream().map(it -> it.subscribed().token().digest()).toList());
+    recipients.forEach(this::admit);
     if (ready.isEmpty()) {
       end();
       return;
@@ -131,18 +127,52 @@ final class Round implements PendingCall {
     }
   }
 
-  private void admit(PushAccount.Subscribed subscribed, Subscription subscription) {
+  private List<Recipient> recipients(PushAccount account) {
+    List<Recipient> recipients = new ArrayList<>();
+    for (PushAccount.Subscribed subscribed : account.subscriptions()) {
+      Optional<Subscription> subscription = Subscription.decode(subscribed.subscription());
+      if (subscription.isPresent() && subscribed.token().expiresMs() > nowMs()) {
+        recipients.add(new Recipient(user, subscribed, subscription.get(), phone(subscribed)));
+      }
+    }
+    return recipients;
+  }
+
+  /**
+   * Keeps the newest subscription of each endpoint, and ends the others. If they were only skipped,
+   * the phone would ring again after its user has signed out.
+   */
+  private List<Recipient> withoutReplaced(List<Recipient> all) {
+    Map<String, Long> newest = new HashMap<>();
+    all.forEach(
+        one -> newest.merge(one.subscription().endpoint(), one.subscribed().index(), Math::max));
+    List<Recipient> kept = new ArrayList<>();
+    for (Recipient one : all) {
+      if (newest.containsValue(one.subscribed().index())) {
+        kept.add(one);
+      } else {
+        tools.courier().unsubscribe(one, "a newer one has the same endpoint");
+      }
+    }
+    return kept;
+  }
+
+  private Phone phone(PushAccount.Subscribed subscribed) {
     long expiresMs = subscribed.token().expiresMs();
     Phone phone =
         phones.computeIfAbsent(
             subscribed.token().digest(),
             first -> new Phone(tools.markIndex(), expiresMs, ThreadLocalRandom.current()));
     phone.learn(subscribed);
-    Recipient recipient = new Recipient(user, subscribed, subscription, phone);
+    return phone;
+  }
+
+  private void admit(Recipient recipient) {
+    Phone phone = recipient.phone();
     if (!isReady(recipient)) {
       return;
     }
-    phone.begin(user, subscription, nowMs());
+    phone.begin(user, recipient.subscription(), nowMs());
     // A phone that may hang again must not delay the others.
     if (phone.isUnheard()) {
       ready.addLast(recipient);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -250,6 +251,11 @@ final class Shift {
   /** See {@link Reachability#lost}. */
   Optional<String> lostService() {
     return reachability.lost(time.nowMs());
+  }
+
+  /** See {@link Refusals#refusing}. */
+  List<Refusals.Refusing> refusingServices() {
+    return courier.refusing();
   }
 
   private long appliedIndex() {

@@ -13,6 +13,7 @@ import static parley.proto.v1.ParleyGrpc.getGetPushMethod;
 import static parley.proto.v1.ParleyGrpc.getSendMessageMethod;
 import static parley.proto.v1.ParleyGrpc.getSetPushMethod;
 import static parley.proto.v1.ParleyGrpc.getSignOutMethod;
+import static parley.proto.v1.ParleyGrpc.getUpdateCommunityMethod;
 
 import com.google.gson.JsonParser;
 import io.grpc.Status;
@@ -65,6 +66,10 @@ class PushSenderTest {
       return phone.rings().stream().map(ring -> ring.text("title")).toList();
     }
 
+    List<String> topics() {
+      return phone.rings().stream().map(ring -> ring.headers().get("topic")).toList();
+    }
+
     void awaitId(long index) {
       await().until(() -> ids().contains(index));
     }
@@ -96,10 +101,12 @@ class PushSenderTest {
   }
 
   private Device device(String user, String token, String wishes) {
-    Device device = new Device(user, cluster.parleyClient(1, "Bearer " + token), service.phone());
-    device.client.call(
-        getSetPushMethod(),
-        device.phone.request(user) + " origin: 'https://talk.example.org' " + wishes);
+    return device(user, token, service.phone(), "origin: 'https://talk.example.org' " + wishes);
+  }
+
+  private Device device(String user, String token, FakePhone phone, String fields) {
+    Device device = new Device(user, cluster.parleyClient(1, "Bearer " + token), phone);
+    device.client.call(getSetPushMethod(), phone.request(user) + " " + fields);
     return device;
   }
 
@@ -211,11 +218,112 @@ class PushSenderTest {
             "reblog|carol boosted your post|tea?|normal",
             "follow|carol followed you||normal");
     assertThat(rings.get(1).headers().get("topic"))
-        .endsWith("0" + own)
+        .hasSize(32)
         .isEqualTo(rings.get(2).headers().get("topic"));
     assertThat(follows.phone.await(2).get(0).text("body"))
         .isEqualTo("This device will ring from now on.");
     assertThat(follows.titles()).containsExactly("Notifications are on", "carol followed you");
+  }
+
+  @Test
+  void topicIsAHashThatDependsOnPostAndSubscriptionButNotOnTheHost() {
+    Device phone = device("bob", ALL);
+    Device tablet = device("bob", ALL);
+    long tea = store.post("bob", "tea?");
+    store.react("alice", React.Kind.LIKE, tea);
+    awaitMark(store.react("alice", React.Kind.LIKE, store.post("bob", "coffee?")));
+
+    cluster.stop(1);
+    cluster.frontend(2);
+    store.changePrimary(2);
+    awaitMark(store.react("carol", React.Kind.LIKE, tea));
+
+    List<String> topics = phone.topics();
+    assertThat(topics).hasSize(3).allMatch(topic -> topic.matches("[\\w-]{32}"));
+    assertThat(topics.get(0)).isEqualTo(topics.get(2)).isNotEqualTo(topics.get(1));
+    assertThat(tablet.topics()).hasSize(3).doesNotContainAnyElementsOf(topics);
+  }
+
+  @Test
+  void secondSignInOnOnePhoneReplacesTheSubscriptionOfTheSameUserOnly() {
+    FakePhone phone = service.phone();
+    Device first = device("bob", store.signIn("bob"), phone, ALL + " with_token: true");
+    Device carol = device("carol", store.signIn("carol"), phone, ALL);
+    String token = store.signIn("bob");
+    Device second = device("bob", token, phone, ALL + " with_token: true");
+
+    awaitMark(mention("alice", "bob", "carol"));
+
+    assertThat(phone.rings())
+        .extracting(ring -> ring.text("access_token"))
+        .containsExactlyInAnyOrder(token, "");
+    await().until(() -> !first.isSubscribed());
+    second.client.call(getSignOutMethod(), "name: 'bob'");
+    mention("alice", "bob");
+    long forCarol = mention("alice", "carol");
+    awaitMark(forCarol);
+    assertThat(carol.ids()).hasSize(3).endsWith(forCarol);
+  }
+
+  @Test
+  void storedSubscriptionsOfOneEndpointRingOnce() {
+    // The primary's frontend does not run yet, so nobody sends or ends anything.
+    store.changePrimary(2);
+    alice.post("alice", "the first frontend knows the new primary now", "1");
+    FakePhone phone = service.phone();
+    device("bob", store.signIn("bob"), phone, ALL);
+    Device newer = device("bob", store.signIn("bob"), phone, ALL);
+    long mention = mention("alice", "bob");
+
+    cluster.frontend(2);
+
+    awaitMark(mention);
+    assertThat(newer.ids()).containsExactly(mention);
+    assertThat(newer.isSubscribed()).isTrue();
+  }
+
+  @Test
+  void contactIsNoLocalNameAndFollowsTheCommunity() {
+    store.setStanding("alice", Standing.ADMINISTRATOR);
+    Device bob =
+        device("bob", store.signIn("bob"), service.phone(), ALL + " origin: 'https://nas.local'");
+    mention("alice", "bob");
+    assertThat(bob.phone.await(1).get(0).claims().keySet()).containsOnly("aud", "exp");
+
+    alice.call(getUpdateCommunityMethod(), "contact: 'Alice, alice@example.org'");
+    mention("alice", "bob");
+
+    assertThat(bob.phone.await(2).get(1).claims().get("sub").getAsString())
+        .isEqualTo("mailto:alice@example.org");
+  }
+
+  @Test
+  void throttledAndTimedOutNotificationsAreSentAgain() {
+    List<Device> devices = List.of(answering(406, Map.of()), answering(408, Map.of()));
+    long mention = mention("alice", "bob");
+    awaitMark(mention);
+
+    devices.forEach(one -> one.phone.answer(201));
+    pass(60_000);
+
+    devices.forEach(one -> one.awaitId(mention));
+    assertThat(devices).allSatisfy(one -> assertThat(one.phone.attempts()).hasSize(2));
+  }
+
+  @Test
+  void statusNamesAServiceThatOnlyRefuses() {
+    Device bob = answering(403, Map.of());
+    IntStream.range(0, 2).forEach(i -> mention("alice", "bob"));
+    awaitMark(mention("alice", "bob"));
+
+    assertThat(await().until(this::problem, problem -> !problem.isEmpty()))
+        .isEqualTo(
+            "all push notifications are refused by %s (status 403); this host's frontend log has"
+                + " the reason; try push.contact in parley.conf",
+            service.origin().replace("http://", ""));
+    bob.phone.answer(201);
+    bob.awaitId(mention("alice", "bob"));
+    await().until(() -> problem().isEmpty());
   }
 
   @Test
