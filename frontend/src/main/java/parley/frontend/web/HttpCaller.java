@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 /**
  * The client behind one HTTP request, described to the services like one of gRPC's.
  *
- * @param attributes the attributes of its connection
+ * @param attributes the attributes of its connection, with its own address if it uses a proxy
  * @param thread the thread of its connection
  * @param scheme {@code http} or {@code https}
  * @param host the host by which the client reaches this one, with its port if that is not the usual

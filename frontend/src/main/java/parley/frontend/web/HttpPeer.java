@@ -1,5 +1,8 @@
 package parley.frontend.web;
 
+import com.google.common.collect.Lists;
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -9,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
@@ -19,7 +23,8 @@ import parley.frontend.call.Connections;
  * The other end of an HTTP connection: a client, or a proxy with clients of its own.
  *
  * <p>Only this class decides by which scheme a client has come. Its addresses have that scheme, and
- * only a safe one lets it send a password.
+ * only a safe one lets it send a password. It also finds the client's IP address, by which limits
+ * count.
  */
 final class HttpPeer {
   private static final String HTTP = "http";
@@ -33,6 +38,7 @@ final class HttpPeer {
       List.of("forwarded", "via", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto");
 
   private final Connections connections;
+  private final Set<InetAddress> proxies;
   private final Attributes attributes;
   private final Executor thread;
   private final boolean hasTls;
@@ -53,6 +59,7 @@ final class HttpPeer {
     InetSocketAddress from = (InetSocketAddress) channel.remoteAddress();
     InetSocketAddress to = (InetSocketAddress) channel.localAddress();
     this.connections = connections;
+    this.proxies = proxies;
     attributes =
         connections.transportReady(
             Attributes.newBuilder()
@@ -78,7 +85,46 @@ final class HttpPeer {
     boolean isEncrypted = isHttps && ENCRYPTED.containsAll(schemes);
     boolean isLocal = isNear && OF_PROXIES.stream().noneMatch(request::contains);
     return new HttpCaller(
-        attributes, thread, isHttps ? HTTPS : HTTP, host, isEncrypted || isNear, isLocal);
+        clientAttributes(request),
+        thread,
+        isHttps ? HTTPS : HTTP,
+        host,
+        isEncrypted || isNear,
+        isLocal);
+  }
+
+  /**
+   * Returns the connection's attributes with the client's address. Each proxy appends the address
+   * of its own peer to {@code X-Forwarded-For}, so only the entries that proxies added can be
+   * trusted. The client may have written all earlier ones.
+   */
+  private Attributes clientAttributes(HttpHeaders request) {
+    Optional<InetAddress> client = Optional.empty();
+    for (String entry : Lists.reverse(forwarded(request, "x-forwarded-for"))) {
+      Optional<InetAddress> hop = parseAddress(entry);
+      if (hop.isPresent()) {
+        client = hop;
+      }
+      if (hop.filter(proxies::contains).isEmpty()) {
+        break;
+      }
+    }
+    return client
+        .map(
+            address ->
+                attributes.toBuilder()
+                    .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, new InetSocketAddress(address, 0))
+                    .build())
+        .orElse(attributes);
+  }
+
+  /** Parses an IP address with an optional port. Never looks up a name. */
+  private static Optional<InetAddress> parseAddress(String entry) {
+    try {
+      return Optional.of(InetAddresses.forString(HostAndPort.fromString(entry).getHost()));
+    } catch (IllegalArgumentException notAnAddress) {
+      return Optional.empty(); // such as "unknown": the client counts as the proxy that wrote it
+    }
   }
 
   /** Returns the values of a proxy's header; none if the peer cannot be a proxy. */

@@ -2,6 +2,7 @@ package parley.frontend.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Grpc;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -10,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +22,7 @@ import parley.frontend.presence.LocalPresence;
 class HttpCallerTest {
   private static final String HOST = "10.0.0.1";
   private static final String PROXY = "10.0.0.9";
+  private static final String OUTER_PROXY = "10.0.0.8";
 
   @ParameterizedTest
   @CsvSource(
@@ -46,6 +49,55 @@ class HttpCallerTest {
   void aProxyThatIsNamedOrOnThisMachineSpeaksForItsClients(
       String from, boolean tls, String scheme, String host, String origin, boolean isSecret)
       throws Exception {
+    HttpHeaders headers = new DefaultHttpHeaders().add("host", "parley.example:80");
+    if (scheme != null) {
+      headers.add("x-forwarded-proto", scheme);
+    }
+    if (host != null) {
+      headers.add("x-forwarded-host", host);
+    }
+    HttpCaller client = peer(from, tls).caller(headers);
+    assertThat(client.origin()).isEqualTo(origin);
+    assertThat(client.isSecret()).isEqualTo(isSecret);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # from    | X-Forwarded-For; a semicolon starts a line | client
+          10.0.0.9  | ''                                         | 10.0.0.9
+          10.0.0.9  | 192.0.2.1                                  | 192.0.2.1
+          127.0.0.1 | 192.0.2.1                                  | 192.0.2.1
+          10.0.0.7  | 192.0.2.1                                  | 10.0.0.7
+          10.0.0.9  | 192.0.2.66, 192.0.2.1                      | 192.0.2.1
+          10.0.0.9  | 192.0.2.66, 192.0.2.1,, 10.0.0.8           | 192.0.2.1
+          10.0.0.9  | 192.0.2.66; 192.0.2.1; 10.0.0.8:443        | 192.0.2.1
+          10.0.0.9  | 10.0.0.8                                   | 10.0.0.8
+          10.0.0.9  | 192.0.2.1:4711                             | 192.0.2.1
+          10.0.0.9  | 2001:DB8::1                                | 2001:db8::1
+          10.0.0.9  | [2001:db8::1]                              | 2001:db8::1
+          10.0.0.9  | [2001:db8::1]:4711                         | 2001:db8::1
+          10.0.0.9  | ::ffff:192.0.2.1, ::ffff:10.0.0.8          | 192.0.2.1
+          10.0.0.9  | garbage, 192.0.2.1                         | 192.0.2.1
+          10.0.0.9  | 192.0.2.66, unknown                        | 10.0.0.9
+          10.0.0.9  | 192.0.2.66, localhost, 10.0.0.8            | 10.0.0.8
+          10.0.0.9  | 192.0.2.256                                | 10.0.0.9
+          10.0.0.9  | 192.0.2.1:port                             | 10.0.0.9
+          10.0.0.9  | [2001:db8::1                               | 10.0.0.9
+          10.0.0.9  | ]:[                                        | 10.0.0.9
+          """)
+  void theClientIsTheLastAddressThatIsNoProxy(String from, String lines, String client)
+      throws Exception {
+    HttpHeaders headers =
+        new DefaultHttpHeaders().add("x-forwarded-for", List.of(lines.split("; ")));
+    SocketAddress found =
+        peer(from, false).caller(headers).attributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+    assertThat(((InetSocketAddress) found).getAddress()).isEqualTo(InetAddress.getByName(client));
+  }
+
+  private static HttpPeer peer(String from, boolean tls) throws Exception {
     EmbeddedChannel channel =
         new EmbeddedChannel() {
           @Override
@@ -63,18 +115,11 @@ class HttpCallerTest {
           .pipeline()
           .addLast(SslContextBuilder.forClient().build().newHandler(ByteBufAllocator.DEFAULT));
     }
-    HttpHeaders headers = new DefaultHttpHeaders().add("host", "parley.example:80");
-    if (scheme != null) {
-      headers.add("x-forwarded-proto", scheme);
-    }
-    if (host != null) {
-      headers.add("x-forwarded-host", host);
-    }
     Connections connections = new Connections(Runnable::run, new LocalPresence());
-    HttpCaller client =
-        new HttpPeer(channel, held -> {}, connections, Set.of(InetAddress.getByName(PROXY)))
-            .caller(headers);
-    assertThat(client.origin()).isEqualTo(origin);
-    assertThat(client.isSecret()).isEqualTo(isSecret);
+    return new HttpPeer(
+        channel,
+        held -> {},
+        connections,
+        Set.of(InetAddress.getByName(PROXY), InetAddress.getByName(OUTER_PROXY)));
   }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.RawHttp;
 
 /** The page's files, and {@code parley.v1} in JSON. */
@@ -60,6 +61,24 @@ class WebTest {
         .startsWith("default-src 'none'; script-src 'self';")
         .endsWith(" http://localhost:8055");
     assertThat(page.body()).containsIgnoringCase("<!doctype html>");
+  }
+
+  @Test
+  void wrongPasswordsBehindAProxyCountForEachClient() throws Exception {
+    cluster.store().signUp("ann");
+    int status = 401;
+    for (int i = 0; i < 50 && status == 401; i++) {
+      status = signInThroughProxy("wrong horse", "198.51.100.%d, 192.0.2.1".formatted(i));
+    }
+    assertThat(status).isEqualTo(429);
+    assertThat(signInThroughProxy(FakeStore.PASSWORD, "192.0.2.2")).isEqualTo(200);
+  }
+
+  private int signInThroughProxy(String password, String forwardedFor) throws Exception {
+    String body = "{\"password\":\"%s\"}".formatted(password);
+    return browser
+        .send("POST /v1/users/ann/tokens", body, "x-forwarded-for", forwardedFor)
+        .statusCode();
   }
 
   @Test
