@@ -324,7 +324,7 @@ interface Browsers extends Scenario {
             return send(address, options);
           };
           """);
-      wanderer.type("[name=name]", "wanderer");
+      wanderer.type("[name=name]", " @Wanderer@talk.example.org");
       wanderer.click("main form button");
       wanderer.awaitShown("Live at");
       // A view whose answer comes just after the page was left asks for another stream.

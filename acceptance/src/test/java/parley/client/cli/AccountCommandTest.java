@@ -37,6 +37,17 @@ class AccountCommandTest extends ClusterCommandTest {
   }
 
   @Test
+  void aHandleSignsInButCreatesNoAccount() {
+    pipe(PASSWORD, "account", "uma@mail.example.org").assertSays(1, "can't contain '@'");
+    pipe(PASSWORD, "account uma");
+    for (String typed : List.of("uma@talk.example.org", "@uma", " @uma@host1 ")) {
+      lines("account uma --sign-out");
+      assertThat(pipe(PASSWORD, "account", typed).out()).isEqualTo("signed in as uma\n");
+      lines("post uma hello");
+    }
+  }
+
+  @Test
   void onlyItsOwnerCanReadTheTokenAndNobodyThePassword() throws IOException {
     pipe(PASSWORD, "account alice");
     Path tokens = folder.resolve("laptop/tokens");

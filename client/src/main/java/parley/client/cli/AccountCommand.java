@@ -19,6 +19,7 @@ import parley.client.v1.Community.Standing;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Picture;
+import parley.common.UserHandle;
 import parley.common.terminal.Printable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
@@ -61,6 +62,8 @@ final class AccountCommand implements Callable<Integer> {
   @Mixin private Callers callers;
 
   @Parameters(paramLabel = "NAME", description = "Letters from a to z, digits, '_', '-' and '.'.")
+  private String typedName;
+
   private String name;
 
   @Option(
@@ -149,6 +152,7 @@ final class AccountCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
+    name = UserHandle.name(typedName);
     if (deed.listTokens) {
       listTokens();
     } else if (deed.signOut != null) {
@@ -166,7 +170,7 @@ final class AccountCommand implements Callable<Integer> {
         new SignInSteps(
             callers,
             new Applicant(
-                name, displayName == null ? "" : displayName, about == null ? "" : about));
+                typedName, displayName == null ? "" : displayName, about == null ? "" : about));
     String done =
         deed.link == null
             ? steps.withoutLink(deed.signUp, deed.newPassword, hasProfile())

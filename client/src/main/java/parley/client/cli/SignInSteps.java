@@ -19,6 +19,7 @@ import parley.client.v1.Community.Standing;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.common.InvitationCode;
+import parley.common.UserHandle;
 
 /**
  * Signs a user in on this machine. It creates the account or its password before, if one is
@@ -33,12 +34,13 @@ final class SignInSteps {
   private boolean hasCreated;
 
   /**
-   * @param applicant the user, with the profile of a new account
+   * @param applicant the user, with the profile of a new account. A new account needs the exact
+   *     name, so that an e-mail address does not create one by mistake
    */
   SignInSteps(Callers callers, Applicant applicant) {
     this.callers = callers;
     this.applicant = applicant;
-    this.name = applicant.name();
+    this.name = UserHandle.name(applicant.name());
   }
 
   /** Tells whether a client may act as a user. */

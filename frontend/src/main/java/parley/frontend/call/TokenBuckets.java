@@ -65,9 +65,14 @@ public final class TokenBuckets<K> {
     return owed;
   }
 
-  /** Puts back one token. */
-  public void giveBack(K who) {
-    evenNanos.computeIfPresent(who, (w, nanos) -> nanos - eachNanos);
+  /** Returns how many tokens the bucket lacks, counting one that has partly come back. */
+  public int missing(K who, long nowNanos) {
+    return (int) ((owed(who, nowNanos) + eachNanos - 1) / eachNanos);
+  }
+
+  /** Puts back tokens. */
+  public void giveBack(K who, int number) {
+    evenNanos.computeIfPresent(who, (w, nanos) -> nanos - number * eachNanos);
   }
 
   /** Returns whether an active key has a bucket that is at least half full. */

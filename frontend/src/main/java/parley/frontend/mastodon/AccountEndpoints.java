@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import parley.common.UserHandle;
 import parley.frontend.web.Response;
 import parley.log.WordMatcher;
 import parley.proto.v1.BatchGetUsersRequest;
@@ -134,7 +135,7 @@ final class AccountEndpoints {
   private static CompletionStage<User> named(AppRequest request, String written) {
     return PageAddress.ofHandle(written)
         .map(address -> address.users(request))
-        .orElseGet(() -> exactly(request, name(written)))
+        .orElseGet(() -> exactly(request, UserHandle.name(written)))
         .thenApply(found -> AppRequest.first(found, "there is no user %s".formatted(written)));
   }
 
@@ -142,11 +143,6 @@ final class AccountEndpoints {
     return request.mayBeName(name)
         ? request.users(BatchGetUsersRequest.newBuilder().addNames(name))
         : CompletableFuture.completedStage(List.of());
-  }
-
-  /** Returns the name in {@code alice}, {@code @alice} or {@code @alice@host1}. */
-  static String name(String written) {
-    return written.strip().replaceFirst("^@", "").replaceFirst("@.*", "");
   }
 
   static CompletionStage<Response> relationships(AppRequest request) {
@@ -350,7 +346,7 @@ final class AccountEndpoints {
    * this way.
    */
   static CompletionStage<JsonArray> search(AppRequest request, PageLinks pageLinks) {
-    String name = name(request.value("q"));
+    String name = UserHandle.name(request.value("q"));
     if (name.isEmpty()) {
       return CompletableFuture.completedStage(new JsonArray());
     }

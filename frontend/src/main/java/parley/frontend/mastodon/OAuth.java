@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import parley.common.UserHandle;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -475,7 +476,7 @@ final class OAuth {
    * could be them.
    */
   private static CompletionStage<String> signIn(AppRequest request, String device) {
-    String name = AccountEndpoints.name(request.value("username"));
+    String name = UserHandle.name(request.value("username"));
     return request
         .call(
             ParleyGrpc.getSignInMethod(),

@@ -2,20 +2,20 @@ package parley.frontend.v1;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
-import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.OpenCalls;
 import parley.frontend.call.UnaryCall;
+import parley.log.EntryCodec;
 
 /**
  * Hashes passwords, and compares them with hashes. Both are slow on purpose. So this runs on a few
@@ -34,34 +34,27 @@ final class Passwords {
   private static final String NOBODYS =
       "$2a$10$N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy";
 
-  private static final int WAITING_MAX = 100;
-  private static final int IDLE_S = 10;
-
   private static final Pattern SPACE = Pattern.compile("\\p{Zs}");
 
-  private final Executor loop;
-  private final ThreadPoolExecutor threads;
+  /** The distance from a visible ASCII character to its full-width form. */
+  private static final int FULL_WIDTH_OFFSET = 'Ａ' - 'A';
+
+  private final PasswordQueue queue;
 
   /**
    * @param loop takes the results
    */
   Passwords(Executor loop) {
-    this.loop = loop;
-    // Leave half of the processors to posts.
-    int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    this.threads =
-        new ThreadPoolExecutor(
-            count,
-            count,
-            IDLE_S,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING_MAX),
+    Executor workers =
+        Executors.newCachedThreadPool(
             task -> {
               Thread thread = new Thread(task, "passwords");
               thread.setDaemon(true);
               return thread;
             });
-    threads.allowCoreThreadTimeOut(true);
+    // Leave half of the processors to posts.
+    int parallelism = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    this.queue = new PasswordQueue(loop, workers, parallelism);
   }
 
   /** Refuses a value that cannot be anybody's password. */
@@ -81,7 +74,7 @@ final class Passwords {
    */
   static void check(String field, String password, boolean required) throws InvalidInput {
     int bytes = bytes(prepare(password)).length;
-    if (bytes > BYTES_MAX) {
+    if (toHash(password, true).isEmpty()) {
       throw tooLong(field, prepare(password));
     }
     if (bytes == 0 && required) {
@@ -118,27 +111,68 @@ final class Passwords {
     return Normalizer.normalize(SPACE.matcher(password).replaceAll(" "), Normalizer.Form.NFC);
   }
 
+  /** Also maps full-width letters, half-width kana and ligatures to their plain forms. */
+  private static String fold(String password) {
+    return Normalizer.normalize(prepare(password), Normalizer.Form.NFKC);
+  }
+
+  /** Returns a text as a Japanese input method types it. */
+  private static String widen(String password) {
+    StringBuilder wide = new StringBuilder();
+    password
+        .chars()
+        .forEach(c -> wide.append((char) (c > ' ' && c <= '~' ? c + FULL_WIDTH_OFFSET : c)));
+    return wide.toString();
+  }
+
   /**
-   * Returns what the user's hash can be made of. Older releases hashed the characters that the
-   * device had sent, composed or not.
+   * Returns the bytes to hash for a new password; empty if it is too long. Folding can shorten a
+   * text or lengthen it, so this takes the other form if the preferred one does not fit.
+   */
+  private static Optional<byte[]> toHash(String password, boolean prefersFolded) {
+    return (prefersFolded
+            ? fitting(fold(password), prepare(password))
+            : fitting(prepare(password), fold(password)))
+        .findFirst();
+  }
+
+  /**
+   * Returns what the user's hash can be made of. Older releases did not fold passwords, and the
+   * oldest hashed the characters that the device had sent. The result does not depend on the
+   * account, so the time of a refusal reveals nothing about it.
    */
   private static Stream<byte[]> spellings(String password) {
-    return Stream.of(
-            prepare(password), password, Normalizer.normalize(password, Normalizer.Form.NFD))
+    String folded = fold(password);
+    return fitting(
+        folded,
+        prepare(password),
+        password,
+        Normalizer.normalize(password, Normalizer.Form.NFD),
+        widen(folded));
+  }
+
+  private static Stream<byte[]> fitting(String... spellings) {
+    return Stream.of(spellings)
         .distinct()
         .map(Passwords::bytes)
         .filter(bytes -> bytes.length <= BYTES_MAX);
   }
 
-  /** Makes the hash of a new password. It is empty for an empty password. */
-  void hash(UnaryCall<?, ?> call, String password, Consumer<String> then) {
+  /**
+   * Makes the hash of a password that has passed {@link #check}. It is empty for an empty password.
+   *
+   * @param logFormat the newest format that all hosts know
+   */
+  void hash(UnaryCall<?, ?> call, String password, int logFormat, Consumer<String> then) {
     if (password.isEmpty()) {
       then.accept("");
       return;
     }
-    byte[] bytes = bytes(prepare(password));
+    // Releases up to this format do not fold, so their hosts would refuse the password as typed.
+    byte[] bytes = toHash(password, logFormat > EntryCodec.TALK_FORMAT).orElseThrow();
     work(
         call,
+        () -> true,
         () ->
             new String(
                 BCrypt.with(LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A))
@@ -151,36 +185,42 @@ final class Passwords {
    * Compares a password with a hash.
    *
    * @param hash empty if the user has no password; then every password is wrong
+   * @param mayStart asked when the comparison is about to start; must end the call if it says no
    */
-  void verify(UnaryCall<?, ?> call, String password, String hash, Consumer<Boolean> then) {
+  void verify(
+      UnaryCall<?, ?> call,
+      String password,
+      String hash,
+      BooleanSupplier mayStart,
+      Consumer<Boolean> then) {
     byte[] expected = (hash.isEmpty() ? NOBODYS : hash).getBytes(StandardCharsets.US_ASCII);
     BCrypt.Verifyer verifyer =
         BCrypt.verifyer(
             BCrypt.Version.VERSION_2A, LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A));
     work(
         call,
+        mayStart,
         () ->
             spellings(password).anyMatch(bytes -> verifyer.verify(bytes, expected).verified)
                 && !hash.isEmpty(),
         then);
   }
 
-  private <T> void work(UnaryCall<?, ?> call, Supplier<T> work, Consumer<T> then) {
-    try {
-      threads.execute(
-          () -> {
-            T result = work.get();
-            loop.execute(
-                () -> {
-                  if (call.isPending()) {
-                    then.accept(result);
-                  }
-                });
-          });
-    } catch (RejectedExecutionException e) {
-      call.fail(
-          Status.RESOURCE_EXHAUSTED.withDescription(
-              "this host is busy; try again later, or at another host"));
+  private <T> void work(
+      UnaryCall<?, ?> call, BooleanSupplier mayStart, Supplier<T> work, Consumer<T> then) {
+    PasswordQueue.Job job =
+        new PasswordQueue.Job(
+            () -> call.isPending() && mayStart.getAsBoolean(),
+            () -> {
+              T result = work.get();
+              return () -> {
+                if (call.isPending()) {
+                  then.accept(result);
+                }
+              };
+            });
+    if (!queue.offer(call.address(), job)) {
+      call.fail(OpenCalls.TOO_MANY);
     }
   }
 }

@@ -87,29 +87,40 @@ final class SignInMethods {
   /** Continues if the password is the user's. */
   private void whenRight(
       UnaryCall<?, ?> call, String name, String password, Consumer<PrivateAccount> then) {
-    long waitS = passwordAttemptLimit.begin(name, call.address(), System.nanoTime());
-    if (waitS > 0) {
-      StatusRuntimeException refusal = FairRateLimit.refusal("too many wrong passwords", waitS);
-      call.fail(refusal.getStatus(), refusal.getTrailers());
-      return;
-    }
     Consumer<PrivateAccount> verify =
-        privateAccount ->
-            passwords.verify(
-                call,
-                password,
-                privateAccount.password(),
-                right -> {
-                  if (right) {
-                    passwordAttemptLimit.wasRight(name, call.address());
-                    then.accept(privateAccount);
-                  } else {
-                    call.fail(WRONG);
-                  }
-                });
+        account -> {
+          PasswordAttemptLimit.Account target =
+              PasswordAttemptLimit.Account.of(name, account.password());
+          passwords.verify(
+              call,
+              password,
+              account.password(),
+              () -> beginAttempt(call, target),
+              right -> {
+                if (right) {
+                  passwordAttemptLimit.wasRight(target, call.address(), System.nanoTime());
+                  then.accept(account);
+                } else {
+                  call.fail(WRONG);
+                }
+              });
+        };
     services
         .access()
         .find(name, call::isPending, verify, () -> verify.accept(PrivateAccount.NOBODYS));
+  }
+
+  /**
+   * Counts an attempt, or ends the call and returns false. This runs when bcrypt starts, so calls
+   * that wait in its queue, or that a busy host refuses, do not count as wrong.
+   */
+  private boolean beginAttempt(UnaryCall<?, ?> call, PasswordAttemptLimit.Account target) {
+    long waitS = passwordAttemptLimit.begin(target, call.address(), System.nanoTime());
+    if (waitS > 0) {
+      StatusRuntimeException refusal = FairRateLimit.refusal("too many wrong passwords", waitS);
+      call.fail(refusal.getStatus(), refusal.getTrailers());
+    }
+    return waitS == 0;
   }
 
   private void giveToken(
@@ -291,6 +302,7 @@ final class SignInMethods {
     passwords.hash(
         call,
         request.getNewPassword(),
+        services.logFormat().getAsInt(),
         hash ->
             storeHash(
                 call,

@@ -104,6 +104,7 @@ final class SignUpMethod {
     passwords.hash(
         call,
         request.getPassword(),
+        services.logFormat().getAsInt(),
         hash ->
             submit(
                 call,

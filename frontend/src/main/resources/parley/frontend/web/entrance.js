@@ -185,6 +185,14 @@ const usernameInput = attributes =>
     ...attributes,
   });
 
+/**
+ * Finds the username in `@uma` or `uma@host`, as `UserHandle` does. A name without a password never reaches that class.
+ *
+ * @param {string} typed
+ * @returns {string}
+ */
+const signInName = typed => typed.normalize('NFKC').trim().replace(/^@/, '').split('@')[0].trim();
+
 /** Refuses a name that the cluster would refuse. */
 function checkName(name) {
   const [other] = name.match(/[^A-Za-z0-9_.-]/u) ?? [];
@@ -203,7 +211,7 @@ export function checkNewPassword(field, typed) {
   const password = typed.normalize(); // as hosts count it
   if (bytes(password) < PASSWORD_BYTES_MIN) {
     throw wrong(field, `Too short: use at least ${PASSWORD_BYTES_MIN} characters.`);
-  } else if (bytes(password) > PASSWORD_BYTES_MAX) {
+  } else if (Math.min(bytes(password), bytes(typed.normalize('NFKC'))) > PASSWORD_BYTES_MAX) {
     throw wrong(field, `Too long: use at most ${PASSWORD_BYTES_MAX} characters.`);
   }
 }
@@ -269,7 +277,7 @@ export function loginView({ name = '', go }) {
       ],
       'Sign in',
       async values => {
-        const name = values.name.trim().replace(/^@/, '');
+        const name = signInName(values.name);
         if (!name) {
           throw wrong('name', 'Enter your username.');
         }

@@ -76,7 +76,7 @@ class OAuthTest {
     while (hidden.find()) {
       fields.put(hidden.group(1), hidden.group(2).replace("&quot;", "\"").replace("&amp;", "&"));
     }
-    fields.put("username", "Alice"); // as the keyboards of phones begin
+    fields.put("username", " @Alice@talk.example.org"); // phones capitalize the first letter
     fields.put("password", password);
     return send(http, "/oauth/authorize", fields);
   }
@@ -167,6 +167,15 @@ class OAuthTest {
     assertThat(token(exchange, "Basic *").statusCode()).isEqualTo(422);
   }
 
+  @Test
+  void thePasswordGrantTakesAHandle() throws Exception {
+    for (String typed : List.of("alice@talk.example.org", "@alice", "Alice ", "ａｌｉｃｅ＠host")) {
+      Map<String, String> grant =
+          Map.of("grant_type", "password", "username", typed, "password", PASSWORD);
+      assertThat(fields(send(http, "/oauth/token", grant), "access_token")).startsWith("alice.");
+    }
+  }
+
   private String basic(String secret) {
     String pair = fields(app, "client_id") + ":" + app.get(secret).getAsString();
     return "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.US_ASCII));
@@ -233,7 +242,7 @@ class OAuthTest {
         .doesNotContain("form-action");
     HttpResponse<String> again = fillIn(page, "a wrong password");
     assertThat(again.statusCode()).isEqualTo(403);
-    assertThat(again.body()).contains("Wrong name or password.", "\"Alice\"");
+    assertThat(again.body()).contains("Wrong name or password.", "\" @Alice@talk.example.org\"");
     assertThat(fillIn(again, PASSWORD).statusCode()).isEqualTo(303);
   }
 

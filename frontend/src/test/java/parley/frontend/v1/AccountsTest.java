@@ -7,9 +7,12 @@ import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.frontend.fake.ParleyClient.failure;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
+import com.google.common.util.concurrent.Futures;
 import io.grpc.Status.Code;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +22,7 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.TestClient;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.proto.v1.ListTokensResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -181,6 +185,116 @@ class AccountsTest {
       signIn(name, password);
     }
     signIn("user" + decomposed.length(), "Gr\u00FC\u00DFe aus K\u00F6ln");
+  }
+
+  private void createUser(String name, String password) {
+    anybody.call(
+        ParleyGrpc.getCreateUserMethod(), "name: '%s' password: '%s'".formatted(name, password));
+  }
+
+  @Test
+  void fullWidthAndPlainLettersAreTheSamePassword() {
+    store.setFormat(EntryCodec.TALK_FORMAT + 1);
+    ParleyClient upgraded = cluster.parleyClient(2);
+    upgraded.call(ParleyGrpc.getCreateUserMethod(), "name: 'uma' password: 'ｓａｋｕｒａ　2024ｶﾞ'");
+    signIn("uma", "sakura 2024ガ");
+    signIn("uma", "ｓａｋｕｒａ　2024ｶﾞ");
+    assertRefused(Code.UNAUTHENTICATED, "", () -> signIn("uma", "Sakura 2024ガ"));
+
+    // Each of these fits into bcrypt's 72 bytes in only one of its forms.
+    createUser("wide", "ａ".repeat(72));
+    signIn("wide", "a".repeat(72));
+    assertRefused(Code.INVALID_ARGUMENT, "too long", () -> signIn("wide", "ａ".repeat(73)));
+    assertRefused(Code.INVALID_ARGUMENT, "too long", () -> createUser("long", "ａ".repeat(73)));
+    upgraded.call(ParleyGrpc.getCreateUserMethod(), "name: 'units' password: '㌖㌖㌖㌖㌖㌖㌖㌖'");
+    signIn("units", "㌖".repeat(8));
+  }
+
+  @Test
+  void aFullWidthPasswordOfAnOlderReleaseWorksInBothWidths() {
+    for (String password : List.of("Ｓａｋｕｒａ！２４", "Ｓａｋｕｒａ2024")) {
+      String name = "user" + password.length();
+      String hash = BCrypt.withDefaults().hashToString(4, password.toCharArray());
+      store.commit(new Command.CreateUser(name, Command.Profile.EMPTY, hash, 0));
+      signIn(name, password);
+    }
+    signIn("user9", "Sakura!24");
+  }
+
+  @Test
+  void duringAnUpgradeOlderHostsCanVerifyANewPassword() {
+    try (FakeCluster mixed = new FakeCluster()) {
+      mixed.store().setFormat(EntryCodec.TALK_FORMAT);
+      mixed
+          .parleyClient(1)
+          .call(ParleyGrpc.getCreateUserMethod(), "name: 'uma' password: 'ｓａｋｕｒａ2024'");
+      Command.CreateUser created =
+          (Command.CreateUser) mixed.store().command(mixed.store().index());
+      byte[] hash = created.password().getBytes(StandardCharsets.US_ASCII);
+      assertThat(BCrypt.verifyer().verify("ｓａｋｕｒａ2024".toCharArray(), hash).verified).isTrue();
+    }
+  }
+
+  @Test
+  void aUserSignsInWithAHandle() {
+    for (String typed :
+        List.of("ann@talk.example.org", "@ann", "@Ann@host1:8055", " Ann\u00A0", "＠ａｎｎ")) {
+      assertThat(signIn(typed, PASSWORD)).as(typed).startsWith("ann.");
+    }
+    assertRefused(Code.INVALID_ARGUMENT, "the name is empty", () -> signIn("@", PASSWORD));
+  }
+
+  /** Each spelling of the name counts for the same account. */
+  private static void guessUntilRefused(ParleyClient client, String name) {
+    Code code = Code.UNAUTHENTICATED;
+    for (int i = 0; i < 50 && code == Code.UNAUTHENTICATED; i++) {
+      String guess = "name: '%s@host%d' password: 'wrong horse'".formatted(name, i);
+      code = failure(() -> client.call(ParleyGrpc.getSignInMethod(), guess)).getCode();
+    }
+    assertThat(code).isEqualTo(Code.RESOURCE_EXHAUSTED);
+  }
+
+  @Test
+  void aNewPasswordClearsTheWrongAttemptsAtEveryFrontend() {
+    List<ParleyClient> frontends = List.of(anybody, cluster.parleyClient(2));
+    frontends.forEach(client -> guessUntilRefused(client, "ann"));
+    String code =
+        cluster
+            .operator(1)
+            .call(ParleyGrpc.getAddInvitationsMethod(), "for_user: 'ann'")
+            .getCodes(0);
+    anybody.call(
+        ParleyGrpc.getSetPasswordMethod(),
+        "name: 'ann' new_password: 'a new horse' invitation: '%s'".formatted(code));
+    for (ParleyClient client : frontends) {
+      assertThat(
+              client
+                  .call(ParleyGrpc.getSignInMethod(), "name: 'ann' password: 'a new horse'")
+                  .getName())
+          .isEqualTo("ann");
+    }
+  }
+
+  @Test
+  void thirtyPupilsAtOneAddressGetInAfterFourTyposEach() throws Exception {
+    List<String> pupils = IntStream.range(0, 30).mapToObj(i -> "pupil" + i).toList();
+    pupils.forEach(store::signUp);
+    for (String pupil : pupils) {
+      for (int typo = 0; typo < 4; typo++) {
+        assertRefused(Code.UNAUTHENTICATED, "wrong name", () -> signIn(pupil, "wrong horse"));
+      }
+    }
+    signIn("ann", PASSWORD);
+    String request = "name: '%s' password: '" + PASSWORD + "'";
+    List<SignInResponse> answers =
+        Futures.allAsList(
+                pupils.stream()
+                    .map(
+                        pupil ->
+                            anybody.begin(ParleyGrpc.getSignInMethod(), request.formatted(pupil)))
+                    .toList())
+            .get();
+    assertThat(answers).extracting(SignInResponse::getName).isEqualTo(pupils);
   }
 
   @Test

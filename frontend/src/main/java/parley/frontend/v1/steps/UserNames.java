@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import parley.common.UserHandle;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
@@ -86,7 +87,8 @@ public final class UserNames {
   }
 
   /** Continues with the users' own names in the request. Names that nobody has stay as they are. */
-  public <Q extends Message> void find(PendingCall call, Q request, Consumer<Q> then) {
+  public <Q extends Message> void find(PendingCall call, Q sent, Consumer<Q> then) {
+    Q request = sent instanceof SignInRequest ? replace(sent, UserHandle::name) : sent;
     boolean hasPassword = request instanceof SignInRequest || request instanceof SetPasswordRequest;
     // A stranger must not learn from the time of an answer whether a name exists.
     boolean isSecret = !services.access().mayRead(call.caller());
