@@ -207,7 +207,7 @@ public final class Frontend implements AutoCloseable {
             new Gate(timeline, access),
             new ThisHost(
                 host,
-                settings.page(stores.get(host).getHostString()).orElse(""),
+                settings.publicPage(stores.get(host).getHostString()).orElse(""),
                 secrecyWarnings(settings, tls)),
             replicas::isFull,
             replicas::logFormat,
@@ -228,7 +228,7 @@ public final class Frontend implements AutoCloseable {
     stores.forEach(
         (id, store) -> {
           addresses.put(id, store.getHostString());
-          settings.page(store.getHostString()).ifPresent(page -> pages.put(id, page));
+          settings.publicPage(store.getHostString()).ifPresent(page -> pages.put(id, page));
         });
     ParleyService parley =
         new ParleyService(

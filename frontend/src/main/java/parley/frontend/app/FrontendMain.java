@@ -138,6 +138,13 @@ public final class FrontendMain {
       Settings settings,
       Tls tls)
       throws StartFailure {
+    if (!settings.webProxies().isEmpty()
+        && settings.webAddress().isEmpty()
+        && settings.httpsName().isEmpty()) {
+      LOG.warn(
+          "web.proxies is set, but web.address is not. Links from 'parley invite' have this host's"
+              + " own address until you set it in parley.conf.");
+    }
     InetSocketAddress listen = new InetSocketAddress(host.address(), settings.frontendPort());
     InetSocketAddress forHttp = new InetSocketAddress(host.address(), settings.webPort());
     try {

@@ -40,12 +40,16 @@ export function linkWords({ by, forUser, links, people = 0, used = 0, createTime
 
 /**
  * Makes links, and returns their addresses. They begin as the administrator's own address does, because a host behind a
- * proxy may not know it. But an address of this machine would work for nobody else.
+ * proxy may not know it. But an address of this machine would work for nobody else. And if the administrator has come
+ * by plain HTTP, the host's HTTPS address is the public one.
  */
 async function makeLinks(body, options) {
   const { codes, addresses } = await call('POST', '/v1/invitations', { body, ...options });
   const isLocal = /^(localhost|127\.[\d.]+|\[::1])$/.test(location.hostname);
-  return isLocal && addresses?.length ? addresses : codes.map(code => `${location.origin}/invite/${code}`);
+  const bypassesHttps = location.protocol === 'http:' && addresses?.[0]?.startsWith('https:');
+  return (isLocal || bypassesHttps) && addresses?.length
+    ? addresses
+    : codes.map(code => `${location.origin}/invite/${code}`);
 }
 
 /** Shows new links, one on a line. The cluster cannot show them again, so the dialog warns before they are lost. */

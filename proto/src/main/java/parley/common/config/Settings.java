@@ -25,7 +25,9 @@ import java.util.stream.Stream;
  * @param webPort web.port: public HTTP port; 0 for none
  * @param webPlaintext web.plaintext: whether passwords may cross the network without TLS
  * @param webProxies web.proxies: addresses of proxies on other machines. They may say in {@code
- *     X-Forwarded-Proto} whether a client used HTTPS
+ *     X-Forwarded-*} headers who a client is, and whether it used HTTPS
+ * @param webAddress web.address: the page's public address behind a proxy, without a slash at the
+ *     end, or empty
  * @param httpsPort https.port: public HTTPS port. Port 80 then redirects to it. 0 for none:
  *     web.port speaks HTTPS if there is a certificate
  * @param httpsName https.name: the domain name of all hosts, or empty
@@ -82,6 +84,7 @@ public record Settings(
     int webPort,
     boolean webPlaintext,
     Set<InetAddress> webProxies,
+    String webAddress,
     int httpsPort,
     String httpsName,
     String httpsAuthority,
@@ -143,6 +146,10 @@ public record Settings(
   private static final Pattern SERVICE =
       Pattern.compile("(https?://)?([a-z\\d.-]+|\\[[\\da-f:.]+]):(?<port>[1-9]\\d{0,4})");
 
+  private static final Pattern ORIGIN =
+      Pattern.compile(
+          "(?<origin>https?://([a-z\\d.-]+|\\[[\\da-f:.]+])(:(?<port>[1-9]\\d{0,4}))?)/?");
+
   /** Returns the settings of an empty {@code parley.conf}. */
   public static Settings defaults() {
     try {
@@ -163,6 +170,7 @@ public record Settings(
             keys.number("web.port", 8055, 0, 65_535),
             keys.word("web.plaintext", "no", "yes").equals("yes"),
             keys.addresses("web.proxies"),
+            keys.origin("web.address"),
             httpsPort == 0 && !httpsName.isEmpty() ? HTTPS_PORT : httpsPort,
             httpsName,
             keys.text("https.authority", LETS_ENCRYPT),
@@ -238,6 +246,11 @@ public record Settings(
     return webPort == 0
         ? Optional.empty()
         : Optional.of("%s://%s:%d".formatted(scheme, address, webPort));
+  }
+
+  /** Returns the address of a host's page that people should use: the proxy's, if there is one. */
+  public Optional<String> publicPage(String address) {
+    return page(address).map(own -> webAddress.isEmpty() ? own : webAddress);
   }
 
   /** Returns the HTTPS address to which other ports of this address redirect. */
@@ -399,6 +412,23 @@ public record Settings(
         }
       }
       return Collections.unmodifiableSet(addresses);
+    }
+
+    /** Returns a scheme with a host and an optional port; empty if the key is missing. */
+    String origin(String key) throws ConfigException {
+      String value = text(key).toLowerCase(Locale.ROOT);
+      if (value.isEmpty()) {
+        return "";
+      }
+      Matcher parts = ORIGIN.matcher(value);
+      if (!parts.matches()
+          || parts.group("port") != null && Integer.parseInt(parts.group("port")) > 65_535) {
+        throw file.wrong(
+            key,
+            "is not the address of a site; write it like https://talk.example.org, in ASCII and"
+                + " without a path.");
+      }
+      return parts.group("origin");
     }
 
     /** Returns services, which commas separate, each with its scheme and its port. */

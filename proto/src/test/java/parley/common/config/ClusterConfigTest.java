@@ -142,6 +142,29 @@ class ClusterConfigTest {
         .isEqualTo(lines.contains("https") ? List.of(settings.httpsPort(), 80) : List.of());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'', http://192.0.2.1:8055",
+    "https://Talk.example.org/, https://talk.example.org",
+    "http://[2001:db8::1]:8080, http://[2001:db8::1]:8080"
+  })
+  void thePublicPageIsTheProxys(String address, String page) throws Exception {
+    parleyConf("web.address=" + address + "\n");
+    Settings settings = ClusterConfig.load(folder).settings();
+
+    assertThat(settings.publicPage("192.0.2.1")).contains(page);
+    assertThat(settings.page("192.0.2.1")).contains("http://192.0.2.1:8055");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"talk.example.org", "https://example.org/parley", "https://a:65536"})
+  void thePublicPageNeedsASchemeAndNoPath(String address) throws Exception {
+    parleyConf("web.address=" + address + "\n");
+
+    assertThatThrownBy(() -> ClusterConfig.load(folder))
+        .hasMessageContainingAll("web.address", "like https://talk.example.org");
+  }
+
   @Test
   void portsOfHttpsAreForNothingElse() throws IOException {
     parleyConf("https.name=talk.parley.net\nweb.port=443\n");

@@ -35,6 +35,7 @@ import picocli.CommandLine.ParameterException;
       "Makes links that let people in, or let a member choose a new password.",
       "Prints one address a line. Keep them secret; they can't be shown again. People open them in"
           + " a browser, or type: parley account NAME --invitation LINK",
+      "Behind a proxy, set web.address in parley.conf, so that links have the public address.",
       "Needs an operator on a host, or an administrator who is signed in."
     },
     footer = {

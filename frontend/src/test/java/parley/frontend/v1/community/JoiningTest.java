@@ -150,6 +150,15 @@ class JoiningTest {
   }
 
   @Test
+  void behindAProxyLinksHaveThePublicAddress() {
+    try (FakeCluster proxied = FakeCluster.with("webAddress", "https://talk.example.org")) {
+      AddInvitationsResponse made = proxied.operator(1).call(getAddInvitationsMethod(), "");
+      assertThat(made.getAddressesList())
+          .containsExactly("https://talk.example.org/invite/" + made.getCodes(0));
+    }
+  }
+
+  @Test
   void ofTenPeopleWithOneLinkExactlyOneGetsIn() {
     String code = link("");
     List<ParleyClient> hosts = List.of(stranger, cluster.parleyClient(1), cluster.parleyClient(3));
