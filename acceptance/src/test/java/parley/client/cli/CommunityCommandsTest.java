@@ -187,6 +187,22 @@ class CommunityCommandsTest extends ClusterCommandTest {
   }
 
   @Test
+  void fileWithoutRulesRemovesAllRulesOnlyAfterAYes() throws IOException {
+    assertThat(lines(withRules(""))).as("no question without rules").isNotEmpty();
+    lines(withRules("Be kind\nNo ads\n"));
+    for (String text : List.of("", "\uFEFF", " \r\n", "1.\n2.\n")) {
+      CommandRun refused = run(withRules(text));
+      assertThat(refused.exitCode()).isEqualTo(1);
+      assertThat(refused.err()).contains("Remove all rules? [y/N]", "nothing was changed");
+    }
+    assertThat(lines("community")).contains("rule 1:         Be kind", "rule 2:         No ads");
+
+    assertThat(pipe("y\n", withRules("")).out()).contains("readers:").doesNotContain("rule 1");
+    lines(withRules("Be kind\n"));
+    assertThat(lines(withRules("") + " --yes")).noneMatch(line -> line.startsWith("rule"));
+  }
+
+  @Test
   void peopleLearnTheRuleThatTheyBroke() throws IOException {
     lines(withRules("Be kind\nNo ads\n"));
     long post = store.post("cleo", "Buy now");

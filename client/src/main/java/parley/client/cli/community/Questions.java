@@ -77,7 +77,8 @@ final class Questions {
 
   /**
    * Tells which numbers get another meaning. It asks if a rule moves, because that happens by
-   * mistake when a line is added to a file without numbers, or removed from it.
+   * mistake when a line is added to a file without numbers, or removed from it. It also asks before
+   * it removes all rules, because a file may be empty by mistake.
    *
    * @param wanted has at least as many places as {@code present}
    */
@@ -100,6 +101,9 @@ final class Questions {
       tell(
           "Earlier reasons name rules by their numbers. To keep these, number the lines: 1. 3. 4.");
       confirm("Change the numbers?");
+    }
+    if (wanted.stream().allMatch(String::isEmpty) && !present.stream().allMatch(String::isEmpty)) {
+      confirm("The file has no rules. Remove all rules?");
     }
   }
 

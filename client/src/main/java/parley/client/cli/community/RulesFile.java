@@ -25,6 +25,9 @@ final class RulesFile {
   private static final Pattern BULLETED = Pattern.compile("[-*•–]\\h+(.*)");
   private static final Pattern INDENTED = Pattern.compile("\\h.*");
 
+  /** Matches a line that looks blank, even if it has zero-width spaces or byte order marks. */
+  private static final Pattern INVISIBLE = Pattern.compile("[\\s\\p{Z}\\p{Cf}]*");
+
   private final Path file;
   private final List<String> rules = new ArrayList<>();
   private boolean isMarked;
@@ -62,7 +65,7 @@ final class RulesFile {
     String text = trim(line);
     Matcher numbered = NUMBERED.matcher(text);
     Matcher bulleted = BULLETED.matcher(text);
-    if (text.isEmpty()) {
+    if (INVISIBLE.matcher(text).matches()) {
       return;
     }
     if (numbered.matches()) {

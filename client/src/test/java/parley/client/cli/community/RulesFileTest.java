@@ -34,6 +34,13 @@ class RulesFileTest {
     assertThat(read(text, UTF_8)).containsExactly("Be kind", "No ads for cafés");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\uFEFF", " \t\r\n\n", "\uFEFF\u00A0\u3000\n", " \uFEFF\n\u200B"})
+  void fileThatLooksEmptyHasNoRules(String text) throws Exception {
+    assertThat(read(text, UTF_8)).isEmpty();
+    assertThat(read(text, UTF_16)).isEmpty();
+  }
+
   @Test
   void readsUtf16WithAMark() throws Exception {
     assertThat(read("1. Sé amable\r\n", UTF_16)).containsExactly("Sé amable");
