@@ -23,6 +23,7 @@ import parley.client.cli.load.LoadCommand;
 import parley.client.cli.load.ReplayCommand;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Style;
+import parley.client.cli.shared.TargetOption;
 import parley.client.cli.shared.UserError;
 import parley.client.cli.shell.ShellCommand;
 import parley.client.cli.status.CheckCommand;
@@ -251,10 +252,7 @@ final class Parley implements Runnable {
     if (e instanceof ParleyException refused
         && refused.kind() == ParleyException.Kind.NOT_SIGNED_IN) {
       CommandLine.ParseResult typed = command.getParseResult();
-      String server =
-          typed.hasMatchedOption("--server")
-              ? " --server " + typed.matchedOptionValue("--server", "")
-              : "";
+      String server = TargetOption.typed(typed);
       String how = e.getMessage().endsWith(": sign in") ? " with" : "; to sign in:";
       return "%s%s parley account %s%s".formatted(e.getMessage(), how, actingUser(typed), server);
     }

@@ -182,10 +182,8 @@ final class SignInSteps {
         requireRight(accounts.setPassword(name, old, password), "wrong password for " + name);
       } else {
         throw new UserError(
-            ("%1$s has no password, so anyone can use the name. Only an operator can set one: on a"
-                    + " host, as the user who runs Parley there, type parley account %1$s --server"
-                    + " ADDRESS-OF-THE-HOST")
-                .formatted(name));
+            "%s has no password, so anyone can use the name. Only an operator can set one. %s"
+                .formatted(name, callers.cluster().whyNoKey()));
       }
     }
     keep(() -> accounts.signIn(name, password, device()));

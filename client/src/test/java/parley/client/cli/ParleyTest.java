@@ -3,11 +3,16 @@ package parley.client.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** All commands answer mistakes, silence and calls for help in the same way. */
 class ParleyTest extends CommandTest {
@@ -72,6 +77,7 @@ class ParleyTest extends CommandTest {
         "wait --timeout -1",
         "status --server :1",
         "status --conf zk-conf",
+        "users --conf zk-conf",
         "load --writers 0",
         "load --rate 0",
         "replay",
@@ -140,6 +146,35 @@ class ParleyTest extends CommandTest {
   @MethodSource("commands")
   void everyCommandHelpsWithAnExample(String command) {
     assertThat(run(command + " --help").out()).contains("Example", "parley " + command);
+  }
+
+  /** Only {@code certs} connects to no cluster. */
+  static Stream<String> connectingCommands() {
+    return Stream.of(commands()).filter(name -> !name.equals("certs"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("connectingCommands")
+  void everyCommandNamesAClusterWithTheSameOptions(String command) {
+    assertThat(clusterOptions(command)).isEqualTo(clusterOptions("member"));
+  }
+
+  private static List<String> clusterOptions(String command) {
+    CommandSpec spec = Parley.commandLine(command).getSubcommands().get(command).getCommandSpec();
+    return Stream.of("--server", "--conf", "--data", "--tls", "--tls-ca")
+        .map(name -> Objects.requireNonNull(spec.findOption(name), name))
+        .map(option -> option.paramLabel() + List.of(option.description()))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"users, 2", "post ann hello, 2", "status, 1", "wait, 1", "check, 3"})
+  void missingConfigurationIsNamed(String typed, int status) {
+    List<String> words = new ArrayList<>(List.of(typed.split(" ")));
+    words.addAll(1, List.of("--conf", folder.resolve("missing").toString()));
+    CommandRun run = CommandRun.of(words.toArray(String[]::new));
+    assertThat(run.exitCode()).isEqualTo(status);
+    assertThat(run.out() + run.err()).contains("missing: no such folder");
   }
 
   @Test

@@ -69,7 +69,8 @@ public final class CommunityCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "Replace all rules: one a line, with or without numbers. To give up a rule, number the"
-              + " lines and leave out its number.")
+              + " lines and leave out its number. With an empty file, asks before it removes all"
+              + " rules.")
   private Path rules;
 
   @Option(
@@ -196,7 +197,8 @@ public final class CommunityCommand implements Callable<Integer> {
       if (!callers.isOperator()) {
         throw new UserError(
             "only an operator can open the community, because that publishes what was written for"
-                + " members: type this on a host, as the user who runs Parley there");
+                + " members. "
+                + callers.cluster().whyNoKey());
       }
       questions.beforeOpening(ParleyClient.await(community.postCount()));
     } else if (everybodyJoins && settings.joiners() != Joiners.EVERYBODY) {

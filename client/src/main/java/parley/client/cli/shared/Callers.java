@@ -19,7 +19,6 @@ import picocli.CommandLine.Mixin;
 public final class Callers {
 
   @Mixin private ClusterOption cluster;
-  @Mixin private OperatorOption operator;
 
   public ClusterOption cluster() {
     return cluster;
@@ -41,7 +40,7 @@ public final class Callers {
   /** Connects as an operator. Empty unless this process may read the key of a host. */
   public Optional<ParleyClient> operator()
       throws IOException, InterruptedException, ParleyException {
-    List<OperatorKey> keys = keys();
+    List<OperatorKey> keys = cluster.keys();
     if (keys.size() < 2) {
       return keys.stream().findFirst().map(cluster::connectWith);
     }
@@ -68,7 +67,7 @@ public final class Callers {
     List<String> tokens = cluster.tokens();
     ParleyClient usual =
         tokens.size() == 1 ? cluster.connectWith(tokens.get(0)) : cluster.connect();
-    if (tokens.size() < 2 && keys().isEmpty() || keepIf(usual, Overview::callerMayRead)) {
+    if (tokens.size() < 2 && cluster.keys().isEmpty() || keepIf(usual, Overview::callerMayRead)) {
       return usual;
     }
     Optional<ParleyClient> host = operator();
@@ -84,7 +83,7 @@ public final class Callers {
   public ParleyClient readerAs(String user)
       throws IOException, InterruptedException, ParleyException {
     ParleyClient own = cluster.connectAs(user);
-    if (keys().isEmpty() || keepIf(own, Overview::callerMayRead)) {
+    if (cluster.keys().isEmpty() || keepIf(own, Overview::callerMayRead)) {
       return own;
     }
     return operatorOr(user);
@@ -93,7 +92,7 @@ public final class Callers {
   /** Connects with a user's token if it works, and else as an operator. */
   public ParleyClient userOrOperator(String user)
       throws IOException, InterruptedException, ParleyException {
-    if (keys().isEmpty()) {
+    if (cluster.keys().isEmpty()) {
       return cluster.connectAs(user);
     }
     Optional<ParleyClient> own = own(user);
@@ -115,13 +114,13 @@ public final class Callers {
    */
   public ParleyClient administrator()
       throws IOException, InterruptedException, ParleyException, UserError {
-    return findAdministrator()
-        .orElseThrow(
-            () ->
-                new UserError(
-                    ("only an operator or an administrator can do this: type it on a host, as the"
-                            + " user who runs Parley there, or sign in with parley account NAME%s")
-                        .formatted(cluster.typedServer())));
+    Optional<ParleyClient> found = findAdministrator();
+    if (found.isEmpty()) {
+      throw new UserError(
+          "only an operator or an administrator can do this. %s. Or sign in with parley account NAME%s"
+              .formatted(cluster.whyNoKey(), cluster.typedServer()));
+    }
+    return found.get();
   }
 
   /** Does the same as {@link #administrator}, and is empty if the caller is neither. */
@@ -134,11 +133,7 @@ public final class Callers {
 
   /** Tells whether this process may read the key of a host. */
   public boolean isOperator() throws IOException {
-    return !keys().isEmpty();
-  }
-
-  private List<OperatorKey> keys() throws IOException {
-    return operator.keys(cluster.frontends());
+    return !cluster.keys().isEmpty();
   }
 
   private ParleyClient operatorOr(String user)

@@ -24,18 +24,7 @@ public final class ClusterOption {
   @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
   private CommandLine.Model.CommandSpec spec;
 
-  @Option(
-      names = "--server",
-      paramLabel = "TARGET",
-      description =
-          "The frontends: HOST[:PORT],… (default port 3055) or"
-              + " zk://HOST:2181,…/parley/services/frontend. If one fails, another one is used. "
-              + DefaultCluster.HELP)
-  private String server;
-
-  private boolean isDefault;
-
-  @Mixin private TlsOption tls;
+  @Mixin private TargetOption target;
 
   @Option(
       names = "--timeout",
@@ -84,17 +73,26 @@ public final class ClusterOption {
 
   /** Returns the addresses of the frontends, or the target if it is no list of addresses. */
   public Set<String> frontends() {
-    String target = target();
-    return !ServerAddress.isList(target)
-        ? Set.of(target)
-        : usable(() -> ServerAddress.parseList(target, tls.port())).stream()
+    String text = target();
+    return !ServerAddress.isList(text)
+        ? Set.of(text)
+        : usable(() -> ServerAddress.parseList(text, target.trust().defaultPort())).stream()
             .map(ServerAddress::toString)
             .collect(Collectors.toSet());
   }
 
   /** Returns the options that make another command talk to the same cluster, after a space. */
   public String typedServer() {
-    return server == null || isDefault ? "" : " --server " + server;
+    return TargetOption.typed(spec.commandLine().getParseResult());
+  }
+
+  /** Says why this process has no operator key for the cluster, and what to do. */
+  public String whyNoKey() throws IOException {
+    return target.whyNoKey(frontends());
+  }
+
+  List<OperatorKey> keys() throws IOException {
+    return target.keys(frontends());
   }
 
   List<String> tokens() throws IOException {
@@ -106,7 +104,7 @@ public final class ClusterOption {
   }
 
   private ClientOptions options() {
-    return ClientOptions.DEFAULT.withCallTimeout(timeout).withTrust(tls.trust());
+    return ClientOptions.DEFAULT.withCallTimeout(timeout).withTrust(target.trust());
   }
 
   private ParleyClient telling(ParleyClient client) {
@@ -124,25 +122,18 @@ public final class ClusterOption {
   }
 
   private String target() {
-    if (server == null) {
-      try {
-        server = DefaultCluster.ofThisProcess().frontends(tls);
-        isDefault = true;
-      } catch (ConfigException e) {
-        throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
-      }
+    try {
+      return target.target();
+    } catch (ConfigException e) {
+      throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
     }
-    return server;
   }
 
   private <T> T usable(Supplier<T> ofTarget) {
     try {
       return ofTarget.get();
     } catch (IllegalArgumentException e) {
-      throw new CommandLine.ParameterException(
-          spec.commandLine(),
-          (isDefault ? DefaultCluster.VARIABLE : "--server") + ": " + e.getMessage(),
-          e);
+      throw new CommandLine.ParameterException(spec.commandLine(), target.problem(e), e);
     }
   }
 

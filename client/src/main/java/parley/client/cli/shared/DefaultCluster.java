@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.client.ServerAddress;
@@ -14,26 +13,26 @@ import parley.common.config.Host;
 import parley.common.config.Settings;
 
 /**
- * Chooses the cluster for a command without {@code --server}: the one in {@code PARLEY_SERVER};
- * else, on a host, the host's own; else the one that {@code make run} starts.
+ * Chooses the cluster for a command without {@code --server} and {@code --conf}: the one in {@code
+ * PARLEY_SERVER}; else, on a host, the host's own; else the one that {@code make run} starts.
  *
  * @param variable the value of {@code PARLEY_SERVER}; empty if there is none
  * @param home the folder of this installation; empty if unknown
  */
 public record DefaultCluster(String variable, String home) {
 
-  public static final String VARIABLE = "PARLEY_SERVER";
+  static final String VARIABLE = "PARLEY_SERVER";
 
   /** Begins addresses that are only for documentation (RFC 5737). The shipped zoo.cfg has them. */
   private static final String EXAMPLE = "192.0.2.";
 
   /** For the help of options that name another one. */
-  public static final String HELP =
+  static final String HELP =
       "Default: the environment variable PARLEY_SERVER; on a host, its own cluster; elsewhere,"
           + " the hosts of make run.";
 
   /** Returns the cluster for the user and machine that run this program. */
-  public static DefaultCluster ofThisProcess() {
+  static DefaultCluster ofThisProcess() {
     String variable = System.getenv(VARIABLE);
     return new DefaultCluster(
         variable == null ? "" : variable.strip(), System.getProperty("parley.home", ""));
@@ -45,20 +44,16 @@ public record DefaultCluster(String variable, String home) {
    * @throws ConfigException if the configuration of this installation can't be used
    */
   public String frontends(TlsOption tls) throws ConfigException {
-    return variable.isEmpty()
-        ? frontends(config(), tls).stream()
-            .map(ServerAddress::toString)
-            .collect(Collectors.joining(","))
-        : variable;
+    return variable.isEmpty() ? frontends(config(), tls) : variable;
   }
 
-  /** Returns the frontends of all hosts in a configuration. */
-  public static List<ServerAddress> frontends(ClusterConfig config, TlsOption tls) {
+  /** Returns the frontends of all hosts in a configuration, in the same form. */
+  static String frontends(ClusterConfig config, TlsOption tls) {
     Settings settings = config.settings();
     int port = tls.isGiven() ? settings.tlsPort() : settings.frontendPort();
     return config.hosts().values().stream()
-        .map(host -> new ServerAddress(host.address(), port))
-        .toList();
+        .map(host -> new ServerAddress(host.address(), port).toString())
+        .collect(Collectors.joining(","));
   }
 
   private ClusterConfig config() throws ConfigException {

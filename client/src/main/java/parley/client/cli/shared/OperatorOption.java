@@ -2,10 +2,12 @@ package parley.client.cli.shared;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import parley.common.config.OperatorKey;
 import picocli.CommandLine.Option;
 
@@ -13,23 +15,43 @@ import picocli.CommandLine.Option;
  * The option for the folder with a host's key. The key lets an operator of the host act for all
  * users.
  */
-public final class OperatorOption {
+final class OperatorOption {
 
   @Option(
       names = "--data",
       paramLabel = "DIR",
       description =
-          "On a host: its data folder, if it is not this installation's. It has the key that lets"
-              + " an operator act for any user.")
+          "On a host that was started with --data: the same folder. It has the key for an"
+              + " operator's commands. If its hosts are not in the default cluster, the command"
+              + " talks to them instead.")
   private Path data;
 
-  /** Finds the keys of these frontends, as far as this process may read them. */
-  public List<OperatorKey> keys(Set<String> frontends) throws IOException {
-    Map<String, OperatorKey> keys = new LinkedHashMap<>();
+  boolean isGiven() {
+    return data != null;
+  }
+
+  /** Reads the keys that this process may read, one for each frontend, sorted by address. */
+  List<OperatorKey> keys() throws IOException {
+    Map<String, OperatorKey> keys = new TreeMap<>();
     for (Path folder : folders()) {
       OperatorKey.readable(folder).forEach(key -> keys.putIfAbsent(key.frontend(), key));
     }
-    return keys.values().stream().filter(key -> frontends.contains(key.frontend())).toList();
+    return List.copyOf(keys.values());
+  }
+
+  /** Says where the command has looked for a key of these frontends, and what to do. */
+  String whyNoKey(Set<String> frontends) throws IOException {
+    String looked = folders().stream().map(Path::toString).collect(Collectors.joining(" or "));
+    List<String> others = keys().stream().map(OperatorKey::frontend).toList();
+    String found =
+        others.isEmpty()
+            ? "Found no readable operator key" + (looked.isEmpty() ? "" : " in " + looked)
+            : "The operator keys in %s are for %s, but this command talks to %s"
+                .formatted(
+                    looked, String.join(",", others), String.join(",", new TreeSet<>(frontends)));
+    return found
+        + ". Type this on a host, as the user who runs Parley there, with the --data DIR and --conf"
+        + " DIR that the host was started with";
   }
 
   private List<Path> folders() {

@@ -12,6 +12,7 @@ import parley.client.ClusterProbe.Write;
 import parley.client.ClusterStatus;
 import parley.client.ServerAddress;
 import parley.client.cli.shared.Seconds;
+import parley.client.cli.shared.TargetOption;
 import parley.client.cli.shared.UserError;
 import parley.common.terminal.Printable;
 import picocli.CommandLine;
@@ -45,7 +46,7 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
-  @Mixin private FrontendsOption frontends;
+  @Mixin private TargetOption target;
 
   @Option(
       names = "--timeout",
@@ -57,7 +58,7 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ClusterProbe probe = frontends.probe()) {
+    try (ClusterProbe probe = new ClusterProbe(target.addresses(), target.trust())) {
       return check(probe);
     } catch (UserError e) {
       spec.commandLine().getOut().println("PARLEY UNKNOWN - " + Printable.of(e.getMessage()));

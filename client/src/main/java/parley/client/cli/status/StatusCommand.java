@@ -3,15 +3,18 @@ package parley.client.cli.status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import parley.client.ClusterProbe;
 import parley.client.ClusterStatus;
+import parley.client.ServerAddress;
 import parley.client.cli.shared.ExitCode;
-import parley.client.cli.shared.OperatorOption;
 import parley.client.cli.shared.Seconds;
 import parley.client.cli.shared.Style;
+import parley.client.cli.shared.TargetOption;
 import parley.client.cli.shared.TokenFile;
 import parley.client.cli.shared.UserError;
 import parley.client.v1.ClientOptions;
@@ -46,8 +49,7 @@ public final class StatusCommand implements Callable<Integer> {
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J\u001b[3J";
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
-  @Mixin private FrontendsOption frontends;
-  @Mixin private OperatorOption operator;
+  @Mixin private TargetOption target;
 
   @Option(
       names = "--watch",
@@ -73,8 +75,9 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, UserError {
-    names = frontends.names();
-    try (ClusterProbe probe = frontends.probe()) {
+    List<ServerAddress> frontends = target.addresses();
+    names = frontends.stream().map(ServerAddress::toString).collect(Collectors.toSet());
+    try (ClusterProbe probe = new ClusterProbe(frontends, target.trust())) {
       return pause == null ? show(probe, "") : watch(probe);
     }
   }
@@ -105,7 +108,7 @@ public final class StatusCommand implements Callable<Integer> {
   private ClusterStatus ask(ClusterProbe probe) throws IOException {
     // Reads the keys each time, because a frontend draws a new one when it starts.
     Map<String, String> keys = new HashMap<>();
-    for (OperatorKey key : operator.keys(names)) {
+    for (OperatorKey key : target.keys(names)) {
       keys.put(key.frontend(), ClientOptions.DEFAULT.withOperatorKey(key.key()).authorization());
     }
     ClusterStatus status =

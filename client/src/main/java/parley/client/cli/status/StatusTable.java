@@ -67,7 +67,9 @@ final class StatusTable {
                             primary.sessions(),
                             primary.epoch())));
     if (cluster.isForStrangers()) {
-      lines.add("Only members see more: type this on a host, or sign in with parley account NAME");
+      lines.add(
+          "Only members see more: type this on a host (with its --data DIR, if it has one), or sign"
+              + " in with parley account NAME");
     }
     cluster.lastChange().ifPresent(change -> lines.add(told(change)));
     for (Host host : cluster.hosts()) {

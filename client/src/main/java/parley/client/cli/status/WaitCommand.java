@@ -1,13 +1,10 @@
 package parley.client.cli.status;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
-import parley.client.ServerAddress;
-import parley.client.cli.shared.DefaultCluster;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Seconds;
-import parley.client.cli.shared.TlsOption;
+import parley.client.cli.shared.TargetOption;
 import parley.client.cli.shared.UserError;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,14 +24,7 @@ public final class WaitCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
-  @Option(
-      names = "--server",
-      paramLabel = "HOST[:PORT],…",
-      converter = Servers.OfFrontends.class,
-      description = "The frontends. Default port: 3055, or 3057 with TLS. " + DefaultCluster.HELP)
-  private Servers servers;
-
-  @Mixin private TlsOption tls;
+  @Mixin private TargetOption target;
 
   @Option(names = "--all", description = "Wait for all of them, not only for one.")
   private boolean all;
@@ -47,13 +37,9 @@ public final class WaitCommand implements Callable<Integer> {
       description = "Give up after this many seconds (${DEFAULT-VALUE}).")
   private Duration timeout;
 
-  private List<ServerAddress> addresses() throws UserError {
-    return servers == null ? Servers.ofDefaultCluster(tls) : servers.addresses(tls.port());
-  }
-
   @Override
   public Integer call() throws InterruptedException, UserError {
-    try (ServingWatch watch = new ServingWatch(addresses(), tls.trust())) {
+    try (ServingWatch watch = new ServingWatch(target.addresses(), target.trust())) {
       boolean serving = all ? watch.awaitAll(timeout) : watch.awaitAny(timeout);
       if (!serving) {
         spec.commandLine()
