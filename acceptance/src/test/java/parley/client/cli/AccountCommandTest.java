@@ -169,7 +169,7 @@ class AccountCommandTest extends ClusterCommandTest {
     String cat = cat();
     String text = Files.writeString(folder.resolve("cat.txt"), "meow").toString();
     run("post alice --picture " + cat + " --picture " + text + " Look")
-        .assertSays(1, text + ": Parley cannot read this file; send JPEG, PNG or WebP");
+        .assertSays(1, text + ": Parley cannot read this file; send JPEG, PNG or GIF");
     run("post anybodys --picture " + cat + " Look").assertSays(1, "password");
     run("post alice --describe cat Look").assertSays(2, "--picture");
     run("post alice --picture cat.jpg -").assertSays(2, "--picture belongs to one post");

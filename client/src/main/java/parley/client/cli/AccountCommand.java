@@ -19,6 +19,7 @@ import parley.client.v1.Community.Standing;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Picture;
+import parley.common.PictureFormats;
 import parley.common.UserHandle;
 import parley.common.terminal.Printable;
 import picocli.CommandLine;
@@ -85,7 +86,8 @@ final class AccountCommand implements Callable<Integer> {
     @Option(
         names = "--picture",
         paramLabel = "FILE",
-        description = "The picture that others see beside the name: a JPEG, PNG, GIF or WebP.")
+        description =
+            "The picture that others see beside the name: a " + PictureFormats.NAMES + ".")
     private Path file;
 
     @Option(names = "--no-picture", description = "Remove that picture.")

@@ -9,6 +9,7 @@ import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Picture;
 import parley.client.v1.Pictures;
+import parley.common.PictureFormats;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
@@ -42,8 +43,9 @@ final class Draft {
         paramLabel = "FILE",
         required = true,
         description =
-            "Show a picture with the text: a JPEG, PNG, GIF or WebP of up to 8 MB. There can be up"
-                + " to four. The author needs a password.")
+            "Show a picture with the text: a "
+                + PictureFormats.NAMES
+                + " of up to 8 MB. There can be up to four. The author needs a password.")
     private Path file;
 
     @Option(

@@ -14,7 +14,7 @@ import java.util.function.LongConsumer;
 public interface Pictures {
 
   /**
-   * Uploads a JPEG, PNG, GIF or WebP of up to 8 MB.
+   * Uploads a {@value parley.common.PictureFormats#NAMES} of up to 8 MB.
    *
    * <p>If the connection breaks before the whole file was sent, the upload begins again at another
    * frontend. If it breaks later, the upload fails and is not repeated. The file may have crashed

@@ -3,6 +3,7 @@ package parley.frontend.pictures;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import parley.common.PictureFormats;
 
 /**
  * A user's file without everything that does not describe pixels. Decoders see nothing else,
@@ -16,7 +17,7 @@ import java.nio.charset.StandardCharsets;
  */
 record BareFile(
     String format, byte[] bytes, int orientation, int scans, byte[] profile, boolean isCut) {
-  private static final String ADVICE = "; send JPEG, PNG or WebP";
+  static final String ADVICE = "; send " + PictureFormats.NAMES;
 
   static BareFile of(byte[] file) throws UnreadablePictureException {
     ByteBuffer in = ByteBuffer.wrap(file);

@@ -37,8 +37,8 @@ final class WebpFile {
         case "ICCP" -> profile = Arrays.copyOfRange(in.array(), start + 8, in.position());
         case "VP8L", "ALPH", "ANMF" ->
             throw new UnreadablePictureException(
-                "Parley reads no WebP that moves, is transparent or is compressed without loss;"
-                    + " send PNG, JPEG or GIF");
+                "Parley reads no WebP that moves, is transparent or is compressed without loss"
+                    + BareFile.ADVICE);
         default -> {}
       }
       // An odd length is followed by one more byte.

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
+import parley.common.PictureFormats;
 
 /**
  * Serves the page's files, which are next to this class. Browsers ask each time whether their copy
@@ -92,6 +93,7 @@ final class StaticFiles {
     return new String(html, StandardCharsets.UTF_8)
         .replace("{nameBytesMax}", Integer.toString(settings.nameBytesMax()))
         .replace("{textBytesMax}", Integer.toString(settings.textBytesMax()))
+        .replace("{pictureTypes}", String.join(",", PictureFormats.MEDIA_TYPES))
         .replace("{takesPasswords}", Boolean.toString(version.takesPasswords))
         .getBytes(StandardCharsets.UTF_8);
   }

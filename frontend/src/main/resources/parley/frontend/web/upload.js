@@ -8,7 +8,7 @@ const KEPT_LONG = 16_384;
 const PREVIEW_LONG = 320;
 const AVATAR_LONG = 400;
 const FILE_BYTES_MAX = 8 << 20;
-const FORMATS = ['image/jpeg', 'image/png', 'image/gif', 'image/webp'];
+const FORMATS = document.documentElement.dataset.pictureTypes.split(','); // the browser converts all others
 
 const dataAddress = file =>
   new Promise((resolve, reject) => {

@@ -11,10 +11,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.common.PictureFormats;
 import parley.frontend.fake.Photos;
 
 /** Apps upload pictures, and show them in posts and as avatars. */
@@ -198,7 +200,7 @@ class MediaTest extends MastodonTest {
     byte[] heic = "\0\0\0\u0018ftypheic".getBytes(StandardCharsets.UTF_8);
     HttpResponse<String> answer = send("POST /api/v1/media", new Form().file("file", heic));
     assertThat(answer.statusCode()).isEqualTo(422);
-    assertThat(answer.body()).contains("Parley cannot read HEIC; send JPEG, PNG or WebP");
+    assertThat(answer.body()).contains("Parley cannot read HEIC; send JPEG, PNG or GIF");
     assertThat(send("POST /api/v2/media", new Form().field("description", "x")).body())
         .contains("in the field file");
     Form header = new Form().file("header", Photos.jpeg(9, 9));
@@ -254,5 +256,14 @@ class MediaTest extends MastodonTest {
     assertThat(limits.get("image_matrix_limit").getAsInt()).isEqualTo(25_000_000);
     assertThat(limits.get("supported_mime_types").toString())
         .isEqualTo("[\"image/jpeg\",\"image/png\",\"image/gif\"]");
+  }
+
+  @Test
+  void thePageAndTheManualNameTheSameFormats() throws Exception {
+    assertThat(http.get("/").body())
+        .contains("data-picture-types=\"image/jpeg,image/png,image/gif\"");
+    assertThat(Path.of("../design/operations.md"))
+        .content(StandardCharsets.UTF_8)
+        .contains("Users may send " + PictureFormats.NAMES + " of");
   }
 }

@@ -565,10 +565,10 @@ class PictureTranscoderTest {
     lossless[15] = 'L';
     byte[] heic = bytes("\0\0\0\u0018ftypheic\0\0\0\0");
     return Stream.of(
-        Arguments.of(new byte[0], "the file is empty; send JPEG, PNG or WebP"),
-        Arguments.of(bytes("Hello"), "Parley cannot read this file; send JPEG, PNG or WebP"),
-        Arguments.of(heic, "Parley cannot read HEIC; send JPEG, PNG or WebP"),
-        Arguments.of(bytes("\0\0\0 ftypavif"), "Parley cannot read AVIF; send JPEG, PNG or WebP"),
+        Arguments.of(new byte[0], "the file is empty; send JPEG, PNG or GIF"),
+        Arguments.of(bytes("Hello"), "Parley cannot read this file; send JPEG, PNG or GIF"),
+        Arguments.of(heic, "Parley cannot read HEIC; send JPEG, PNG or GIF"),
+        Arguments.of(bytes("\0\0\0 ftypavif"), "Parley cannot read AVIF; send JPEG, PNG or GIF"),
         Arguments.of(bytes("\0\0\0 ftypisom"), "Parley cannot read videos; send"),
         Arguments.of(hugeJpeg, "30,000 x 30,000 pixels; Parley reads up to 25 million"),
         Arguments.of(endlessPng, "24,000,000 x 1 pixels; Parley reads"),
