@@ -19,10 +19,15 @@ import parley.proto.v1.ListFolloweesRequest;
 import parley.proto.v1.ListFolloweesResponse;
 import parley.proto.v1.ListFollowersRequest;
 import parley.proto.v1.ListFollowersResponse;
+import parley.proto.v1.RemoveFollowerRequest;
+import parley.proto.v1.RemoveFollowerResponse;
 import parley.proto.v1.UnfollowUserRequest;
 import parley.proto.v1.UnfollowUserResponse;
 
-/** Answers FollowUser, UnfollowUser, ListFollowees and ListFollowers. Owned by the loop. */
+/**
+ * Answers FollowUser, UnfollowUser, RemoveFollower, ListFollowees and ListFollowers. Owned by the
+ * loop.
+ */
 final class FollowMethods {
   private final FrontendServices services;
   private final Relations relations;
@@ -60,6 +65,18 @@ final class FollowMethods {
         follower,
         followee,
         changed -> UnfollowUserResponse.newBuilder().setChanged(changed).build());
+  }
+
+  void removeFollower(UnaryCall<?, RemoveFollowerResponse> call, RemoveFollowerRequest request)
+      throws InvalidInput {
+    NamedUser user = new NamedUser("user", request.getUser());
+    NamedUser follower = new NamedUser("follower", request.getFollower());
+    relations.check(user, follower, "follow");
+    relations.removeFollower(
+        call,
+        user,
+        follower,
+        changed -> call.reply(RemoveFollowerResponse.newBuilder().setChanged(changed).build()));
   }
 
   void listFollowees(UnaryCall<?, ListFolloweesResponse> call, ListFolloweesRequest request)

@@ -141,6 +141,7 @@ public final class ParleyService {
         .unary(ParleyGrpc.getListUsersMethod(), refusing(userMethods::list))
         .unary(ParleyGrpc.getFollowUserMethod(), refusing(followMethods::follow))
         .unary(ParleyGrpc.getUnfollowUserMethod(), refusing(followMethods::unfollow))
+        .unary(ParleyGrpc.getRemoveFollowerMethod(), refusing(followMethods::removeFollower))
         .unary(ParleyGrpc.getListFolloweesMethod(), refusing(followMethods::listFollowees))
         .unary(ParleyGrpc.getListFollowersMethod(), refusing(followMethods::listFollowers))
         .unary(ParleyGrpc.getCreatePostMethod(), refusing(posts::create))

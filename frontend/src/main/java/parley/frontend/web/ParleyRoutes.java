@@ -51,6 +51,8 @@ final class ParleyRoutes {
               ParleyGrpc.getUnfollowUserMethod()),
           new Route("GET /v1/users/{user}/followees", ParleyGrpc.getListFolloweesMethod()),
           new Route("GET /v1/users/{user}/followers", ParleyGrpc.getListFollowersMethod()),
+          new Route(
+              "DELETE /v1/users/{user}/followers/{follower}", ParleyGrpc.getRemoveFollowerMethod()),
           new Route("POST /v1/users/{author}/posts", ParleyGrpc.getCreatePostMethod()),
           new Route("POST /v1/users/{author}/posts:stream", ParleyGrpc.getStreamPostsMethod()),
           new Route("POST /v1/users/{user}/pictures", ParleyGrpc.getAddPictureMethod()),

@@ -92,6 +92,9 @@ class CallErrorTest {
       UnfollowUser       | follower             | followee: 'ann'
       UnfollowUser       | followee             | follower: 'ann'
       UnfollowUser       | followee             | follower: 'ann' followee: 'ann'
+      RemoveFollower     | user                 | follower: 'ann'
+      RemoveFollower     | follower             | user: 'ann'
+      RemoveFollower     | follower             | user: 'ann' follower: 'ann'
       ListFollowees      | user                 | page_size: 1
       ListFollowees      | page_size            | user: 'ann' page_size: -1
       ListFollowees      | page_token           | user: 'ann' page_token: 'x'
@@ -321,6 +324,8 @@ class CallErrorTest {
       FollowUser         | followee             | follower: 'ann' followee: 'none'      | there is no user named 'none'
       UnfollowUser       | follower             | follower: 'none' followee: 'ann'      | there is no user named 'none'
       UnfollowUser       | followee             | follower: 'ann' followee: 'none'      | there is no user named 'none'
+      RemoveFollower     | user                 | user: 'none' follower: 'ann'          | there is no user named 'none'
+      RemoveFollower     | follower             | user: 'ann' follower: 'none'          | there is no user named 'none'
       ListFollowees      | user                 | user: 'none'                          | there is no user named 'none'
       ListFollowers      | user                 | user: 'none'                          | there is no user named 'none'
       CreatePost         | author               | author: 'none' request_id: 'id'       | there is no user named 'none'

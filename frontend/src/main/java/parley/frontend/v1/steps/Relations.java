@@ -1,5 +1,6 @@
 package parley.frontend.v1.steps;
 
+import io.grpc.Status;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -7,6 +8,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
+import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PublicProfile;
 import parley.log.Command;
@@ -80,6 +82,53 @@ public final class Relations {
                 whenKnown(call, user, other, () -> call.reply(response.apply(false)));
             case INVALID_USER -> readings.whenExisting(call, user, () -> refuse(call, user, other));
             case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
+            default -> CallError.unexpected(outcome).end(call);
+          }
+        });
+  }
+
+  /**
+   * Ends a follow on behalf of the followed user, as whom the caller must be allowed to act.
+   *
+   * @param then takes whether something has changed
+   */
+  public void removeFollower(
+      UnaryCall<?, ?> call, NamedUser user, NamedUser follower, Consumer<Boolean> then) {
+    Consumer<List<PublicProfile>> answer =
+        found -> {
+          if (found.isEmpty()) {
+            CallError.noUser(follower).end(call);
+          } else if (found.get(0).followsViewer()) {
+            unfollowFor(call, follower, user, then);
+          } else {
+            then.accept(false);
+          }
+        };
+    readings.whenCurrent(
+        call,
+        () -> readings.whenAdmitted(call, user, account -> find(call, user, follower, answer)));
+  }
+
+  /**
+   * Sends an Unfollow with this host's authority, because the log takes it only in the follower's
+   * name. The log still refuses it if the follower is suspended. The error does not name that
+   * reason, which only administrators may know.
+   */
+  private void unfollowFor(
+      UnaryCall<?, ?> call, NamedUser follower, NamedUser followee, Consumer<Boolean> then) {
+    services.submit(
+        call,
+        Principal.OPERATOR,
+        List.of(new Command.Unfollow(follower.name(), followee.name())),
+        (done, outcome, index) -> {
+          switch (outcome) {
+            case DONE -> then.accept(true);
+            case NOT_FOLLOWING, INVALID_USER -> then.accept(false);
+            case NOT_PROVEN ->
+                call.fail(
+                    Status.FAILED_PRECONDITION.withDescription(
+                        "%s can't be removed from your followers now; a block ends the follow, too"
+                            .formatted(InputRules.shown(follower.name()))));
             default -> CallError.unexpected(outcome).end(call);
           }
         });
