@@ -29,6 +29,7 @@ import parley.proto.v1.ListUsersRequest;
 import parley.proto.v1.MuteUserRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
+import parley.proto.v1.RemoveFollowerRequest;
 import parley.proto.v1.Standing;
 import parley.proto.v1.UnblockUserRequest;
 import parley.proto.v1.UnfollowUserRequest;
@@ -178,6 +179,14 @@ final class AccountEndpoints {
         ParleyGrpc.getUnfollowUserMethod(),
         (self, other) ->
             UnfollowUserRequest.newBuilder().setFollower(self).setFollowee(other).build());
+  }
+
+  static CompletionStage<Response> removeFollower(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getRemoveFollowerMethod(),
+        (self, other) ->
+            RemoveFollowerRequest.newBuilder().setUser(self).setFollower(other).build());
   }
 
   static CompletionStage<Response> mute(AppRequest request) {

@@ -190,7 +190,10 @@ record Entities(String origin, Map<String, User> users) {
     return account;
   }
 
-  /** Does the same for the app's own user. */
+  /**
+   * Does the same for the app's own user. The source has no {@code indexable}: with it, the
+   * official Android app offers a switch, and hides that Parley refuses the change.
+   */
   JsonObject ownAccount(User user) {
     JsonObject account = account(user);
     account.add(
@@ -211,8 +214,6 @@ record Entities(String origin, Map<String, User> users) {
             "hide_collections",
             false,
             "discoverable",
-            true,
-            "indexable",
             true));
     account.add("role", role(user));
     return account;

@@ -5,11 +5,15 @@ import static parley.frontend.mastodon.Json.object;
 import com.google.gson.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import parley.common.PictureFormats;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSize;
 import parley.frontend.web.Response;
@@ -37,10 +41,10 @@ final class InstanceEndpoints {
   private static final int CHARACTER_BYTES = 4;
 
   /**
-   * HEIC and WebP are missing on purpose. Apps then convert such pictures themselves, or say at
-   * once that they cannot. Parley reads some WebP, but apps cannot know which.
+   * From 2 on, apps read grouped notifications. The official Android app needs that, because it
+   * crashes on a report in the older form. Higher numbers promise features that Parley lacks.
    */
-  private static final List<String> PICTURE_TYPES = List.of("image/jpeg", "image/png", "image/gif");
+  private static final int API_VERSION = 2;
 
   private static final String LINK_NEEDED = "<p>You need a link from an administrator to join.</p>";
 
@@ -115,6 +119,7 @@ final class InstanceEndpoints {
         "domain", domain(request),
         "title", title(community),
         "version", VERSION,
+        "api_versions", object("mastodon", API_VERSION),
         "source_url", "",
         "description", about(community),
         "usage", object("users", object("active_month", 0)),
@@ -124,6 +129,34 @@ final class InstanceEndpoints {
         "registrations", registrations,
         "contact", object("email", eMail(community), "account", contact.orElse(null)),
         "rules", rules(community));
+  }
+
+  /** Answers with the community's description and contact, which strangers may read, too. */
+  static CompletionStage<Response> extendedDescription(AppRequest request) {
+    return request
+        .community()
+        .thenApply(
+            community -> {
+              String contact = community.getContact();
+              String text = about(community) + (contact.isEmpty() ? "" : "\n\nContact: " + contact);
+              String html = Html.of(text, request.http().origin(), name -> Optional.empty());
+              return Response.json(object("updated_at", null, "content", html));
+            });
+  }
+
+  /** Lists the languages that apps offer for a post: those of ISO 639-1. */
+  static CompletionStage<Response> languages(AppRequest request) {
+    List<JsonObject> languages =
+        Stream.of(Locale.getISOLanguages())
+            .map(Locale::forLanguageTag)
+            .distinct() // former codes such as "iw" stand for the current ones
+            .map(
+                language ->
+                    object(
+                        "code", language.toLanguageTag(),
+                        "name", language.getDisplayLanguage(Locale.ENGLISH)))
+            .toList();
+    return CompletableFuture.completedStage(Response.json(Json.array(languages)));
   }
 
   static CompletionStage<Response> rules(AppRequest request) {
@@ -208,7 +241,7 @@ final class InstanceEndpoints {
         "media_attachments",
         object(
             "supported_mime_types",
-            PICTURE_TYPES,
+            PictureFormats.MEDIA_TYPES,
             "description_limit",
             Picture.ABOUT_CHARS_MAX,
             "image_size_limit",

@@ -23,6 +23,7 @@ import parley.proto.v1.Reaction;
 
 /** Connects each path of Mastodon's client API with the method that answers it. */
 public final class MastodonApi {
+  private static final String API = "/api/";
   private static final int PAGE_MAX = 40;
 
   private static final Pattern LINK = Pattern.compile("^\\s*https?://", Pattern.CASE_INSENSITIVE);
@@ -72,6 +73,9 @@ public final class MastodonApi {
     add("GET /api/v1/instance", InstanceEndpoints::first);
     add("GET /api/v2/instance", InstanceEndpoints::second);
     add("GET /api/v1/instance/rules", InstanceEndpoints::rules);
+    add("GET /api/v1/instance/extended_description", InstanceEndpoints::extendedDescription);
+    add("GET /api/v1/instance/languages", InstanceEndpoints::languages);
+    WebRedirects.addTo(router);
 
     add("GET /.well-known/nodeinfo", DiscoveryEndpoints::nodeInfos);
     add("GET /nodeinfo/2.0", DiscoveryEndpoints::nodeInfo);
@@ -100,12 +104,14 @@ public final class MastodonApi {
     add("GET /api/v1/accounts/relationships", AccountEndpoints::relationships);
     add("GET /api/v1/accounts/lookup", AccountEndpoints::named);
     add("GET /api/v1/accounts/search", AccountEndpoints::search);
+    add("GET /api/v1/directory", DirectoryEndpoint::list);
     add("GET /api/v1/accounts/{id}", AccountEndpoints::one);
     add("GET /api/v1/accounts/{id}/statuses", StatusEndpoints::ofOneUser);
     add("GET /api/v1/accounts/{id}/following", AccountEndpoints::followees);
     add("GET /api/v1/accounts/{id}/followers", AccountEndpoints::followers);
     add("POST /api/v1/accounts/{id}/follow", AccountEndpoints::follow);
     add("POST /api/v1/accounts/{id}/unfollow", AccountEndpoints::unfollow);
+    add("POST /api/v1/accounts/{id}/remove_from_followers", AccountEndpoints::removeFollower);
     add("POST /api/v1/accounts/{id}/mute", AccountEndpoints::mute);
     add("POST /api/v1/accounts/{id}/unmute", AccountEndpoints::unmute);
     add("GET /api/v1/mutes", AccountEndpoints::muted);
@@ -159,6 +165,7 @@ public final class MastodonApi {
     add("POST /api/v1/notifications/{id}/dismiss", r -> NotificationEndpoints.dismiss(r, r.id()));
     add("GET /api/v2/notifications", NotificationGroups::list);
     add("GET /api/v2/notifications/unread_count", NotificationEndpoints::countUnread);
+    add("POST /api/v2/notifications/clear", NotificationEndpoints::clear);
     add("GET /api/v2/notifications/{id}", NotificationGroups::one);
     add("GET /api/v2/notifications/{id}/accounts", NotificationGroups::accounts);
     add("POST /api/v2/notifications/{id}/dismiss", NotificationGroups::dismiss);
@@ -178,12 +185,25 @@ public final class MastodonApi {
     // Programs may ask whether these paths exist, whatever the action is.
     router.add("POST /api/v1/accounts/{id}/{action}", MastodonApi::notFound);
     router.add("POST /api/v1/statuses/{id}/{action}", MastodonApi::notFound);
-    router.addArea("/api/", MastodonApi::notFound);
+    router.addArea(API, MastodonApi::notFound);
   }
 
   private static CompletionStage<Response> notFound(Request request) {
     return CompletableFuture.completedStage(
-        Response.error(404, Status.Code.NOT_FOUND.name(), "Record not found", ""));
+        recordNotFound("there is no %s %s".formatted(request.method(), request.path())));
+  }
+
+  /** Creates a 404 with Mastodon's words, by which apps tell an absent record from a failure. */
+  private static Response recordNotFound(String reason) {
+    return Response.json(
+            object(
+                "error",
+                "Record not found",
+                "error_description",
+                reason,
+                "code",
+                Status.Code.NOT_FOUND.name()))
+        .withStatus(404);
   }
 
   private void addReaction(String action, Reaction reaction) {
@@ -243,6 +263,9 @@ public final class MastodonApi {
     if (status.getCode() == Status.Code.NOT_FOUND && request.isFromNobody(why)) {
       return Response.refusal(
           Status.UNAUTHENTICATED.withDescription(status.getDescription()).asRuntimeException());
+    }
+    if (status.getCode() == Status.Code.NOT_FOUND && request.http().path().startsWith(API)) {
+      return recordNotFound(status.getDescription());
     }
     if (NOT_LET_IN.contains(status.getCode())) {
       return Response.refusal(

@@ -1,5 +1,6 @@
 package parley.frontend.mastodon;
 
+import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +26,14 @@ final class MissingFeatures {
           "/api/v1/filters",
           "/api/v1/follow_requests",
           "/api/v1/followed_tags",
+          "/api/v1/instance/activity",
+          "/api/v1/instance/domain_blocks",
           "/api/v1/instance/peers",
           "/api/v1/lists",
+          "/api/v1/notifications/requests",
           "/api/v1/scheduled_statuses",
+          "/api/v1/suggestions",
+          "/api/v1/trends",
           "/api/v1/trends/links",
           "/api/v1/trends/statuses",
           "/api/v1/trends/tags",
@@ -35,16 +41,35 @@ final class MissingFeatures {
           "/api/v2/suggestions");
 
   private static final List<String> LISTS_OF_ACCOUNTS =
-      List.of("/api/v1/accounts/{id}/featured_tags", "/api/v1/accounts/{id}/lists");
+      List.of(
+          "/api/v1/accounts/{id}/endorsements",
+          "/api/v1/accounts/{id}/featured_tags",
+          "/api/v1/accounts/{id}/identity_proofs",
+          "/api/v1/accounts/{id}/lists");
+
+  /**
+   * The first version of this path stays unanswered. If it succeeds, the official Android app
+   * offers its filters for notifications.
+   */
+  private static final String POLICY = "/api/v2/notifications/policy";
+
+  /** The senders whose notifications a policy can filter or drop. Parley accepts all. */
+  private static final List<String> POLICY_FIELDS =
+      List.of(
+          "for_not_following",
+          "for_not_followers",
+          "for_new_accounts",
+          "for_private_mentions",
+          "for_limited_accounts",
+          "for_bots");
+
+  private static final String ACCEPT = "accept";
 
   private static final Map<String, String> CHANGES =
       Map.ofEntries(
           Map.entry("/api/v1/accounts/{id}/endorse", "Profiles can't feature other people here."),
           Map.entry("/api/v1/accounts/{id}/note", "Parley can't keep notes about people."),
           Map.entry("/api/v1/accounts/{id}/pin", "Profiles can't feature other people here."),
-          Map.entry(
-              "/api/v1/accounts/{id}/remove_from_followers",
-              "Followers can't be removed here. You can block people."),
           Map.entry(
               "/api/v1/conversations/{id}/unread", "Conversations can't be marked as unread here."),
           Map.entry("/api/v1/domain_blocks", "This server shows no posts of other servers."),
@@ -108,7 +133,7 @@ final class MissingFeatures {
 
   private MissingFeatures() {}
 
-  /** Adds all routes. They must precede routes for one account or post. */
+  /** Adds all routes. They must precede routes for one account, post or notification. */
   static void addTo(BiConsumer<String, Function<AppRequest, CompletionStage<Response>>> routes) {
     Response empty = Response.json(Json.array(List.of()));
     LISTS.forEach(
@@ -123,6 +148,27 @@ final class MissingFeatures {
                 "POST " + path,
                 request -> CompletableFuture.failedStage(AppRequest.impossible(why))));
     OPPOSITES.forEach((path, answer) -> routes.accept("POST " + path, answer));
+    Response noLanguages = Response.json(Json.object());
+    routes.accept(
+        "GET /api/v1/instance/translation_languages",
+        request -> CompletableFuture.completedStage(noLanguages));
+    List.of("GET ", "PATCH ", "PUT ")
+        .forEach(method -> routes.accept(method + POLICY, MissingFeatures::notificationPolicy));
+  }
+
+  /** Answers with the only policy that Parley has, and refuses any other. */
+  private static CompletionStage<Response> notificationPolicy(AppRequest request) {
+    JsonObject policy = new JsonObject();
+    for (String field : POLICY_FIELDS) {
+      if (!List.of("", ACCEPT).contains(request.value(field))) {
+        throw AppRequest.impossible(
+            "Notifications can't be filtered here. You can mute or block people.");
+      }
+      policy.addProperty(field, ACCEPT);
+    }
+    policy.add(
+        "summary", Json.object("pending_requests_count", 0, "pending_notifications_count", 0));
+    return AccountEndpoints.token(request).thenApply(token -> Response.json(policy));
   }
 
   /**

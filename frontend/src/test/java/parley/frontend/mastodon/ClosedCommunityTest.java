@@ -88,6 +88,8 @@ class ClosedCommunityTest extends MastodonTest {
     assertThat(fields(second, "configuration.limited_federation")).isEqualTo("true");
     assertThat(fields(json("", "GET /nodeinfo/2.0"), "usage.users.total", "usage.localPosts"))
         .isEqualTo("0 0");
+    assertThat(fields(json("", "GET /api/v1/instance/extended_description"), "content"))
+        .isEqualTo("<p>For us &amp; our parents<br /><br />Contact: Alice, alice@example.org</p>");
     JsonElement rules = json("", "GET /api/v1/instance/rules");
     assertThat(fieldsOfEach(rules, "id", "text")).containsExactly("1 Be kind", "3 No insults");
     assertThat(List.of(first, second))

@@ -244,6 +244,102 @@ class MastodonApiTest extends MastodonTest {
         .isEqualTo("parley mastodon");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "/admin/reports/17, /community?show=decide",
+    "/auth/edit, /settings",
+    "/settings/delete, /settings",
+    "/auth/password/new, /login",
+    "/terms, /community",
+    "/privacy-policy, /community"
+  })
+  void mastodonsPagesRedirectToParleysPage(String path, String view) throws Exception {
+    HttpResponse<String> answer = http.get(path);
+    assertThat(answer.statusCode()).isEqualTo(303);
+    assertThat(answer.headers().firstValue("location")).contains(view);
+    assertThat(http.get(view).statusCode()).isEqualTo(200);
+  }
+
+  @Test
+  void appsLearnWhatParleyLacks() throws Exception {
+    for (String list :
+        List.of("trends", "suggestions", "instance/activity", "accounts/2/identity_proofs")) {
+      assertThat(json(alice, "GET /api/v1/" + list)).as(list).hasToString("[]");
+    }
+    assertThat(json("", "GET /api/v1/instance/translation_languages")).hasToString("{}");
+    JsonElement policy = json(alice, "GET /api/v2/notifications/policy");
+    assertThat(
+            fields(
+                policy,
+                "for_not_following",
+                "for_limited_accounts",
+                "summary.pending_requests_count"))
+        .isEqualTo("accept accept 0");
+    assertThat(json(alice, "PATCH /api/v2/notifications/policy", "for_new_accounts", "accept"))
+        .isEqualTo(policy);
+  }
+
+  @Test
+  void theAndroidAppFindsNoReasonToOfferSwitches() throws Exception {
+    JsonObject own = json(alice, "GET /api/v1/accounts/verify_credentials").getAsJsonObject();
+    assertThat(own.getAsJsonObject("source").keySet()).contains("note").doesNotContain("indexable");
+    assertThat(refusal(as(alice, "GET /api/v1/notifications/policy")))
+        .isEqualTo("404 Record not found");
+  }
+
+  @Test
+  void appsLearnTheLanguagesOfPosts() throws Exception {
+    assertThat(fieldsOfEach(json("", "GET /api/v1/instance/languages"), "code", "name"))
+        .contains("de German", "he Hebrew")
+        .doesNotContain("iw Hebrew")
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void theDirectoryListsTheLastActiveOrTheNewestUsersFirst() throws Exception {
+    newUser("carol");
+    cluster.store().setTime(1_000_000);
+    post(bob, "first");
+    cluster.store().setTime(2_000_000);
+    post(alice, "second");
+    String directory = "GET /api/v1/directory";
+
+    assertThat(ids("", directory)).containsExactly("1", "2", "3");
+    assertThat(ids("", directory + "?order=new")).containsExactly("3", "2", "1");
+    assertThat(ids("", directory + "?order=new&offset=1&limit=1")).containsExactly("2");
+    json(alice, "POST /api/v1/accounts/2/mute");
+    json(alice, "POST /api/v1/accounts/3/block");
+    assertThat(ids(alice, directory)).containsExactly("1");
+  }
+
+  @Test
+  void aFollowerIsRemovedAndNothingElseChanges() throws Exception {
+    json(alice, "POST /api/v1/accounts/2/follow");
+    json(bob, "POST /api/v1/accounts/1/follow");
+    String remove = "POST /api/v1/accounts/2/remove_from_followers";
+    long index = cluster.store().index();
+
+    JsonElement relationship = json(alice, remove);
+
+    assertThat(fields(relationship, "followed_by", "following", "blocking", "muting"))
+        .isEqualTo("false true false false");
+    assertThat(ids("", "GET /api/v1/accounts/1/followers")).isEmpty();
+    assertThat(json(alice, remove)).as("repeated").isEqualTo(relationship);
+    assertThat(cluster.store().index()).isEqualTo(index + 1);
+    assertThat(fields(json(bob, "POST /api/v1/accounts/1/follow"), "following")).isEqualTo("true");
+  }
+
+  @Test
+  void onlyTheFollowedUserRemovesAFollower() throws Exception {
+    json(bob, "POST /api/v1/accounts/1/follow");
+    String remove = "DELETE /v1/users/alice/followers/bob";
+
+    assertThat(as(newUser("carol"), remove).statusCode()).isEqualTo(403);
+    assertThat(as("alice.forged", remove).statusCode()).isEqualTo(401);
+    assertThat(ids("", "GET /api/v1/accounts/1/followers")).containsExactly("2");
+    assertThat(fields(json(alice, remove), "changed")).isEqualTo("true");
+  }
+
   /** Web apps read these files before anybody signs in. */
   @Test
   void appsFindTheServerAndItsUsers() throws Exception {
@@ -485,7 +581,7 @@ class MastodonApiTest extends MastodonTest {
           POST /api/v1/statuses/999/favourite                  | 404 | 999
           POST /api/v1/statuses/1/reblog?visibility=private    | 422 | cannot be private
           POST /api/v1/statuses/1/pin                          | 422 | Posts can't be pinned here.
-          POST /api/v1/statuses/1/cheer                        | 404 | Record not found
+          POST /api/v1/statuses/1/cheer                        | 404 | no POST /api/v1/statuses/1/cheer
           POST /api/v1/tags/tea/follow                         | 422 | Hashtags can't be followed here, only people.
           POST /api/v1/lists?title=friends                     | 422 | Parley has no lists of people.
           POST /api/v1/accounts/1/block                        | 422 | This is your own account.
@@ -507,15 +603,15 @@ class MastodonApiTest extends MastodonTest {
           GET /api/v1/statuses/last                            | 404 | nothing has the id last
           GET /api/v1/accounts/999                             | 404 | no user has the id 999
           GET /api/v1/accounts/lookup?acct=nobody              | 404 | nobody
-          GET /api/v1/nothing                                  | 404 | Record not found
-          DELETE /api/v1/lists                                 | 404 | Record not found
+          GET /api/v1/nothing                                  | 404 | no GET /api/v1/nothing
+          DELETE /api/v1/lists                                 | 404 | no DELETE /api/v1/lists
+          PATCH /api/v2/notifications/policy?for_bots=drop     | 422 | Notifications can't be filtered here.
           POST /api/v1/reports/                                | 422 | Name the reported account in account_id.
           """)
   void whatCannotBeIsRefusedWithAReason(String what, int status, String reason) throws Exception {
     HttpResponse<String> answer = as(alice, what.replace("[", "%5B").replace("]", "%5D"));
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-    assertThat(JsonParser.parseString(answer.body()).getAsJsonObject().get("error").getAsString())
-        .contains(reason);
+    assertThat(fields(answer, status == 404 ? "error_description" : "error")).contains(reason);
     assertThat(json("", "GET /api/v1/timelines/public")).isEqualTo(new JsonArray());
   }
 
@@ -542,6 +638,8 @@ class MastodonApiTest extends MastodonTest {
             "GET /api/v1/accounts/ID/followers",
             "GET /api/v1/accounts/ID/lists",
             "POST /api/v1/accounts/ID/follow",
+            "GET /api/v1/accounts/ID/identity_proofs",
+            "POST /api/v1/accounts/ID/remove_from_followers",
             "POST /api/v1/accounts/ID/mute",
             "POST /api/v1/accounts/ID/unblock",
             "GET /api/v1/statuses/",
@@ -561,7 +659,7 @@ class MastodonApiTest extends MastodonTest {
             "DELETE /api/v2/filters/")) {
       String named = what.contains("ID") ? what.replace("ID", id) : what + id;
       HttpResponse<String> answer = as(alice, named);
-      assertThat(answer.statusCode()).as(named + answer.body()).isEqualTo(404);
+      assertThat(refusal(answer)).as(named).isEqualTo("404 Record not found");
     }
     for (String list : List.of("accounts/relationships", "statuses")) {
       assertThat(ids(alice, "GET /api/v1/%s?id%%5B%%5D=%s".formatted(list, id))).isEmpty();

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.Browser.fields;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.BufferedReader;
 import java.net.URI;
@@ -152,6 +154,45 @@ class ModerationTest extends MastodonTest {
         .isEqualTo(fields(report, "id", "status_ids"));
     assertThat(ids(carol, NOTIFICATIONS + "?exclude_types=admin.report")).isEmpty();
     assertThat(ids(bob, NOTIFICATIONS)).isEmpty();
+  }
+
+  /** The requests are those of the official Android app, which crashes on a report in version 1. */
+  @Test
+  void administratorsGetReportsAndSignUpsAsGroups() throws Exception {
+    assertThat(fields(json("", "GET /api/v2/instance"), "api_versions"))
+        .isEqualTo("{\"mastodon\":2}");
+    String report = fields(json(alice, REPORT, "comment", "Look"), "id");
+    setCommunity(false, Joiners.APPROVED);
+    http.json("POST /v1/users", "{\"name\": \"dora\", \"password\": \"a long password\"}");
+    String query = "?grouped_types[]=favourite&grouped_types[]=follow&supported_types[]=mention";
+
+    JsonObject page = json(carol, "GET /api/v2/notifications" + query).getAsJsonObject();
+
+    JsonArray groups = page.getAsJsonArray("notification_groups");
+    assertThat(fieldsOfEach(groups, "type", "sample_account_ids"))
+        .containsExactly("admin.sign_up [\"4\"]", "admin.report [\"1\"]");
+    assertThat(fieldsOfEach(page.get("accounts"), "id", "acct"))
+        .containsExactly("4 dora", "1 alice");
+    assertThat(fields(groups.get(1), "group_key", "most_recent_notification_id", "page_min_id"))
+        .isEqualTo("ungrouped-%1$s %1$s %1$s".formatted(report));
+    assertThat(fields(groups.get(1), "report.id", "report.comment", "report.target_account.acct"))
+        .isEqualTo(report + " Look bob");
+    String count = "GET /api/v2/notifications/unread_count" + query;
+    assertThat(fields(json(carol, count), "count")).isEqualTo("2");
+    assertThat(fields(json(carol, count + "&exclude_types[]=admin.report"), "count"))
+        .isEqualTo("1");
+  }
+
+  @Test
+  void aSuspendedFollowerIsRemovedOnlyByABlock() throws Exception {
+    json(bob, "POST /api/v1/accounts/1/follow");
+    cluster.store().setStanding("bob", Standing.SUSPENDED);
+
+    assertThat(refusal(as(alice, "POST /api/v1/accounts/2/remove_from_followers")))
+        .isEqualTo(
+            "422 'bob' can't be removed from your followers now; a block ends the follow, too.");
+    assertThat(fields(json(alice, "POST /api/v1/accounts/2/block"), "followed_by"))
+        .isEqualTo("false");
   }
 
   @Test

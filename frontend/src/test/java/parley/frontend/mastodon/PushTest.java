@@ -47,7 +47,7 @@ class PushTest extends MastodonTest {
 
   @Test
   void aSubscriptionIsMadeReadChangedAndEnded() throws Exception {
-    assertThat(as(bob, "GET" + SUBSCRIPTION).statusCode()).isEqualTo(404);
+    assertThat(refusal(as(bob, "GET" + SUBSCRIPTION))).isEqualTo("404 Record not found");
     assertThat(as(bob, "PUT" + SUBSCRIPTION, "policy", "none").statusCode()).isEqualTo(404);
     String body =
         """

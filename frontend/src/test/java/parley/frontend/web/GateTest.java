@@ -89,6 +89,7 @@ class GateTest {
       401 401 403 200 200 DELETE /v1/users/{follower}/followees/{followee}
       200 401 403 200 200 GET /v1/users/{user}/followees
       200 401 403 200 200 GET /v1/users/{user}/followers
+      401 401 403 200 200 DELETE /v1/users/{user}/followers/{follower}
       401 401 403 200 200 POST /v1/users/{author}/posts {"text":"x","requestId":"1"}
       401 401 403 200 200 POST /v1/users/{author}/posts:stream {"opening":{"writer":7}}
       401 401 403 400 400 POST /v1/users/{user}/pictures
@@ -153,6 +154,20 @@ class GateTest {
       401 401 401 401 401 GET /invite/{code} JSON
       200 200 200 200 200 GET /login
       200 200 200 200 200 GET /signup
+      303 303 303 303 303 GET /about
+      303 303 303 303 303 GET /about/more
+      303 303 303 303 303 GET /privacy-policy
+      303 303 303 303 303 GET /terms
+      303 303 303 303 303 GET /terms-of-service
+      303 303 303 303 303 GET /admin/reports
+      303 303 303 303 303 GET /admin/reports/{id}
+      303 303 303 303 303 GET /auth/password/new
+      303 303 303 303 303 GET /auth/sign_in
+      303 303 303 303 303 GET /auth/sign_up
+      303 303 303 303 303 GET /auth/edit
+      303 303 303 303 303 GET /settings/delete
+      303 303 303 303 303 GET /settings/preferences
+      303 303 303 303 303 GET /settings/profile
       200 200 200 200 200 GET /api
       200 200 200 200 200 GET /api/v1/instance
       200 200 200 200 200 GET /api/v2/instance
@@ -187,6 +202,14 @@ class GateTest {
       200 200 200 200 200 GET /api/v1/followed_tags
       200 200 200 200 200 GET /api/v1/instance/peers
       200 200 200 200 200 GET /api/v1/instance/rules
+      200 200 200 200 200 GET /api/v1/instance/activity
+      200 200 200 200 200 GET /api/v1/instance/domain_blocks
+      200 200 200 200 200 GET /api/v1/instance/extended_description
+      200 200 200 200 200 GET /api/v1/instance/languages
+      200 200 200 200 200 GET /api/v1/instance/translation_languages
+      200 200 200 200 200 GET /api/v1/notifications/requests
+      200 200 200 200 200 GET /api/v1/suggestions
+      200 200 200 200 200 GET /api/v1/trends
       200 200 200 200 200 GET /api/v1/lists
       200 200 200 200 200 GET /api/v1/scheduled_statuses
       200 200 200 200 200 GET /api/v1/trends/links
@@ -196,6 +219,9 @@ class GateTest {
       200 200 200 200 200 GET /api/v2/suggestions
       200 401 403 200 200 GET /api/v1/accounts/{id}/featured_tags
       200 401 403 200 200 GET /api/v1/accounts/{id}/lists
+      200 401 403 200 200 GET /api/v1/accounts/{id}/endorsements
+      200 401 403 200 200 GET /api/v1/accounts/{id}/identity_proofs
+      200 401 403 200 200 GET /api/v1/directory
       422 422 422 422 422 POST /api/v1/statuses/{id}/pin
       422 422 422 422 422 POST /api/v1/accounts/{id}/endorse
       422 422 422 422 422 POST /api/v1/accounts/{id}/pin
@@ -207,7 +233,7 @@ class GateTest {
       401 401 403 200 200 DELETE /api/v1/push/subscription
       422 422 422 422 422 POST /api/v1/domain_blocks
       422 422 422 422 422 POST /api/v1/featured_tags
-      422 422 422 422 422 POST /api/v1/accounts/{id}/remove_from_followers
+      401 401 403 200 200 POST /api/v1/accounts/{id}/remove_from_followers
       422 422 422 422 422 POST /api/v1/filters
       422 422 422 422 422 POST /api/v2/filters
       422 422 422 422 422 POST /api/v1/tags/{tag}/follow
@@ -276,6 +302,10 @@ class GateTest {
       401 401 403 404 404 POST /api/v1/notifications/{id}/dismiss
       401 401 403 200 200 GET /api/v2/notifications
       401 401 403 200 200 GET /api/v2/notifications/unread_count
+      401 401 403 200 200 POST /api/v2/notifications/clear
+      401 401 403 200 200 GET /api/v2/notifications/policy
+      401 401 403 200 200 PATCH /api/v2/notifications/policy
+      401 401 403 200 200 PUT /api/v2/notifications/policy
       401 401 403 404 404 GET /api/v2/notifications/{id}
       401 401 403 404 404 GET /api/v2/notifications/{id}/accounts
       401 401 403 404 404 POST /api/v2/notifications/{id}/dismiss
@@ -310,7 +340,7 @@ class GateTest {
           """
           List Join Leave Chat GetUser BatchGetUsers UpdateUser ListTokens ListUsers FollowUser
           SetPush GetPush DeletePush
-          UnfollowUser ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
+          UnfollowUser RemoveFollower ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
           UpdatePost ListAnnouncements
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
@@ -680,6 +710,7 @@ class GateTest {
             .replace("/accounts/{id}", "/accounts/1")
             .replaceAll("\\{(id|index|talk)}", Long.toString(visitor.post()))
             .replace("/pictures/{name}", "/pictures/" + FILE)
+            .replace("/followers/{follower}", "/followers/bob")
             .replace("{name}/standing", "bob/standing")
             .replaceAll("\\{(name|user|author|follower)}", visitor.name())
             .replaceAll("\\{(followee|muted|blocked)}", "bob")

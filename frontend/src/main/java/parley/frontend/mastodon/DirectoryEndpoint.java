@@ -1,0 +1,63 @@
+package parley.frontend.mastodon;
+
+import com.google.protobuf.util.Timestamps;
+import java.util.Comparator;
+import java.util.concurrent.CompletionStage;
+import parley.frontend.web.Response;
+import parley.proto.v1.ListUsersRequest;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.User;
+
+/** Answers Mastodon's profile directory, in which people browse the members of a server. */
+final class DirectoryEndpoint {
+  private static final int PAGE_MAX = 80;
+
+  /** Each page of the directory reads and sorts all of its users, so it has only the first ones. */
+  private static final int USERS_MAX = 2_000;
+
+  private DirectoryEndpoint() {}
+
+  /**
+   * Lists the users whom the app's user has neither muted nor blocked. Those who posted last come
+   * first, or with {@code order=new} those who joined last.
+   */
+  static CompletionStage<Response> list(AppRequest request) {
+    int limit = PageLinks.of(request, PAGE_MAX).limit();
+    long offset = request.number("offset", 0);
+    Comparator<User> byId = Comparator.comparingLong(User::getId);
+    Comparator<User> order =
+        request.value("order").equals("new")
+            ? byId
+            : Comparator.comparing(User::getLastPostTime, Timestamps.comparator())
+                .thenComparing(byId);
+    return ForwardPage.first(everybody(request), USERS_MAX)
+        .thenCompose(
+            users ->
+                request.naming(
+                    users.stream()
+                        .filter(user -> !user.getMutedByViewer() && !user.getBlockedByViewer())
+                        .map(User::getName)))
+        .thenApply(
+            entities ->
+                entities.users().values().stream()
+                    .sorted(order.reversed())
+                    .skip(offset)
+                    .limit(limit)
+                    .map(entities::account)
+                    .toList())
+        .thenApply(accounts -> Response.json(Json.array(accounts)));
+  }
+
+  private static ForwardPage.Source<User> everybody(AppRequest request) {
+    return (size, token) ->
+        request
+            .call(
+                ParleyGrpc.getListUsersMethod(),
+                ListUsersRequest.newBuilder()
+                    .setViewer(request.viewer())
+                    .setPageSize(size)
+                    .setPageToken(token)
+                    .build())
+            .thenApply(found -> new ForwardPage<>(found.getUsersList(), found.getNextPageToken()));
+  }
+}

@@ -1,0 +1,40 @@
+package parley.frontend.mastodon;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import parley.frontend.web.Response;
+import parley.frontend.web.Router;
+
+/**
+ * Redirects the paths of Mastodon's web interface, which apps open in a browser, to the matching
+ * views of Parley's page. A redirect is the same for every caller and every id, so it reveals
+ * nothing.
+ */
+final class WebRedirects {
+  /** Mastodon's paths, by the view that replaces them. */
+  private static final Map<String, List<String>> PATHS =
+      Map.of(
+          "/community",
+          List.of("/about", "/about/more", "/privacy-policy", "/terms", "/terms-of-service"),
+          "/community?show=decide",
+          List.of("/admin/reports", "/admin/reports/{id}"),
+          "/login",
+          List.of("/auth/password/new", "/auth/sign_in"),
+          "/settings",
+          List.of("/auth/edit", "/settings/delete", "/settings/preferences", "/settings/profile"),
+          "/signup",
+          List.of("/auth/sign_up"));
+
+  private WebRedirects() {}
+
+  static void addTo(Router router) {
+    PATHS.forEach(
+        (view, paths) ->
+            paths.forEach(
+                path ->
+                    router.add(
+                        "GET " + path,
+                        request -> CompletableFuture.completedStage(Response.redirect(view)))));
+  }
+}
