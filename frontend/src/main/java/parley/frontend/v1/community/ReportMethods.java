@@ -3,7 +3,7 @@ package parley.frontend.v1.community;
 import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -89,11 +89,14 @@ public final class ReportMethods {
       CallError.noRoom().end(call);
       return;
     }
-    Consumer<ByteString> copied = copy -> addTold(call, request, posts, copy);
     Consumer<Map<Long, Command.TalkMessage>> read =
-        messages -> copy(call, request.getAbout(), posts, messages, copied);
+        messages -> copy(call, request, posts, messages);
     Consumer<PrivateAccount> admitted =
-        account -> talks.readIfProven(call, user, account, posts, read);
+        account -> {
+          Lookup lookup = new Lookup(services.timeline().appliedIndex());
+          posts.forEach(lookup::command);
+          talks.readForReport(call, user, account, lookup, read);
+        };
     readings.whenCurrent(
         call, EntryCodec.COMMUNITY_FORMAT, () -> readings.whenAdmitted(call, user, admitted));
   }
@@ -102,36 +105,28 @@ public final class ReportMethods {
    * Copies posts of an author. It reads as the host, because a block between the two users must not
    * prevent a report. So the reporting user must not see the copy.
    *
-   * @param messages those messages at these indexes that the reporting user may read
+   * @param messages those messages at these indexes that were sent to the reporting user
    */
   private void copy(
-      PendingCall call,
-      String author,
-      List<Long> indexes,
-      Map<Long, Command.TalkMessage> messages,
-      Consumer<ByteString> then) {
+      UnaryCall<?, Report> call,
+      AddReportRequest request,
+      List<Long> named,
+      Map<Long, Command.TalkMessage> messages) {
     lookUp(
         call,
         Reader.HOST,
-        indexes,
-        found -> {
-          List<Command.Post> posts = new ArrayList<>();
-          for (long index : indexes) {
-            Command named =
-                messages.containsKey(index) ? messages.get(index).asPost() : found.get(index);
-            if (!(named instanceof Command.Post post && post.author().equals(author))) {
-              CallError.noPost("posts", author, index).end(call);
-              return;
-            }
-            posts.add(post);
-          }
-          ByteString copy =
-              Command.Report.copyOf(posts, indexes.stream().filter(messages::containsKey).toList());
-          if (copy.size() > Command.Report.COPY_BYTES_MAX) {
+        named,
+        posts -> {
+          Map<Long, Command> found = new HashMap<>(posts);
+          found.putAll(messages);
+          ReportEvidence evidence = ReportEvidence.of(request.getAbout(), named, found);
+          if (!named.isEmpty() && request.getText().isEmpty() && evidence.indexes().isEmpty()) {
+            CallError.noPost("posts", request.getAbout(), named.get(0)).end(call);
+          } else if (evidence.fits()) {
+            addTold(call, request, evidence.indexes(), evidence.copy());
+          } else {
             String text = "the posts are too long for one report: name fewer, or describe them";
             CallError.invalid(new InvalidInput("posts", text)).end(call);
-          } else {
-            then.accept(copy);
           }
         });
   }

@@ -86,22 +86,30 @@ public final class TalkReader {
   }
 
   /**
-   * Reads those messages at some indexes that a user may read. A caller without a token of this
-   * user gets none, and no error.
+   * Reads messages that were sent to a user, for a report. It reads as the host, because neither a
+   * block nor leaving the talk may prevent a report. So the user must not see their content. A
+   * caller without a token of this user gets none, and no error.
    *
    * @param account as in {@link #ifProven}
+   * @param lookup selects the messages
    */
-  public void readIfProven(
+  public void readForReport(
       PendingCall call,
       NamedUser user,
       PrivateAccount account,
-      List<Long> indexes,
+      Lookup lookup,
       Consumer<Map<Long, Command.TalkMessage>> then) {
-    if (isProven(call, user, account)) {
-      read(call, withMessages(call.readerAs(user.name())), indexes, then);
-    } else {
+    if (!isProven(call, user, account)) {
       then.accept(Map.of());
+      return;
     }
+    Consumer<FoundTalks> answer =
+        found ->
+            then.accept(
+                Maps.filterValues(
+                    only(Command.TalkMessage.class, found.commands()),
+                    message -> message.others().contains(user.name())));
+    ask(Reader.HOST.withMessages(), lookup, call.callback(answer));
   }
 
   /** Reads those messages at some indexes that the reader may read. */

@@ -14,8 +14,11 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.log.Command;
 import parley.log.Standing;
 import parley.proto.v1.Deed;
 import parley.proto.v1.Post;
@@ -54,6 +57,42 @@ class ReportedMessagesTest {
     assertThat(listed.getPostsList()).map(Post::getText).containsExactly("Loud", "Rude");
     assertThat(listed.getMessagesList()).containsExactly(message);
     assertThat(listed.toString()).doesNotContain("carol");
+  }
+
+  private Report newestReport() {
+    return ann.client().call(getListReportsMethod(), "").getReports(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"blocks", "is blocked", "leaves"})
+  void aMessageIsReportedAfterItsRecipientLostSightOfIt(String bobThen) {
+    TalkMessage rude = alice.write("Rude", "bob");
+    switch (bobThen) {
+      case "blocks" -> store.commit(new Command.Block("bob", "alice", false));
+      case "is blocked" -> store.commit(new Command.Block("alice", "bob", false));
+      default -> bob.leave(rude.getTalk());
+    }
+    Report taken = report(bob, "alice", rude.getIndex());
+    assertThat(taken.getMessagesList()).containsExactly(rude.getIndex());
+    assertThat(taken.toString()).doesNotContain("Rude");
+    assertThat(newestReport().getPostsList()).map(Post::getText).containsExactly("Rude");
+  }
+
+  @Test
+  void aMessageForOthersCountsLikeADeletedOne() {
+    TalkMessage rude = alice.write("Rude", "bob", "carol");
+    TalkMessage deleted = alice.write("Deleted", rude.getTalk());
+    alice.delete(deleted);
+    bob.leave(rude.getTalk());
+    long later = alice.write("After he left", rude.getTalk()).getIndex();
+    long elsewhere = alice.write("For Carol", "carol").getIndex();
+    for (long skipped : List.of(deleted.getIndex(), later, elsewhere, 9_999L)) {
+      assertThat(report(bob, "alice", rude.getIndex(), skipped).getPostsList())
+          .map(Post::getIndex)
+          .containsExactly(rude.getIndex());
+      assertThat(newestReport().getPostsList()).map(Post::getText).containsExactly("Rude");
+      assertRefused(Code.NOT_FOUND, "no post by 'alice'", () -> report(bob, "alice", skipped));
+    }
   }
 
   @Test
