@@ -3,12 +3,19 @@ package parley.frontend.mastodon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import parley.log.TextLinks;
+import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.Talk;
+import parley.proto.v1.TalkMessage;
+import parley.proto.v1.User;
 
 /**
  * Decides who gets a message, because apps name its people only in its text. When in doubt it
@@ -26,23 +33,90 @@ record AddressedText(List<String> first, List<String> further, String text) {
   private static final Pattern WORD = Pattern.compile("[@\\uFF20][^\\s\\p{Z}]++");
 
   /** Matches what follows a name at the beginning. After a stop, no further one follows. */
-  private static final Pattern GAP = Pattern.compile("(?<stop>[,:;.!])?(?:[\\s\\p{Z}]++|$)");
+  private static final Pattern GAP =
+      Pattern.compile("/(?=[@\\uFF20])|(?<stop>[,:;.!])?(?:[\\s\\p{Z}]++|$)");
 
   /** Reads the text of a request, and looks its names up. */
   static CompletionStage<AddressedText> read(AppRequest request) {
     String written = request.value("status");
-    String host = request.http().origin().replaceFirst("^https?://", "");
-    return request
-        .naming(
-            TextLinks.names(written).stream()
-                .flatMap(name -> TextLinks.local(name, host).stream())
-                .filter(request::mayBeName))
+    return users(request, written)
+        .thenApply(users -> of(written, request.self(), among(request, names(users))));
+  }
+
+  /** Returns the users whom the text of a post mentions. */
+  static CompletionStage<List<String>> mentions(AppRequest request, String text) {
+    return users(request, text)
+        .thenApply(users -> TextLinks.mentions(text, among(request, names(users))));
+  }
+
+  /**
+   * Reads an answer to a message, and returns its text without the names at the beginning. Apps
+   * take these names from the answered message. So it may name people who have since left, were
+   * deleted, or are hidden by a block. They do not get the answer.
+   */
+  static CompletionStage<String> readAnswer(AppRequest request, TalkMessage answered, Talk talk) {
+    String written = request.value("status");
+    List<String> expected = new ArrayList<>(answered.getPeopleList());
+    expected.add(answered.getAuthor());
+    return users(request, written)
         .thenApply(
-            known ->
-                of(
-                    written,
-                    request.self(),
-                    name -> TextLinks.local(name, host).flatMap(known::user)));
+            users -> {
+              // "@tom." means the person of the talk with this name, even if there is a user "tom".
+              Predicate<String> isShortened = name -> expected.contains(name + ".");
+              List<String> known = new ArrayList<>(expected);
+              users.stream()
+                  .filter(user -> talk.getHiddenPeople() == 0 || !user.getBlockedByViewer())
+                  .map(User::getName)
+                  .filter(isShortened.negate())
+                  .forEach(known::add);
+              // The reader cannot learn who is hidden, only how many.
+              List<String> hidden =
+                  localNames(request, written)
+                      .filter(name -> known.stream().noneMatch(name::equalsIgnoreCase))
+                      .filter(isShortened.negate())
+                      .limit(talk.getHiddenPeople())
+                      .toList();
+              known.addAll(hidden);
+              expected.addAll(hidden);
+              AddressedText text = of(written, request.self(), among(request, known));
+              text.checkAnswerTo(talk.getPeopleList(), expected);
+              return text.text;
+            });
+  }
+
+  /** Reads the users whom a text may name. */
+  private static CompletionStage<List<User>> users(AppRequest request, String text) {
+    List<String> names = localNames(request, text).toList();
+    return names.isEmpty()
+        ? CompletableFuture.completedStage(List.of())
+        : request.users(
+            BatchGetUsersRequest.newBuilder().addAllNames(names).setViewer(request.viewer()));
+  }
+
+  private static List<String> names(List<User> users) {
+    return users.stream().map(User::getName).toList();
+  }
+
+  private static Stream<String> localNames(AppRequest request, String text) {
+    return TextLinks.names(text).stream()
+        .flatMap(name -> local(request, name).stream())
+        .filter(request::mayBeName)
+        .distinct();
+  }
+
+  private static Optional<String> local(AppRequest request, String name) {
+    return TextLinks.local(name, request.http().origin().replaceFirst("^https?://", ""));
+  }
+
+  /** Finds a written name among some users. Case matters only if two of them differ in it. */
+  private static Function<String, Optional<String>> among(AppRequest request, List<String> users) {
+    return written ->
+        local(request, written)
+            .flatMap(
+                name ->
+                    users.contains(name)
+                        ? Optional.of(name)
+                        : users.stream().filter(name::equalsIgnoreCase).findFirst());
   }
 
   /**
@@ -112,11 +186,12 @@ record AddressedText(List<String> first, List<String> further, String text) {
    * Refuses an answer whose author expects other readers than the talk has.
    *
    * @param people the others in the talk
+   * @param expected all whom the answer may name, including these people
    */
-  void checkAnswerTo(List<String> people) {
+  void checkAnswerTo(List<String> people, List<String> expected) {
     String advice = "Write %1$s without @, or begin a new conversation.";
-    refuseOthers(first, people, advice);
-    refuseOthers(further, people, advice);
+    refuseOthers(first, expected, advice);
+    refuseOthers(further, expected, advice);
     if (!first.isEmpty() && !first.containsAll(people)) {
       throw AppRequest.impossible(
           "Everybody in this conversation reads an answer. Begin it with %s, or write a new message."

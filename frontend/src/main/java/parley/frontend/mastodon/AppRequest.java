@@ -185,6 +185,11 @@ record AppRequest(Request http, WebSettings settings, String user) {
         .toList();
   }
 
+  /** Returns whether the app has sent a list, even an empty one. */
+  boolean hasList(String name) {
+    return Stream.of(name, name + "[]").anyMatch(http.values()::containsKey);
+  }
+
   /**
    * Returns the fields of each object in a list. A form may leave out the positions, as in {@code
    * list[][id]}. Each object must then have all fields, because only their order tells them apart.

@@ -1,6 +1,5 @@
 package parley.frontend.mastodon;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.grpc.Status;
 import java.util.Comparator;
@@ -16,7 +15,6 @@ import parley.proto.v1.DeleteMessageRequest;
 import parley.proto.v1.ListMessagesRequest;
 import parley.proto.v1.ListMessagesResponse;
 import parley.proto.v1.ParleyGrpc;
-import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.SendMessageRequest;
 import parley.proto.v1.Talk;
@@ -27,9 +25,6 @@ import parley.proto.v1.TalkMessage;
  * the paths of posts. So {@link StatusEndpoints} comes here when it finds no post at an index.
  */
 final class MessageEndpoints {
-  /** The most messages before a message in its context, and the most after it. */
-  private static final int CONTEXT_MAX = 500;
-
   /** With these errors, {@code parley.v1} says that the caller can read no message at an index. */
   private static final Set<Status.Code> NO_MESSAGE =
       Set.of(
@@ -106,7 +101,7 @@ final class MessageEndpoints {
   }
 
   /** Returns a page's messages, the oldest first. Mastodon cannot say that somebody has left. */
-  private static Stream<TalkMessage> texts(ListMessagesResponse page) {
+  static Stream<TalkMessage> texts(ListMessagesResponse page) {
     return page.getMessagesList().stream()
         .filter(message -> message.getKind() == TalkMessage.Kind.TEXT)
         .sorted(Comparator.comparingLong(TalkMessage::getIndex));
@@ -121,47 +116,6 @@ final class MessageEndpoints {
                 StatusEndpoints.only(entities.messages(List.of(message)), message.getAuthor()));
   }
 
-  /** Answers with the talk around a message. The post that the message refers to comes first. */
-  static CompletionStage<Response> context(AppRequest request, TalkMessage asked) {
-    long index = asked.getIndex();
-    Range before = Range.newBuilder().setBefore(index).build();
-    Range after = Range.newBuilder().setAfter(index).setOldest(true).build();
-    CompletionStage<List<Post>> referred =
-        asked.getReplyTo() == 0
-            ? CompletableFuture.completedStage(List.of())
-            : request.findPost(asked.getReplyTo());
-    return referred
-        .thenCompose(request::statuses)
-        .thenCombine(
-            statuses(request, index, before, message -> message),
-            (posts, older) -> {
-              posts.addAll(older);
-              return posts;
-            })
-        .thenCombine(
-            // Phanpy hides a later status unless it answers the asked one, or another later one.
-            statuses(request, index, after, message -> answering(asked, message)),
-            (older, newer) -> Response.json(Json.object("ancestors", older, "descendants", newer)));
-  }
-
-  private static TalkMessage answering(TalkMessage asked, TalkMessage later) {
-    return later.toBuilder()
-        .setReplyTo(asked.getIndex())
-        .setReplyToAuthor(asked.getAuthor())
-        .build();
-  }
-
-  private static CompletionStage<JsonArray> statuses(
-      AppRequest request, long talk, Range range, Function<TalkMessage, TalkMessage> change) {
-    return list(request, talk, range, CONTEXT_MAX)
-        .thenApply(page -> texts(page).map(change).toList())
-        .thenCompose(
-            messages ->
-                request
-                    .naming(messages.stream().flatMap(Entities::names))
-                    .thenApply(entities -> entities.messages(messages)));
-  }
-
   /**
    * Sends a message to the people whom its text names.
    *
@@ -172,20 +126,19 @@ final class MessageEndpoints {
         .thenCompose(
             written -> {
               List<String> people = written.people();
-              return send(
-                  request,
-                  Draft.message(request, written.text()).addAllPeople(people).setReplyTo(post));
+              SendMessageRequest.Builder message =
+                  Draft.message(request, written.text()).addAllPeople(people).setReplyTo(post);
+              return AllowedMentions.forPeople(request, people, () -> send(request, message));
             });
   }
 
   /** Sends an answer to a message. It stays in the talk, whichever visibility the app asks for. */
-  static CompletionStage<Response> answer(AppRequest request, Talk talk) {
-    return AddressedText.read(request)
+  static CompletionStage<Response> answer(AppRequest request, Found answered) {
+    List<String> people = answered.talk().getPeopleList();
+    return AddressedText.readAnswer(request, answered.message(), answered.talk())
+        .thenApply(text -> Draft.message(request, text).setTalk(answered.talk().getId()))
         .thenCompose(
-            written -> {
-              written.checkAnswerTo(talk.getPeopleList());
-              return send(request, Draft.message(request, written.text()).setTalk(talk.getId()));
-            });
+            message -> AllowedMentions.forPeople(request, people, () -> send(request, message)));
   }
 
   private static CompletionStage<Response> send(

@@ -1,5 +1,7 @@
 package parley.frontend.mastodon;
 
+import com.google.gson.JsonArray;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
 import parley.proto.v1.AddReactionRequest;
@@ -43,6 +45,14 @@ final class ReactionEndpoints {
 
   /** Answers with the post, even if the app names the boost that this ends. */
   static CompletionStage<Response> remove(AppRequest request, Reaction reaction) {
+    return MessageEndpoints.orMessage(
+        request,
+        request.id(),
+        removeFromPost(request, reaction),
+        found -> MessageEndpoints.status(request, found.message()).thenApply(Response::json));
+  }
+
+  private static CompletionStage<Response> removeFromPost(AppRequest request, Reaction reaction) {
     return request
         .post(request.id())
         .thenCompose(
@@ -88,8 +98,16 @@ final class ReactionEndpoints {
                     .thenApply(statuses -> pageLinks.answer(found, Post::getIndex, statuses)));
   }
 
-  /** Lists the users who have reacted to a post. */
+  /** Lists the users who have reacted to a post. A message has none. */
   static CompletionStage<Response> users(AppRequest request, Reaction reaction) {
+    return MessageEndpoints.orMessage(
+        request,
+        request.id(),
+        reactors(request, reaction),
+        message -> CompletableFuture.completedStage(Response.json(new JsonArray())));
+  }
+
+  private static CompletionStage<Response> reactors(AppRequest request, Reaction reaction) {
     return request
         .post(request.id())
         .thenCompose(

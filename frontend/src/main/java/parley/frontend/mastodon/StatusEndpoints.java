@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.DeletePostRequest;
-import parley.proto.v1.GetThreadRequest;
 import parley.proto.v1.ListHomeTimelineRequest;
 import parley.proto.v1.ListPostsRequest;
 import parley.proto.v1.ListPublicTimelineRequest;
@@ -245,34 +244,7 @@ final class StatusEndpoints {
   }
 
   static CompletionStage<Response> context(AppRequest request) {
-    return MessageEndpoints.orMessage(
-        request,
-        request.id(),
-        thread(request),
-        found -> MessageEndpoints.context(request, found.message()));
-  }
-
-  /** Reads the posts above a post, and the replies below it. */
-  private static CompletionStage<Response> thread(AppRequest request) {
-    return request
-        .call(
-            ParleyGrpc.getGetThreadMethod(),
-            GetThreadRequest.newBuilder()
-                .setIndex(request.id())
-                .setViewer(request.viewer())
-                .build())
-        .thenCompose(
-            thread ->
-                request
-                    .naming(
-                        Stream.of(thread.getAncestorsList(), thread.getRepliesList())
-                            .flatMap(Entities::names))
-                    .thenApply(
-                        entities ->
-                            Response.json(
-                                Json.object(
-                                    "ancestors", entities.statuses(thread.getAncestorsList()),
-                                    "descendants", entities.statuses(thread.getRepliesList())))));
+    return ContextEndpoint.answer(request);
   }
 
   /** Answers with one post. */
@@ -299,7 +271,19 @@ final class StatusEndpoints {
   static void checkVisibility(AppRequest request) {
     String visibility = request.value("visibility");
     if (!List.of("", "public", "unlisted").contains(visibility)) {
-      throw AppRequest.impossible("all posts are public here; a post cannot be " + visibility);
+      throw AppRequest.impossible(
+          "everybody who can read here sees all posts; a post cannot be " + visibility);
+    }
+  }
+
+  /** Refuses an edit with another visibility, because a post keeps its place in all lists. */
+  private static void checkSameVisibility(AppRequest request, Post old) {
+    checkVisibility(request);
+    String present = old.getUnlisted() ? "unlisted" : "public";
+    if (!List.of("", present).contains(request.value("visibility"))) {
+      throw AppRequest.impossible(
+          "This post is %s, and an edit can't change that. Delete it, and post it again."
+              .formatted(present));
     }
   }
 
@@ -311,9 +295,33 @@ final class StatusEndpoints {
             Response.json(Json.part(Entities.unboosted(status), "id", "text", "spoiler_text")));
   }
 
-  /** Answers with the present version alone, because hosts erase all others. */
+  /**
+   * Answers with the present version. Hosts erase all others, so an edited post has a placeholder
+   * before it. Apps call the first version the original.
+   */
   static CompletionStage<Response> history(AppRequest request) {
-    return inPath(request, status -> Response.json(Json.array(List.of(Entities.version(status)))));
+    return inPath(
+        request,
+        found -> {
+          JsonObject status = Entities.unboosted(found);
+          JsonObject present = Entities.version(status);
+          return Response.json(
+              Json.array(
+                  status.get("edited_at").isJsonNull()
+                      ? List.of(present)
+                      : List.of(erasedVersion(status), present)));
+        });
+  }
+
+  private static JsonObject erasedVersion(JsonObject status) {
+    return Json.object(
+        "content", "<p>The earlier text was erased when this post was edited.</p>",
+        "spoiler_text", "",
+        "sensitive", false,
+        "created_at", status.get("created_at"),
+        "account", status.get("account"),
+        "media_attachments", List.of(),
+        "emojis", List.of());
   }
 
   /** Edits a post of the app's user. Other users find no such post of their own. */
@@ -331,7 +339,7 @@ final class StatusEndpoints {
             })
         .thenApply(
             old -> {
-              checkVisibility(request);
+              checkSameVisibility(request, old);
               return Draft.edit(request, old).setIndex(index).build();
             })
         .thenCompose(edit -> request.call(ParleyGrpc.getUpdatePostMethod(), edit))
@@ -356,7 +364,7 @@ final class StatusEndpoints {
         request,
         index,
         request.post(index).thenCompose(post -> write(request, post.getIndex())),
-        found -> MessageEndpoints.answer(request, found.talk()));
+        found -> MessageEndpoints.answer(request, found));
   }
 
   /**
@@ -367,9 +375,14 @@ final class StatusEndpoints {
       return MessageEndpoints.write(request, replyTo);
     }
     checkVisibility(request);
-    return request
-        .call(ParleyGrpc.getCreatePostMethod(), Draft.post(request).setReplyTo(replyTo).build())
-        .thenCompose(post -> answer(request, post));
+    CreatePostRequest draft = Draft.post(request).setReplyTo(replyTo).build();
+    return AllowedMentions.forPost(
+        request,
+        draft.getText(),
+        () ->
+            request
+                .call(ParleyGrpc.getCreatePostMethod(), draft)
+                .thenCompose(post -> answer(request, post)));
   }
 
   static CompletionStage<Response> remove(AppRequest request) {

@@ -335,6 +335,10 @@ public final class Request {
     } else if (value instanceof JsonObject object) {
       object.asMap().forEach((part, each) -> addField("%s[%s]".formatted(name, part), each));
     } else if (value instanceof JsonArray array) {
+      if (array.isEmpty()) {
+        // An empty list may mean something other than a missing one.
+        values.putIfAbsent(name, new ArrayList<>());
+      }
       for (int i = 0; i < array.size(); i++) {
         JsonElement each = array.get(i);
         addField(each.isJsonPrimitive() ? name : "%s[%d]".formatted(name, i), each);

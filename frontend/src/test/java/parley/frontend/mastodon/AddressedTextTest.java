@@ -29,6 +29,7 @@ class AddressedTextTest {
           """
           @bob @carol Hi                | bob carol | Hi
           "  @Bob\u00A0@bob\t Hi  you"  | bob       | "Hi  you"
+          @bob/@carol Hi                | bob carol | Hi
           @alice @bob Hi                | bob       | Hi
           @bob, hello                   | bob       | hello
           @bob! Hello                   | bob       | Hello
@@ -68,7 +69,7 @@ class AddressedTextTest {
   @ParameterizedTest
   @CsvSource({"Yes, Yes", "@carol @bob Yes, Yes", "@alice Yes, Yes", "Thanks @bob, Thanks @bob"})
   void anAnswerNamesNobodyOrEverybody(String written, String text) {
-    read(written).checkAnswerTo(TALK);
+    read(written).checkAnswerTo(TALK, TALK);
     assertThat(read(written).text()).isEqualTo(text);
   }
 
@@ -79,7 +80,7 @@ class AddressedTextTest {
     "Ask @dora, @dora won't get this message"
   })
   void anAnswerForOtherReadersIsRefused(String written, String why) {
-    assertThatThrownBy(() -> read(written).checkAnswerTo(TALK)).hasMessageContaining(why);
+    assertThatThrownBy(() -> read(written).checkAnswerTo(TALK, TALK)).hasMessageContaining(why);
   }
 
   @ParameterizedTest

@@ -9,6 +9,8 @@ import com.google.gson.JsonParser;
 import java.io.BufferedReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.FakeCluster;
 import parley.log.Standing;
 
@@ -70,7 +72,19 @@ class EditsTest extends MastodonTest {
                 "content",
                 "created_at",
                 "account.acct"))
-        .containsExactly(fields(edited, "content", "edited_at", "account.acct"));
+        .containsExactly(
+            "<p>The earlier text was erased when this post was edited.</p> "
+                + fields(edited, "created_at", "account.acct"),
+            fields(edited, "content", "edited_at", "account.acct"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"public, unlisted", "unlisted, public"})
+  void anEditWithAnotherVisibilityIsRefused(String present, String other) throws Exception {
+    String id = fields(json(alice, "POST /api/v1/statuses?status=Tae&visibility=" + present), "id");
+    assertThat(refusal(as(alice, "PUT" + STATUSES + id, "status", "Tea", "visibility", other)))
+        .startsWith("422 This post is %s, and an edit can't change that.".formatted(present));
+    assertThat(fields(edit(id, "status", "Tea", "visibility", present), "text")).isEqualTo("Tea");
   }
 
   @Test

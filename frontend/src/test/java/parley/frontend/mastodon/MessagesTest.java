@@ -148,7 +148,7 @@ class MessagesTest extends MastodonTest {
             List.of(carol, first, "@alice @bob Yes"),
             List.of(dora, first, "@alice Yes"),
             List.of(ended, first, "@alice Yes"),
-            List.of(bob, first, "@alice @carol Yes"))) {
+            List.of(bob, first, "@alice @dora Yes"))) {
       statuses.add(
           as(
                   attempt.get(0),
@@ -164,6 +164,80 @@ class MessagesTest extends MastodonTest {
 
     assertThat(statuses).containsExactly(404, 404, 404, 404, 422);
     assertThat(cluster.store().index()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"leaves", "is deleted", "blocks", "is blocked"})
+  void anAnswerMayBeginWithTheNamesThatParleyHandedOut(String carolThen) throws Exception {
+    String first = message(alice, "@bob @carol Are you coming?");
+    switch (carolThen) {
+      case "is deleted" -> cluster.store().commit(new Command.RemoveUser("carol"));
+      case "is blocked" -> json(bob, "POST /api/v1/accounts/3/block");
+      case "blocks" -> json(carol, "POST /api/v1/accounts/2/block");
+      default -> {}
+    }
+    if (carolThen.endsWith("leaves")) {
+      leave(carol, "carol", first);
+    }
+    for (String names : List.of("@alice @carol", "@Carol @alice", "@alice")) {
+      JsonObject sent = status(bob, answer(bob, first, names + " Yes"));
+      assertThat(fields(sent, "text")).as(names).isEqualTo("@alice Yes");
+    }
+    for (String wrong :
+        List.of("@carol Only you", "@alice @carol @dora Hi", "@alice @carol @x Hi")) {
+      assertThat(refusal(as(bob, WRITE, "status", wrong, "in_reply_to_id", first)))
+          .as(wrong)
+          .startsWith("422");
+    }
+  }
+
+  @Test
+  void anAnswerReachesAPersonWhoseNameEndsWithAFullStop() throws Exception {
+    String first = message(newUser("dora."), "@bob Hi");
+    assertThat(fields(status(bob, answer(bob, first, "@dora. Yes")), "text"))
+        .isEqualTo("@dora. Yes");
+  }
+
+  @Test
+  void nothingIsSentToAccountsOutsideAllowedMentions() throws Exception {
+    String first = message(alice, "@bob @carol Are you coming?");
+    long before = cluster.store().index();
+    String onlyBob = WRITE + "?allowed_mentions%5B%5D=2&";
+    for (String kind :
+        List.of("visibility=direct", "visibility=public", "in_reply_to_id=" + first)) {
+      assertThat(unexpected(as(alice, onlyBob + kind, "status", "@alice @bob @Carol hi")))
+          .as(kind)
+          .containsExactly("3 carol");
+    }
+    assertThat(unexpected(as(alice, onlyBob + "in_reply_to_id=" + first, "status", "No names")))
+        .containsExactly("3 carol");
+    String[] headers = {"authorization", "Bearer " + alice, "content-type", "application/json"};
+    String body = "{\"status\":\"@bob hi\",\"allowed_mentions\":%s}";
+    assertThat(unexpected(http.send(WRITE, body.formatted("[]"), headers)))
+        .containsExactly("2 bob");
+    assertThat(cluster.store().index()).isEqualTo(before);
+
+    for (String allowed : List.of("null", "[\"2\",\"3\"]", "[2]")) {
+      assertThat(http.send(WRITE, body.formatted(allowed), headers).statusCode()).isEqualTo(200);
+    }
+    json(alice, onlyBob + "visibility=direct", "status", "@bob hi");
+  }
+
+  private static List<String> unexpected(HttpResponse<String> answer) {
+    assertThat(refusal(answer)).startsWith("422 Nothing was sent");
+    JsonObject error = JsonParser.parseString(answer.body()).getAsJsonObject();
+    return fieldsOfEach(error.get("unexpected_accounts"), "id", "acct");
+  }
+
+  @Test
+  void aMessageHasNoReactions() throws Exception {
+    String path = " /api/v1/statuses/" + message(alice, "@bob Hi");
+    for (String reader : List.of(alice, bob)) {
+      assertThat(json(reader, "GET" + path + "/favourited_by")).hasToString("[]");
+      assertThat(json(reader, "GET" + path + "/reblogged_by")).hasToString("[]");
+      assertThat(fields(json(reader, "POST" + path + "/unbookmark"), "bookmarked"))
+          .isEqualTo("false");
+    }
   }
 
   @Test
@@ -241,6 +315,8 @@ class MessagesTest extends MastodonTest {
     // Both indexes need two digits, which no error has for another reason.
     String id = message(alice, "@bob @carol A secret");
     leave(carol, "carol", id);
+    // Carol may still report what she got before she left.
+    String afterwards = answer(alice, id, "Another secret");
     String nothing = Long.toString(cluster.store().commit(new Command.Follow("finn", "bob")));
     assertThat(id).hasSize(2);
     List<String> questions =
@@ -253,6 +329,8 @@ class MessagesTest extends MastodonTest {
         PUT /api/v1/statuses/ID?status=x
         DELETE /api/v1/statuses/ID
         POST /api/v1/statuses/ID/favourite
+        POST /api/v1/statuses/ID/unfavourite
+        GET /api/v1/statuses/ID/favourited_by
         POST /api/v1/statuses?status=x&in_reply_to_id=ID
         POST /api/v1/statuses?status=@bob+x&in_reply_to_id=ID&visibility=direct
         POST /api/v1/conversations/ID/read
@@ -265,9 +343,10 @@ class MessagesTest extends MastodonTest {
             .toList();
     for (String stranger : List.of("", "bob.guessed", "finn.guessed", carol, dora, emil)) {
       for (String question : questions) {
-        HttpResponse<String> one = as(stranger, question.replace("ID", id));
+        String secret = stranger.equals(carol) && question.contains("reports") ? afterwards : id;
+        HttpResponse<String> one = as(stranger, question.replace("ID", secret));
         HttpResponse<String> other = as(stranger, question.replace("ID", nothing));
-        assertThat(withoutIndex(one, id))
+        assertThat(withoutIndex(one, secret))
             .as("%s for %s", question, stranger)
             .isEqualTo(withoutIndex(other, nothing));
       }

@@ -1,0 +1,65 @@
+package parley.frontend.mastodon;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import parley.frontend.web.Response;
+import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.User;
+
+/**
+ * Enforces {@code allowed_mentions}, in which an app lists the accounts that a new status may
+ * reach. If it would reach others, nothing is sent, and the error names them. An empty list allows
+ * nobody, and a missing one everybody.
+ */
+final class AllowedMentions {
+  private static final String FIELD = "allowed_mentions";
+
+  private AllowedMentions() {}
+
+  /** Sends a post if all users whom its text mentions are allowed. */
+  static CompletionStage<Response> forPost(
+      AppRequest request, String text, Supplier<CompletionStage<Response>> send) {
+    return request.hasList(FIELD)
+        ? AddressedText.mentions(request, text)
+            .thenCompose(names -> forPeople(request, names, send))
+        : send.get();
+  }
+
+  /** Sends a status if all these people are allowed. The author always is. */
+  static CompletionStage<Response> forPeople(
+      AppRequest request, List<String> people, Supplier<CompletionStage<Response>> send) {
+    if (!request.hasList(FIELD) || people.isEmpty()) {
+      return send.get();
+    }
+    Set<Long> allowed = Set.copyOf(request.ids(FIELD));
+    return request
+        .users(BatchGetUsersRequest.newBuilder().addAllNames(people))
+        .thenCompose(
+            users -> {
+              List<User> unexpected =
+                  users.stream()
+                      .filter(user -> !allowed.contains(user.getId()))
+                      .filter(user -> !user.getName().equals(request.self()))
+                      .toList();
+              return unexpected.isEmpty()
+                  ? send.get()
+                  : CompletableFuture.completedStage(refusal(request, unexpected));
+            });
+  }
+
+  private static Response refusal(AppRequest request, List<User> unexpected) {
+    String names = AddressedText.join(unexpected.stream().map(User::getName).toList(), "");
+    return Response.json(
+            Json.object(
+                "error",
+                "Nothing was sent, because it would reach unexpected accounts: " + names,
+                "code",
+                "INVALID_ARGUMENT",
+                "unexpected_accounts",
+                unexpected.stream().map(request.entities()::account).toList()))
+        .withStatus(422);
+  }
+}

@@ -1,0 +1,56 @@
+package parley.frontend.mastodon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import parley.frontend.fake.FakeStore;
+import parley.log.Command;
+import parley.log.More;
+
+/** Apps cannot page through a context, so one answer has all of a long thread or talk. */
+class ContextTest extends MastodonTest {
+  private static final String LONG = "x".repeat(3_800);
+
+  private final FakeStore store = cluster.store();
+  private final long post = store.post("alice", "Who comes?");
+
+  private record Context(List<Long> ancestors, List<Long> descendants) {}
+
+  private Context context(long index) throws Exception {
+    JsonObject context =
+        json(alice, "GET /api/v1/statuses/%d/context".formatted(index)).getAsJsonObject();
+    return new Context(indexes(context, "ancestors"), indexes(context, "descendants"));
+  }
+
+  private static List<Long> indexes(JsonObject context, String list) {
+    return fieldsOfEach(context.get(list), "id").stream().map(Long::valueOf).toList();
+  }
+
+  private List<Long> replies(int count, String author, String text, long answered) {
+    return IntStream.range(0, count).mapToObj(i -> store.reply(author, text, answered)).toList();
+  }
+
+  @Test
+  void longRepliesAllCome() throws Exception {
+    List<Long> replies = replies(120, "bob", LONG, post);
+    assertThat(context(post)).isEqualTo(new Context(List.of(), replies));
+  }
+
+  @Test
+  void aLongTalkComesWhole() throws Exception {
+    List<Long> talk = new ArrayList<>();
+    for (int i = 0; i < 160; i++) {
+      long id = i == 0 ? 0 : talk.get(0);
+      talk.add(
+          store.commit(
+              new Command.TalkMessage(
+                  "bob", id, List.of("alice"), LONG, More.NONE, Command.PostKey.NONE)));
+    }
+    assertThat(context(talk.get(80)))
+        .isEqualTo(new Context(talk.subList(0, 80), talk.subList(81, 160)));
+  }
+}
