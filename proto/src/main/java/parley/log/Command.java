@@ -78,6 +78,10 @@ public sealed interface Command {
     R of(MarkPushed mark);
 
     R of(SetPushKey set);
+
+    R of(SetJoinReason set);
+
+    R of(UseLink use);
   }
 
   /** Returns the answer for this kind of command. */
@@ -145,6 +149,12 @@ public sealed interface Command {
     }
   }
 
+  /** A command that may use up one place of a link for new members. */
+  sealed interface Joining extends Command {
+    /** Returns the digest of the link; empty for none. */
+    ByteString link();
+  }
+
   /**
    * Creates a user.
    *
@@ -160,7 +170,7 @@ public sealed interface Command {
       ByteString link,
       List<String> told,
       long timeMs)
-      implements Command {
+      implements Joining {
     public CreateUser {
       told = List.copyOf(told);
     }
@@ -183,6 +193,44 @@ public sealed interface Command {
     @Override
     public Command at(long newTimeMs) {
       return new CreateUser(name, profile, password, link, told, newTimeMs);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of(name);
+    }
+  }
+
+  /** Stores why a waiting user wants to join. It is erased when the user no longer waits. */
+  record SetJoinReason(String name, String text) implements Command {
+    /** The longest text, in characters. */
+    public static final int TEXT_CHARS_MAX = 1_000;
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public List<String> users() {
+      return List.of(name);
+    }
+  }
+
+  /**
+   * Makes a waiting user a member.
+   *
+   * @param timeMs as in {@link Post}
+   */
+  record UseLink(String name, ByteString link, long timeMs) implements Joining {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    @Override
+    public Command at(long newTimeMs) {
+      return new UseLink(name, link, newTimeMs);
     }
 
     @Override
@@ -242,6 +290,8 @@ public sealed interface Command {
    * @param more an encoded {@link More}; empty for a post with nothing but its text
    * @param editedMs the time of the {@link EditPost} whose text stands here; 0 for none. No
    *     producer may send it
+   * @param parent a copy of {@link More#replyTo} that outlasts the post's deletion; 0 for none, and
+   *     before {@link EntryCodec#SAFEGUARD_FORMAT}
    */
   record Post(
       String author,
@@ -252,7 +302,8 @@ public sealed interface Command {
       PostKey key,
       long timeMs,
       ByteString more,
-      long editedMs)
+      long editedMs,
+      long parent)
       implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
@@ -280,7 +331,7 @@ public sealed interface Command {
         PostKey key,
         long timeMs,
         ByteString more) {
-      this(author, text, seconds, nanos, hasTime, key, timeMs, more, 0);
+      this(author, text, seconds, nanos, hasTime, key, timeMs, more, 0, 0);
     }
 
     /** Creates a post without a key that the primary has not received yet. */
@@ -307,18 +358,34 @@ public sealed interface Command {
 
     @Override
     public Command at(long newTimeMs) {
-      return new Post(author, text, seconds, nanos, hasTime, key, newTimeMs, more, editedMs);
+      return new Post(
+          author, text, seconds, nanos, hasTime, key, newTimeMs, more, editedMs, parent);
     }
 
     /** Returns the same post with other additions to its text. */
     public Post with(More other) {
-      return new Post(author, text, seconds, nanos, hasTime, key, timeMs, other.encode(), editedMs);
+      return new Post(
+          author, text, seconds, nanos, hasTime, key, timeMs, other.encode(), editedMs, parent);
+    }
+
+    /** Returns the same post with a {@code parent}. */
+    public Post withParent(long index) {
+      return new Post(author, text, seconds, nanos, hasTime, key, timeMs, more, editedMs, index);
     }
 
     /** Returns the post as it is after an edit. */
     public Post after(EditPost edit) {
       return new Post(
-          author, edit.text(), seconds, nanos, hasTime, key, timeMs, edit.more(), edit.timeMs());
+          author,
+          edit.text(),
+          seconds,
+          nanos,
+          hasTime,
+          key,
+          timeMs,
+          edit.more(),
+          edit.timeMs(),
+          parent);
     }
 
     /** Returns the author, and then the author of the answered post, if there is one. */
@@ -333,7 +400,12 @@ public sealed interface Command {
    * Replaces a deleted post in the log. It has the same effect as the post, but no text. So a
    * replica that copies the log computes the same order and indexes. No producer may send it.
    */
-  record RemovedPost(String author, PostKey key) implements Command {
+  record RemovedPost(String author, PostKey key, long parent) implements Command {
+    /** Replaces a post that has no {@link Post#parent}. */
+    public RemovedPost(String author, PostKey key) {
+      this(author, key, 0);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
@@ -350,8 +422,10 @@ public sealed interface Command {
    * read the post, and checked that this is its author.
    *
    * @param keepsPictures whether the author wants to show its pictures in another post
+   * @param parent the answered post, for a reply that has no {@link Post#parent}; otherwise 0
    */
-  record RemovePost(String author, long index, boolean keepsPictures) implements Command {
+  record RemovePost(String author, long index, boolean keepsPictures, long parent)
+      implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
@@ -362,6 +436,18 @@ public sealed interface Command {
       this(author, index, false);
     }
 
+    /** Deletes the post that was read at an index, in a log of this format. */
+    public static RemovePost of(Post post, long index, boolean keepsPictures, int format) {
+      boolean namesParent = format >= EntryCodec.SAFEGUARD_FORMAT && post.parent() == 0;
+      long parent = namesParent ? More.decode(post.more()).replyTo() : 0;
+      return new RemovePost(post.author(), index, keepsPictures, parent);
+    }
+
+    /** Deletes a post without naming its parent. */
+    public RemovePost(String author, long index, boolean keepsPictures) {
+      this(author, index, keepsPictures, 0);
+    }
+
     @Override
     public List<String> users() {
       return List.of(author);
@@ -370,7 +456,8 @@ public sealed interface Command {
 
   /**
    * Deletes a user with all posts, follows and followers. The name stays taken, so that nobody can
-   * pose as its former owner.
+   * pose as its former owner. From {@link EntryCodec#SAFEGUARD_FORMAT} on, the name of a user who
+   * still waits is free again.
    */
   record RemoveUser(String name) implements Command {
     @Override
@@ -491,6 +578,7 @@ public sealed interface Command {
    * @param clearedIndex hides the notifications up to this index
    * @param talk a talk of the user; 0 for none
    * @param talkIndex in that talk
+   * @param announcement the index of an announcement that the user dismisses; 0 for none
    */
   record MarkRead(
       String name,
@@ -498,11 +586,23 @@ public sealed interface Command {
       long notificationsIndex,
       long clearedIndex,
       long talk,
-      long talkIndex)
+      long talkIndex,
+      long announcement)
       implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
+    }
+
+    /** Stores how far a user has read, and dismisses no announcement. */
+    public MarkRead(
+        String name,
+        long index,
+        long notificationsIndex,
+        long clearedIndex,
+        long talk,
+        long talkIndex) {
+      this(name, index, notificationsIndex, clearedIndex, talk, talkIndex, 0);
     }
 
     /** Stores how far a user has read, but in no talk. */
@@ -867,23 +967,37 @@ public sealed interface Command {
    * @param more as in {@link Post}. It must name the same answered post as before
    * @param removed whether the log has lost this text, too. No producer may send this
    * @param timeMs as in {@link Post}
+   * @param readIndex the index as of which the caller has read the post; 0 for an unconditional
+   *     edit. The outcome is {@link Outcome#OUT_OF_SEQUENCE} if the post may have been edited after
+   *     it
    */
   record EditPost(
-      String author, long index, String text, ByteString more, boolean removed, long timeMs)
+      String author,
+      long index,
+      String text,
+      ByteString more,
+      boolean removed,
+      long timeMs,
+      long readIndex)
       implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
     }
 
-    /** Creates an edit that the primary has not received yet. */
+    /** Creates an unconditional edit that the primary has not received yet. */
     public EditPost(String author, long index, String text, More more) {
-      this(author, index, text, more.encode(), false, 0);
+      this(author, index, text, more, 0);
+    }
+
+    /** Creates an edit that the primary has not received yet. */
+    public EditPost(String author, long index, String text, More more, long readIndex) {
+      this(author, index, text, more.encode(), false, 0, readIndex);
     }
 
     @Override
     public Command at(long newTimeMs) {
-      return new EditPost(author, index, text, more, removed, newTimeMs);
+      return new EditPost(author, index, text, more, removed, newTimeMs, readIndex);
     }
 
     /** Returns how many bytes the text and its additions take in the log. */
@@ -893,7 +1007,7 @@ public sealed interface Command {
 
     /** Returns the edit as it is once the log has lost its text. */
     public EditPost withoutText() {
-      return new EditPost(author, index, "", ByteString.EMPTY, true, timeMs);
+      return new EditPost(author, index, "", ByteString.EMPTY, true, timeMs, readIndex);
     }
 
     @Override

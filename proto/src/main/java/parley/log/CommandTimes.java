@@ -20,6 +20,7 @@ import parley.proto.store.Report;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetPush;
 import parley.proto.store.TalkMessage;
+import parley.proto.store.UseLink;
 
 /**
  * Writes the cluster's time into encoded commands and deeds. The sender has reserved a field of
@@ -41,7 +42,8 @@ final class CommandTimes {
           Entry.EDIT_POST_FIELD_NUMBER,
           Entry.MESSAGE_FIELD_NUMBER,
           Entry.LEAVE_TALK_FIELD_NUMBER,
-          Entry.SET_PUSH_FIELD_NUMBER);
+          Entry.SET_PUSH_FIELD_NUMBER,
+          Entry.USE_LINK_FIELD_NUMBER);
 
   private static final int TIME_TAG = Post.TIME_MS_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_FIXED64;
   private static final int DEED_TIME_TAG =
@@ -60,7 +62,8 @@ final class CommandTimes {
             EditPost.TIME_MS_FIELD_NUMBER,
             TalkMessage.TIME_MS_FIELD_NUMBER,
             LeaveTalk.TIME_MS_FIELD_NUMBER,
-            SetPush.TIME_MS_FIELD_NUMBER);
+            SetPush.TIME_MS_FIELD_NUMBER,
+            UseLink.TIME_MS_FIELD_NUMBER);
     if (others.stream().anyMatch(number -> number != Post.TIME_MS_FIELD_NUMBER)) {
       throw new AssertionError("time_ms has different numbers in log.proto");
     }

@@ -27,9 +27,9 @@ public final class EntryCodec {
    * or changes the effect of one, adds 1 here. No host may propose it before {@link
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0, 2 is
    * {@link #CONVERSATION_FORMAT}, 3 is {@link #PICTURE_FORMAT}, 4 is {@link #AUDIENCE_FORMAT}, 5 is
-   * {@link #COMMUNITY_FORMAT}, and 6 is {@link #TALK_FORMAT}.
+   * {@link #COMMUNITY_FORMAT}, 6 is {@link #TALK_FORMAT}, and 7 is {@link #SAFEGUARD_FORMAT}.
    */
-  public static final int FORMAT = 6;
+  public static final int FORMAT = 7;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -49,6 +49,13 @@ public final class EntryCodec {
 
   /** The first format with talks, edits, announcements and push subscriptions. */
   public static final int TALK_FORMAT = 6;
+
+  /**
+   * The first format in which reports outlast deleted accounts, threads outlast deleted replies,
+   * and the name of a declined user is free again. It also has conditional edits, dismissed
+   * announcements, and reasons and links of waiting users.
+   */
+  public static final int SAFEGUARD_FORMAT = 7;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;
@@ -269,13 +276,17 @@ public final class EntryCodec {
               message.getUnfollow().getFollower(), message.getUnfollow().getFollowee());
       case POST ->
           message.getPost().hasRemovedText()
-              ? new Command.RemovedPost(message.getPost().getAuthor(), key(message.getPost()))
+              ? new Command.RemovedPost(
+                  message.getPost().getAuthor(),
+                  key(message.getPost()),
+                  message.getPost().getParent())
               : post(message.getPost());
       case REMOVE_POST ->
           new Command.RemovePost(
               message.getRemovePost().getAuthor(),
               message.getRemovePost().getIndex(),
-              message.getRemovePost().getKeepPictures());
+              message.getRemovePost().getKeepPictures(),
+              message.getRemovePost().getParent());
       case REMOVE_USER -> new Command.RemoveUser(message.getRemoveUser().getName());
       case SET_PROFILE ->
           new Command.SetProfile(
@@ -308,7 +319,8 @@ public final class EntryCodec {
               message.getMarkRead().getNotificationsIndex(),
               message.getMarkRead().getClearedIndex(),
               message.getMarkRead().getTalk(),
-              message.getMarkRead().getTalkIndex());
+              message.getMarkRead().getTalkIndex(),
+              message.getMarkRead().getAnnouncement());
       case REACT -> react(message.getReact());
       case ADD_PICTURE ->
           new Command.AddPicture(
@@ -359,6 +371,14 @@ public final class EntryCodec {
       case SET_PUSH_KEY ->
           new Command.SetPushKey(
               message.getSetPushKey().getPrivateKey(), message.getSetPushKey().getPublicKey());
+      case SET_JOIN_REASON ->
+          new Command.SetJoinReason(
+              message.getSetJoinReason().getName(), message.getSetJoinReason().getText());
+      case USE_LINK ->
+          new Command.UseLink(
+              message.getUseLink().getName(),
+              message.getUseLink().getLink(),
+              message.getUseLink().getTimeMs());
       case COMMAND_NOT_SET ->
           throw new MalformedEntries(
               "entry "
@@ -396,7 +416,8 @@ public final class EntryCodec {
         edit.getText(),
         removed ? ByteString.EMPTY : edit.getMore(),
         removed,
-        edit.getTimeMs());
+        edit.getTimeMs(),
+        edit.getReadIndex());
   }
 
   private static Command talkMessage(TalkMessage message) {
@@ -448,7 +469,8 @@ public final class EntryCodec {
         key(message),
         message.getTimeMs(),
         message.getMore(),
-        message.getEditedMs());
+        message.getEditedMs(),
+        message.getParent());
   }
 
   private static Command.PostKey key(Post message) {
@@ -473,7 +495,8 @@ public final class EntryCodec {
             .setWriter(post.key().writer())
             .setSequence(post.key().sequence())
             .setTimeMs(post.timeMs())
-            .setEditedMs(post.editedMs());
+            .setEditedMs(post.editedMs())
+            .setParent(post.parent());
     if (!post.more().isEmpty() && format >= CONVERSATION_FORMAT) {
       message.setMore(post.more());
     }

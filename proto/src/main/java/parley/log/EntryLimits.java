@@ -39,6 +39,10 @@ final class EntryLimits {
       checkSize("a password's hash", create.password().length(), PASSWORD_CHARS_MAX);
       checkSize("a link's digest", create.link().size(), "bytes", SHA256_BYTES);
       checkTold(create.told());
+    } else if (command instanceof Command.SetJoinReason set) {
+      checkSize("a reason to join", set.text().length(), Command.SetJoinReason.TEXT_CHARS_MAX);
+    } else if (command instanceof Command.UseLink use) {
+      checkDigest("a link", use.link());
     } else if (command instanceof Command.SetProfile set) {
       checkSizes(set.profile());
     } else if (command instanceof Command.AddPicture add) {

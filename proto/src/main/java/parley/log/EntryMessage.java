@@ -23,12 +23,14 @@ import parley.proto.store.RemovePost;
 import parley.proto.store.RemoveToken;
 import parley.proto.store.RemoveUser;
 import parley.proto.store.Report;
+import parley.proto.store.SetJoinReason;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetProfile;
 import parley.proto.store.SetPushKey;
 import parley.proto.store.SetStanding;
 import parley.proto.store.TalkMessage;
 import parley.proto.store.Unfollow;
+import parley.proto.store.UseLink;
 
 /** Writes one entry as a message, in one format of the log. Use it once. */
 final class EntryMessage implements Command.Cases<Entry.Builder> {
@@ -100,6 +102,7 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
             .setAuthor(post.author())
             .setWriter(post.key().writer())
             .setSequence(post.key().sequence())
+            .setParent(post.parent())
             .setRemovedText(ByteString.EMPTY));
   }
 
@@ -109,7 +112,8 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
         RemovePost.newBuilder()
             .setAuthor(remove.author())
             .setIndex(remove.index())
-            .setKeepPictures(remove.keepsPictures()));
+            .setKeepPictures(remove.keepsPictures())
+            .setParent(remove.parent()));
   }
 
   @Override
@@ -163,7 +167,8 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
             .setNotificationsIndex(read.notificationsIndex())
             .setClearedIndex(read.clearedIndex())
             .setTalk(read.talk())
-            .setTalkIndex(read.talkIndex()));
+            .setTalkIndex(read.talkIndex())
+            .setAnnouncement(read.announcement()));
   }
 
   @Override
@@ -264,6 +269,7 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
         EditPost.newBuilder()
             .setAuthor(edit.author())
             .setIndex(edit.index())
+            .setReadIndex(edit.readIndex())
             .setTimeMs(edit.timeMs());
     if (!edit.more().isEmpty()) {
       edited.setMore(edit.more());
@@ -323,5 +329,17 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
   public Entry.Builder of(Command.SetPushKey set) {
     return message.setSetPushKey(
         SetPushKey.newBuilder().setPrivateKey(set.privateKey()).setPublicKey(set.publicKey()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.SetJoinReason set) {
+    return message.setSetJoinReason(
+        SetJoinReason.newBuilder().setName(set.name()).setText(set.text()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.UseLink use) {
+    return message.setUseLink(
+        UseLink.newBuilder().setName(use.name()).setLink(use.link()).setTimeMs(use.timeMs()));
   }
 }

@@ -15,6 +15,7 @@ import parley.proto.store.Entry;
 import parley.proto.store.Picture;
 import parley.proto.store.Post;
 import parley.proto.store.Report;
+import parley.proto.store.SetJoinReason;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetProfile;
 import parley.proto.store.SetPush;
@@ -22,7 +23,7 @@ import parley.proto.store.SetPush;
 /**
  * The place of a text in an encoded batch that can be overwritten there. Such texts are those of
  * posts, edits, messages, push subscriptions, profiles, password hashes, names of devices, reports,
- * and descriptions and previews of pictures.
+ * reasons to join, and descriptions and previews of pictures.
  *
  * @param tagAt the offset of the last byte of the field's tag
  * @param erasedTag the tag that marks an erased text; the present one if the command has no mark
@@ -114,6 +115,7 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
       case Entry.REPORT_FIELD_NUMBER -> Set.of(Report.TEXT_FIELD_NUMBER, Report.COPY_FIELD_NUMBER);
       case Entry.SET_PUSH_FIELD_NUMBER ->
           Set.of(SetPush.SUBSCRIPTION_FIELD_NUMBER, SetPush.ACCESS_TOKEN_FIELD_NUMBER);
+      case Entry.SET_JOIN_REASON_FIELD_NUMBER -> Set.of(SetJoinReason.TEXT_FIELD_NUMBER);
       default -> Set.of();
     };
   }

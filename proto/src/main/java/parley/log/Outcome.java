@@ -10,7 +10,10 @@ public enum Outcome {
    * All commands except CreateUser: the user does not exist, was deleted, or is the acting user.
    */
   INVALID_USER,
-  /** Follow, Mute, Block, SetStanding: it was so before. */
+  /**
+   * Follow, Mute, Block, SetStanding: it was so before. SetJoinReason, UseLink: the user does not
+   * wait.
+   */
   ALREADY_FOLLOWING,
   /** Unfollow, and the end of a mute, a block or a push subscription: there is none. */
   NOT_FOLLOWING,
@@ -21,7 +24,8 @@ public enum Outcome {
   ALREADY_POSTED,
   /**
    * Post with a key: the writer's post before it is missing, or the writer was forgotten.
-   * SetCommunity: there are newer settings than those that it replaces.
+   * SetCommunity: there are newer settings than those that it replaces. EditPost: the post may have
+   * been edited since it was read.
    */
   OUT_OF_SEQUENCE,
   /**
@@ -40,7 +44,7 @@ public enum Outcome {
   NAME_TOO_SIMILAR,
   /** RemoveToken, SetPush: there is no such token, or it has a newer subscription. */
   NO_SUCH_TOKEN,
-  /** CreateUser, SetPassword: the command needs a link that works, and has none. */
+  /** CreateUser, SetPassword, UseLink: the command needs a link that works, and has none. */
   NOT_INVITED,
   /**
    * CreateUser, AddLinks, Report, TalkMessage: too many users wait, links work, seats are taken, or

@@ -10,7 +10,10 @@ import parley.log.Command.React;
 /** Decides in which lists of the posting index a command is entered. */
 public final class PostingKeys {
 
-  /** Raise this with each change of the rule. Replicas then build their posting index again. */
+  /**
+   * Raise this when the keys of stored entries change. Replicas then build their posting index
+   * again.
+   */
   public static final int VERSION = 2;
 
   private static final long[] NONE = {};
@@ -21,7 +24,8 @@ public final class PostingKeys {
   /**
    * Returns the keys of all lists for an entry that took effect, each once.
    *
-   * @param ids returns the id of a user, also of a deleted one; -1 for any other name
+   * @param ids returns the id of the user who had a name at this index, also of a deleted one; -1
+   *     for any other name
    */
   public static long[] of(long index, Entry entry, ToIntFunction<String> ids) {
     long[] keys =
@@ -45,7 +49,21 @@ public final class PostingKeys {
       return ofPost(post, ids);
     }
     if (command instanceof Command.RemovedPost post) {
-      return new long[] {PostingKind.POSTS.key(ids.applyAsInt(post.author()))};
+      long posts = PostingKind.POSTS.key(ids.applyAsInt(post.author()));
+      return post.parent() == 0
+          ? new long[] {posts}
+          : new long[] {posts, PostingKind.DELETED_REPLIES.key(post.parent())};
+    }
+    if (command instanceof Command.RemovePost remove && remove.parent() != 0) {
+      return LongStream.of(remove.parent(), remove.index())
+          .map(PostingKind.REPLY_REMOVALS::key)
+          .distinct()
+          .toArray();
+    }
+    if (command instanceof Command.MarkRead read && read.announcement() != 0) {
+      return new long[] {
+        PostingKind.DISMISSALS.mine(ids.applyAsInt(read.name()), read.announcement())
+      };
     }
     if (command instanceof Command.EditPost edit) {
       return ofEdit(edit, ids);
@@ -148,6 +166,9 @@ public final class PostingKeys {
     LongStream.Builder keys = LongStream.builder().add(posts);
     if (more.isReply()) {
       keys.add(PostingKind.REPLIES.key(more.replyTo()));
+    }
+    if (post.parent() != 0) {
+      keys.add(PostingKind.DELETED_REPLIES.key(post.parent()));
     }
     noticesOf(post, ids).forEach(keys);
     if (!more.unlisted()) {

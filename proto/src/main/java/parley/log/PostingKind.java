@@ -63,7 +63,19 @@ public enum PostingKind {
    * The edits whose text belongs in another list. A list cannot take an old index, so an edited
    * post is found through its edit. See {@link #edits}.
    */
-  EDITS;
+  EDITS,
+  /**
+   * The deleted replies whose {@link Command.Post#parent} is the post at an index. A reply is
+   * entered when it is posted, and readers get it only once it is deleted.
+   */
+  DELETED_REPLIES,
+  /**
+   * The removals that name a {@link Command.RemovePost#parent}, under that post and under the
+   * removed one.
+   */
+  REPLY_REMOVALS,
+  /** The dismissals of one announcement by one user. The id is {@link #mine}. */
+  DISMISSALS;
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;
@@ -134,6 +146,8 @@ public enum PostingKind {
     }
     boolean isOfPost =
         REPLIES.has(key)
+            || DELETED_REPLIES.has(key)
+            || REPLY_REMOVALS.has(key)
             || LIKES.has(key)
             || LIKES_ENDED.has(key)
             || BOOSTS.has(key)

@@ -113,7 +113,7 @@ interface Communities extends Operated {
   private static void askToJoin(Reader teacher, Reader carol) {
     carol.goTo("/signup");
     carol.fill("[name=name]", "carol" + Keys.TAB + PASSWORD);
-    carol.fill("[name=about]", "I sit next to Dora" + Keys.TAB + Keys.ENTER);
+    carol.fill("[name=joinReason]", "I sit next to Dora" + Keys.TAB + Keys.ENTER);
     carol.awaitShown("An administrator will look at your request.");
 
     teacher.await("#navigation [data-to-decide='1']");

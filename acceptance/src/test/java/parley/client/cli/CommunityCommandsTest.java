@@ -304,6 +304,21 @@ class CommunityCommandsTest extends ClusterCommandTest {
   }
 
   @Test
+  void linkLetsInAPersonWhoWaitsAndErasesTheReason() {
+    store.setCommunity(true, Joiners.APPROVED);
+    assertThat(pipe(PASSWORD, "account finn --sign-up --reason neighbour").exitCode()).isZero();
+    assertThat(lines("member finn" + onHost))
+        .containsExactly("finn is waiting for approval: neighbour");
+
+    String link = lines("invite" + onHost).get(0);
+    assertThat(pipe(PASSWORD, "account finn --invitation " + link).out()).doesNotContain("request");
+    lines("post finn hello");
+    assertThat(lines("member finn --json" + onHost).get(0))
+        .contains("MEMBER")
+        .doesNotContain("neighbour");
+  }
+
+  @Test
   void administratorDeletesPostsAndAccountsOfOthers() throws IOException {
     store.setStanding("anna", Standing.ADMINISTRATOR);
     signIn("anna");

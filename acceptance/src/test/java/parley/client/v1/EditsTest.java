@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import parley.client.FrontendProxy;
 import parley.client.TestCluster;
 import parley.frontend.fake.FakeStore;
+import parley.log.Command;
+import parley.log.More;
 import parley.proto.v1.ParleyGrpc;
 
 /** An edit changes a post in its place, whatever breaks, and listeners learn of it. */
@@ -100,5 +102,20 @@ class EditsTest {
 
   private PostDetails read(long index) throws Exception {
     return ParleyClient.await(client.conversations("").post(index)).orElseThrow();
+  }
+
+  @Test
+  void editThatAnotherOneOvertakesIsSentAgainForTheNewVersion() throws Exception {
+    long index = store.post("alice", "one");
+    store.holdCommits();
+    CompletableFuture<PostDetails> stalled = edit(index, "three");
+    soon().until(() -> store.waiting() > 0);
+    store.commit(new Command.EditPost("alice", index, "two", More.NONE).at(TestCluster.NOW_MS + 1));
+    store.release();
+
+    assertThat(ParleyClient.await(stalled).post().text()).isEqualTo("three");
+    assertThat(frontends.used(client).calls())
+        .filteredOn(call -> call.endsWith("UpdatePost"))
+        .hasSize(2);
   }
 }

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
           + " in on this machine for 90 days, with a token in ~/.config/parley/tokens.",
       "Anyone can post as a user who has no password, such as those that 'parley shell' creates."
           + " Only an operator can set one for them, with this command on a host.",
-      "If administrators approve new members, they read --about. On a host, an operator creates"
+      "If administrators approve new members, they read --reason. On a host, an operator creates"
           + " accounts without a link or an approval."
     },
     footer = {
@@ -75,6 +75,13 @@ final class AccountCommand implements Callable<Integer> {
 
   @Option(names = "--about", paramLabel = "TEXT", description = "A short text about the user.")
   private String about;
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description =
+          "Why you ask to join. Only administrators read it, and their decision erases it.")
+  private String reason = "";
 
   @ArgGroup private ShownPicture picture = new ShownPicture();
   @ArgGroup private Deed deed = new Deed();
@@ -131,8 +138,8 @@ final class AccountCommand implements Callable<Integer> {
     @Option(
         names = "--remove",
         description =
-            "Delete the account with all posts. This can't be undone, and the name can't be used"
-                + " again. Operators and administrators can delete any account.")
+            "Delete the account with all posts. This can't be undone, and the name of a member"
+                + " can't be used again. Operators and administrators can delete any account.")
     private boolean remove;
   }
 
@@ -172,7 +179,10 @@ final class AccountCommand implements Callable<Integer> {
         new SignInSteps(
             callers,
             new Applicant(
-                typedName, displayName == null ? "" : displayName, about == null ? "" : about));
+                typedName,
+                displayName == null ? "" : displayName,
+                about == null ? "" : about,
+                reason));
     String done =
         deed.link == null
             ? steps.withoutLink(deed.signUp, deed.newPassword, hasProfile())

@@ -110,16 +110,31 @@ public interface Community {
   /**
    * A user with a standing. Only administrators learn that another user waits or is suspended. For
    * others, a suspended user looks like a member.
+   *
+   * @param joinReason as in {@link Applicant}; empty unless the user waits, and the caller is an
+   *     administrator
    */
-  record Member(Accounts.Account account, Standing standing) {}
+  record Member(Accounts.Account account, Standing standing, String joinReason) {
+    /** Creates a member without a reason to join. */
+    public Member(Accounts.Account account, Standing standing) {
+      this(account, standing, "");
+    }
+  }
 
   /**
    * A person who signs up.
    *
    * @param displayName may be empty
-   * @param about may be empty. Administrators read it before they approve the person
+   * @param about the text of the profile; may be empty
+   * @param joinReason up to 1,000 characters for the administrators who approve the person. Their
+   *     decision erases it
    */
-  record Applicant(String name, String displayName, String about) {}
+  record Applicant(String name, String displayName, String about, String joinReason) {
+    /** Creates an applicant who gives no reason. */
+    public Applicant(String name, String displayName, String about) {
+      this(name, displayName, about, "");
+    }
+  }
 
   /**
    * Links that were made together, and are withdrawn together.
@@ -256,7 +271,8 @@ public interface Community {
    * from an earlier attempt of this call, it only signs in.
    *
    * @param link empty for none. Without one, the user waits if administrators approve people;
-   *     {@link Overview#standing} tells. Operators need no link
+   *     {@link Overview#standing} tells. Operators need no link. A link also lets in a user who
+   *     waits already
    * @param device as in {@link Accounts#signIn}
    */
   CompletableFuture<String> signUp(

@@ -47,7 +47,8 @@ final class CommunityMessages {
   static Member member(User user) {
     return new Member(
         Messages.account(user),
-        Messages.known(Standing.values(), user.getStanding()).orElse(Standing.MEMBER));
+        Messages.known(Standing.values(), user.getStanding()).orElse(Standing.MEMBER),
+        user.getJoinReason());
   }
 
   static parley.proto.v1.Standing standing(Standing standing) {

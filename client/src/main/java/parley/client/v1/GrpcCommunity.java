@@ -161,6 +161,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
                 .setName(applicant.name())
                 .setDisplayName(applicant.displayName())
                 .setAbout(applicant.about())
+                .setJoinReason(applicant.joinReason())
                 .setPassword(password)
                 .setInvitation(code(link))
                 .build(),

@@ -222,10 +222,8 @@ final class GrpcParleyClient implements ParleyClient {
   @Override
   public CompletableFuture<PostDetails> updatePost(
       String author, long index, NewPost content, List<Picture> pictures) {
-    return call(
-        ParleyGrpc.getUpdatePostMethod(),
-        content.edit(pictures).setAuthor(author).setIndex(index).build(),
-        Messages.Received::new);
+    return new PostEdit(this, content.edit(pictures).setAuthor(author).setIndex(index).build())
+        .send();
   }
 
   @Override

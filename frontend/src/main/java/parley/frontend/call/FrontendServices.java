@@ -64,6 +64,9 @@ public record FrontendServices(
               "everybody can read and join, and there are no administrators, blocks or reports";
           case EntryCodec.TALK_FORMAT ->
               "you can post, but not edit, announce or send messages, and phones stay silent";
+          case EntryCodec.SAFEGUARD_FORMAT ->
+              "you can ask to join, but without a reason; and a link lets in only people who have"
+                  + " not asked yet";
           default ->
               "posts can't be unlisted, pictures can't be hidden, and mutes can't have an end";
         };

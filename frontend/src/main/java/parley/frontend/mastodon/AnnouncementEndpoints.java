@@ -3,48 +3,52 @@ package parley.frontend.mastodon;
 import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import parley.frontend.web.Response;
 import parley.proto.v1.ListAnnouncementsRequest;
+import parley.proto.v1.ListAnnouncementsResponse;
+import parley.proto.v1.MarkReadRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
 /**
- * Lists the announcements of administrators. Parley does not store who has read which. So one
- * counts as read when the user has read past its index, in the home timeline or in the
- * notifications.
+ * Lists the announcements of administrators. An announcement is read once the user dismisses it.
  */
 final class AnnouncementEndpoints {
   private AnnouncementEndpoints() {}
 
   /** Lists announcements, the oldest first. */
   static CompletionStage<Response> list(AppRequest request) {
-    return read(request).thenCompose(posts -> entities(request, posts)).thenApply(Response::json);
+    return read(request)
+        .thenCompose(all -> entities(request, all, post -> true))
+        .thenApply(Response::json);
   }
 
-  /** Reads the current announcements, the oldest first. */
-  static CompletionStage<List<Post>> read(AppRequest request) {
-    return request
-        .call(
-            ParleyGrpc.getListAnnouncementsMethod(),
-            ListAnnouncementsRequest.newBuilder().setViewer(request.viewer()).build())
-        .thenApply(found -> Lists.reverse(found.getPostsList()));
+  /** Reads the current announcements. */
+  static CompletionStage<ListAnnouncementsResponse> read(AppRequest request) {
+    return request.call(
+        ParleyGrpc.getListAnnouncementsMethod(),
+        ListAnnouncementsRequest.newBuilder().setViewer(request.viewer()).build());
   }
 
-  /** Converts announcements for the app's user. */
-  static CompletionStage<JsonArray> entities(AppRequest request, List<Post> posts) {
+  /** Converts the announcements that pass a filter, the oldest first. */
+  static CompletionStage<JsonArray> entities(
+      AppRequest request, ListAnnouncementsResponse all, Predicate<Post> filter) {
+    List<Post> posts = Lists.reverse(all.getPostsList()).stream().filter(filter).toList();
     return request
         .naming(Entities.names(posts))
-        .thenCombine(
-            posts.isEmpty() || request.viewer().isEmpty()
-                ? CompletableFuture.completedStage(0L)
-                : NotificationEndpoints.furthestRead(request),
-            (entities, readIndex) -> entities.announcements(posts, readIndex));
+        .thenApply(entities -> entities.announcements(posts, all.getDismissedList()));
   }
 
-  /** Only checks the token. Apps call this whenever they show an announcement. */
   static CompletionStage<Response> dismiss(AppRequest request) {
-    return AccountEndpoints.token(request).thenApply(token -> Response.json(Json.object()));
+    return request
+        .call(
+            ParleyGrpc.getMarkReadMethod(),
+            MarkReadRequest.newBuilder()
+                .setUser(request.self())
+                .setAnnouncement(request.id())
+                .build())
+        .thenApply(done -> Response.json(Json.object()));
   }
 }

@@ -5,11 +5,11 @@ import static java.util.stream.Collectors.toMap;
 import com.google.common.collect.Sets;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import parley.proto.v1.ListAnnouncementsResponse;
 import parley.proto.v1.Post;
 import parley.proto.v1.WatchHomeTimelineResponse;
 
@@ -53,10 +53,8 @@ final class AnnouncementStream {
                   .forEach(index -> send.accept("announcement.delete", new JsonPrimitive(index)));
               return AnnouncementEndpoints.entities(
                   request,
-                  current.stream()
-                      .filter(
-                          post -> post.getIndex() == edited || !before.containsKey(post.getIndex()))
-                      .toList());
+                  current,
+                  post -> post.getIndex() == edited || !before.containsKey(post.getIndex()));
             })
         .thenAccept(changed -> changed.forEach(each -> send.accept("announcement", each)));
   }
@@ -69,7 +67,7 @@ final class AnnouncementStream {
         || removed.getIndex() == 0 && authors.containsValue(removed.getAuthor());
   }
 
-  private void remember(List<Post> announcements) {
-    authors = announcements.stream().collect(toMap(Post::getIndex, Post::getAuthor));
+  private void remember(ListAnnouncementsResponse announcements) {
+    authors = announcements.getPostsList().stream().collect(toMap(Post::getIndex, Post::getAuthor));
   }
 }

@@ -114,8 +114,14 @@ record Entities(String origin, Map<String, User> users) {
         user.getName(),
         "display_name",
         user.getDisplayName(),
+        // Only administrators get a reason to join, and apps have no other place for it.
         "note",
-        Html.of(user.getAbout(), origin, Optional::of),
+        Html.of(
+            user.getJoinReason().isEmpty()
+                ? user.getAbout()
+                : (user.getJoinReason() + "\n\n" + user.getAbout()).strip(),
+            origin,
+            Optional::of),
         "url",
         url(user),
         "uri",
@@ -517,13 +523,16 @@ record Entities(String origin, Map<String, User> users) {
    *
    * @param readIndex the user has read those up to this index
    */
-  JsonArray announcements(List<Post> posts, long readIndex) {
+  JsonArray announcements(List<Post> posts, List<Long> dismissed) {
     return Json.array(
-        posts.stream().filter(this::isKnown).map(post -> announcement(post, readIndex)).toList());
+        posts.stream()
+            .filter(this::isKnown)
+            .map(post -> announcement(post, dismissed.contains(post.getIndex())))
+            .toList());
   }
 
   /** An Announcement has neither a warning nor pictures. So it leads to a post that has them. */
-  private JsonObject announcement(Post post, long readIndex) {
+  private JsonObject announcement(Post post, boolean isRead) {
     JsonObject status = status(post);
     String link = "\n" + status.get("url").getAsString();
     String text =
@@ -538,7 +547,7 @@ record Entities(String origin, Map<String, User> users) {
         "all_day", false,
         "published_at", status.get("created_at"),
         "updated_at", version(status).get("created_at"),
-        "read", post.getIndex() <= readIndex,
+        "read", isRead,
         "mentions", status.get("mentions"),
         "statuses", List.of(),
         "tags", status.get("tags"),
@@ -585,16 +594,19 @@ record Entities(String origin, Map<String, User> users) {
   }
 
   /**
-   * Converts notifications, and leaves out those whose users are unknown.
+   * Converts notifications, and leaves out those whose users are unknown. A report outlasts its
+   * users.
    *
    * @param reports by index. Any other report is shown without its text and its posts
    */
   JsonArray notifications(List<Notification> notifications, Map<Long, Report> reports) {
     return Json.array(
         notifications.stream()
-            .filter(each -> users.containsKey(each.getUser()))
+            .filter(
+                each ->
+                    each.getKind() == Notification.Kind.REPORTED
+                        || users.containsKey(each.getUser()))
             .filter(each -> !each.hasPost() || isKnown(each.getPost()))
-            .filter(each -> each.getAbout().isEmpty() || users.containsKey(each.getAbout()))
             .map(each -> notification(each, reports))
             .toList());
   }
@@ -606,7 +618,7 @@ record Entities(String origin, Map<String, User> users) {
             "group_key", GROUP + notification.getIndex(),
             "type", type(notification.getKind()),
             "created_at", time(notification.getTime()),
-            "account", account(users.get(notification.getUser())));
+            "account", account(orDeleted(notification.getUser())));
     if (notification.hasPost()) {
       entity.add("status", status(notification.getPost()));
     } else if (notification.hasMessage()) {
@@ -617,9 +629,15 @@ record Entities(String origin, Map<String, User> users) {
       Report bare =
           Report.newBuilder().setIndex(index).setCreateTime(notification.getTime()).build();
       entity.add(
-          "report", report(reports.getOrDefault(index, bare), users.get(notification.getAbout())));
+          "report", report(reports.getOrDefault(index, bare), orDeleted(notification.getAbout())));
     }
     return entity;
+  }
+
+  /** Returns a user, or a placeholder with the id 0, which no user has. */
+  private User orDeleted(String name) {
+    return users.getOrDefault(
+        name, User.newBuilder().setName(name).setDisplayName(name + " (deleted)").build());
   }
 
   /** Returns Mastodon's name for a kind of notifications. */

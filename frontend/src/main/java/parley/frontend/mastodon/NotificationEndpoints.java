@@ -222,11 +222,6 @@ final class NotificationEndpoints {
         .thenApply(found -> found.getReadIndex());
   }
 
-  /** Reads the higher one of the user's two markers. */
-  static CompletionStage<Long> furthestRead(AppRequest request) {
-    return homeRead(request).thenCombine(notificationsRead(request), Math::max);
-  }
-
   static CompletionStage<Response> clear(AppRequest request) {
     return read(request, Range.getDefaultInstance(), 1, KINDS)
         .thenCompose(

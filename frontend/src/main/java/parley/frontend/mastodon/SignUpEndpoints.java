@@ -27,7 +27,7 @@ import parley.proto.v1.ParleyGrpc;
 final class SignUpEndpoints {
   /** Mastodon's names for the fields of {@code CreateUser}. */
   private static final Map<String, String> FIELDS =
-      Map.of("name", "username", "password", "password", "about", "reason");
+      Map.of("name", "username", "password", "password", "join_reason", "reason");
 
   private static final Status NO_APP =
       Status.UNAUTHENTICATED.withDescription(
@@ -74,7 +74,7 @@ final class SignUpEndpoints {
             CreateUserRequest.newBuilder()
                 .setName(request.value("username").strip())
                 .setPassword(request.value("password"))
-                .setAbout(request.value("reason"))
+                .setJoinReason(request.value("reason"))
                 .setInvitation(request.value("invite_code").strip())
                 .build())
         .thenCompose(user -> oauth.welcome(request, app))

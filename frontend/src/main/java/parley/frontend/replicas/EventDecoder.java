@@ -14,6 +14,7 @@ import parley.frontend.delivery.TimelineEvent.Messaged.Kind;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.Standing;
 import parley.proto.store.Applied;
 
 /**
@@ -128,6 +129,8 @@ public final class EventDecoder {
       return new TimelineEvent.AccountChanged(remove.name(), false);
     } else if (command instanceof Command.SetStanding set) {
       return new TimelineEvent.StandingChanged(set.name(), set.standing());
+    } else if (command instanceof Command.UseLink use) {
+      return new TimelineEvent.StandingChanged(use.name(), Standing.MEMBER);
     } else if (command instanceof Command.SetCommunity set) {
       return new TimelineEvent.SettingsChanged(set.settings());
     } else if (command instanceof Command.CloseReport close) {

@@ -30,13 +30,16 @@ public final class Lookup {
    * @param deeds the deeds of those commands that have one, by index
    * @param cutBehind the answer was too large, and lacks the commands behind this index; 0 if it
    *     has all
+   * @param gaps the deleted replies that link other posts of a thread, each with the post that it
+   *     answered
    */
   public record Found(
       List<List<Long>> lists,
       Map<Long, Integer> lengths,
       NavigableMap<Long, Command> commands,
       Map<Long, Deed> deeds,
-      long cutBehind) {
+      long cutBehind,
+      Map<Long, Long> gaps) {
 
     /** Returns the length of a list that the question has counted. */
     public int length(long key) {
@@ -167,6 +170,7 @@ public final class Lookup {
         lengths,
         commands,
         deeds,
-        reply.getCutBehind());
+        reply.getCutBehind(),
+        reply.getGapsMap());
   }
 }

@@ -17,6 +17,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.log.Standing;
 import parley.log.TextLinks;
 
 /**
@@ -147,7 +148,10 @@ public final class PostReferences {
               asOf,
               callback(
                   found -> {
-                    found.forEach(user -> users.put(user.name(), user.name()));
+                    // Administrators know users who wait, whose names may pass to somebody else.
+                    found.stream()
+                        .filter(user -> user.standing() != Standing.WAITING)
+                        .forEach(user -> users.put(user.name(), user.name()));
                     findAnswered();
                   }));
     }
@@ -194,7 +198,11 @@ public final class PostReferences {
           return;
         }
         More placed = more.withReplyTo(place.index(), place.author());
-        complete.add(fitting(post, placed.withMentions(mentions(post.text()))));
+        Command.Post linked =
+            logFormat.getAsInt() < EntryCodec.SAFEGUARD_FORMAT
+                ? post
+                : post.withParent(place.index());
+        complete.add(fitting(linked, placed.withMentions(mentions(post.text()))));
       }
       then.accept(new CommandLane.Found(complete, Optional.empty()));
     }
@@ -209,7 +217,8 @@ public final class PostReferences {
     /** An edit names the answered post already, even if that was removed since. */
     private Command withMentions(Command.EditPost edit) {
       More more = More.decode(edit.more()).withMentions(mentions(edit.text()));
-      Command complete = new Command.EditPost(edit.author(), edit.index(), edit.text(), more);
+      Command complete =
+          new Command.EditPost(edit.author(), edit.index(), edit.text(), more, edit.readIndex());
       return fits(complete) ? complete : edit;
     }
 

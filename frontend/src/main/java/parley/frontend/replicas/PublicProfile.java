@@ -17,6 +17,7 @@ import parley.log.Standing;
  * @param mutedUntilMs the cluster's time at which the mute ends; 0 for never
  * @param blockedByViewer whether the viewer blocks this user
  * @param standing as far as the reader may know it: for most readers, a suspended user is a member
+ * @param joinReason why a waiting user wants to join; empty unless the reader is an administrator
  */
 public record PublicProfile(
     long id,
@@ -32,4 +33,5 @@ public record PublicProfile(
     boolean mutedByViewer,
     long mutedUntilMs,
     boolean blockedByViewer,
-    Standing standing) {}
+    Standing standing,
+    String joinReason) {}

@@ -438,6 +438,7 @@ public final class ReaderQuestions {
         profile.getMutedByViewer(),
         profile.getMutedUntilMs(),
         profile.getBlockedByViewer(),
-        Standing.of(profile.getStandingValue()));
+        Standing.of(profile.getStandingValue()),
+        profile.getJoinReason());
   }
 }

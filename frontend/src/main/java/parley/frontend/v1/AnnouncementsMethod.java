@@ -3,10 +3,12 @@ package parley.frontend.v1;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.PostDetails;
@@ -14,6 +16,7 @@ import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.ReadBarrier;
+import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.proto.v1.ListAnnouncementsRequest;
@@ -80,9 +83,42 @@ final class AnnouncementsMethod {
         viewer,
         posts,
         detailed ->
-            call.reply(
-                ListAnnouncementsResponse.newBuilder()
-                    .addAllPosts(posts.stream().map(detailed).toList())
-                    .build()));
+            readDismissed(
+                call,
+                viewer,
+                posts,
+                dismissed ->
+                    call.reply(
+                        ListAnnouncementsResponse.newBuilder()
+                            .addAllPosts(posts.stream().map(detailed).toList())
+                            .addAllDismissed(dismissed)
+                            .build())));
+  }
+
+  private void readDismissed(
+      PendingCall call, Viewer viewer, List<Post> posts, Consumer<List<Long>> then) {
+    if (posts.isEmpty()
+        || !viewer.isSomebody()
+        || !viewer.mayActAs()
+        || !services.knows(EntryCodec.SAFEGUARD_FORMAT)) {
+      then.accept(List.of());
+      return;
+    }
+    long asOf = services.timeline().appliedIndex();
+    Lookup lookup = new Lookup(asOf).part(posts.get(posts.size() - 1).getIndex(), asOf, false, 1);
+    posts.forEach(post -> lookup.list(PostingKind.DISMISSALS.mine(viewer.id(), post.getIndex())));
+    // The keys are hashes, so check the commands themselves.
+    Consumer<Lookup.Found> answer =
+        found ->
+            then.accept(
+                found.commands().values().stream()
+                    .flatMap(
+                        command ->
+                            command instanceof Command.MarkRead read
+                                    && read.name().equals(viewer.name())
+                                ? Stream.of(read.announcement())
+                                : Stream.empty())
+                    .toList());
+    services.replicas().as(call.readerAs(viewer.name())).lookup(lookup, call.callback(answer));
   }
 }

@@ -30,6 +30,15 @@ import parley.proto.v1.UpdatePostRequest;
 /**
  * Answers UpdatePost. It reads the post first, because the state machine knows neither its author
  * nor what it answers. Owned by the loop.
+ *
+ * <p>A delayed edit cannot undo a later one ({@code EditMethodTest}):
+ *
+ * <ol>
+ *   <li>This frontend reads the post as of index 90, sends the edit, and is cut off.
+ *   <li>The author gives up, and edits the post at another frontend. That edit gets index 95.
+ *   <li>The first edit arrives. The log refuses it, because 95 is after 90.
+ *   <li>If its caller still waited, this frontend would read the post and decide again.
+ * </ol>
  */
 final class EditMethod {
   private final FrontendServices services;
@@ -63,8 +72,13 @@ final class EditMethod {
                 call,
                 author,
                 account ->
-                    new Edit(call, request, author, new Viewer(author.name(), account.id(), true))
-                        .readPost(wanted));
+                    new Edit(
+                            call,
+                            request,
+                            author,
+                            new Viewer(author.name(), account.id(), true),
+                            wanted)
+                        .readPost());
     readings.whenCurrent(call, EntryCodec.TALK_FORMAT, admit);
   }
 
@@ -74,16 +88,24 @@ final class EditMethod {
     private final UpdatePostRequest request;
     private final NamedUser author;
     private final Viewer viewer;
+    private final More wanted;
 
-    Edit(UnaryCall<?, Post> call, UpdatePostRequest request, NamedUser author, Viewer viewer) {
+    Edit(
+        UnaryCall<?, Post> call,
+        UpdatePostRequest request,
+        NamedUser author,
+        Viewer viewer,
+        More wanted) {
       this.call = call;
       this.request = request;
       this.author = author;
       this.viewer = viewer;
+      this.wanted = wanted;
     }
 
-    void readPost(More wanted) {
-      Lookup lookup = new Lookup(services.timeline().appliedIndex()).command(request.getIndex());
+    void readPost() {
+      long asOf = services.timeline().appliedIndex();
+      Lookup lookup = new Lookup(asOf).command(request.getIndex());
       Consumer<Lookup.Found> answer =
           found -> {
             if (found.commands().get(request.getIndex()) instanceof Command.Post post
@@ -91,7 +113,7 @@ final class EditMethod {
               More before = More.decode(post.more());
               findPictures(
                   before.pictures(),
-                  shown -> send(post, wanted.withPictures(shown).withPlaceOf(before)));
+                  shown -> send(post, asOf, wanted.withPictures(shown).withPlaceOf(before)));
             } else {
               refuseAsGone();
             }
@@ -119,16 +141,24 @@ final class EditMethod {
     }
 
     /**
+     * @param asOf the index as of which the post was read
      * @param more without mentions, which the command's lane finds
      */
-    private void send(Command.Post post, More more) {
+    private void send(Command.Post post, long asOf, More more) {
       if (post.text().equals(request.getText())
           && More.decode(post.more()).withMentions(List.of()).equals(more)) {
         reply(post);
         return;
       }
+      long versionMs = post.editedMs() == 0 ? post.timeMs() : post.editedMs();
+      if (request.hasReplaces() && !request.getReplaces().equals(PostMapping.time(versionMs))) {
+        CallError.editedMeanwhile(request.getIndex()).end(call);
+        return;
+      }
+      long readIndex = services.knows(EntryCodec.SAFEGUARD_FORMAT) ? asOf : 0;
       Command edit =
-          new Command.EditPost(post.author(), request.getIndex(), request.getText(), more);
+          new Command.EditPost(
+              post.author(), request.getIndex(), request.getText(), more, readIndex);
       try {
         services.checkFits("text", call.caller(), edit);
         sender.send(
@@ -143,6 +173,7 @@ final class EditMethod {
     private void onOutcome(Command.Post post, Command.EditPost edit, Outcome outcome) {
       switch (outcome) {
         case DONE -> reply(post.after(edit));
+        case OUT_OF_SEQUENCE -> readings.whenCurrent(call, this::readPost);
         case NO_SUCH_POST, INVALID_USER -> refuseAsGone();
         case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), author.name()).end(call);
         default -> CallError.unexpected(outcome).end(call);

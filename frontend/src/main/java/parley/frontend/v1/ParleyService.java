@@ -92,10 +92,11 @@ public final class ParleyService {
     Profiles profiles = new Profiles(services, readings);
     Relations relations = new Relations(services, readings);
     CommunityReader community = new CommunityReader(services);
-    SignUpMethod signUp = new SignUpMethod(services, readings, profiles, passwords, community);
     UserMethods userMethods =
         new UserMethods(services, readings, pages, uploadedPictures, profiles);
     SignInMethods signInMethods = new SignInMethods(services, readings, passwords, community);
+    SignUpMethod signUp =
+        new SignUpMethod(services, readings, profiles, passwords, community, signInMethods);
     FollowMethods followMethods = new FollowMethods(services, relations, pages, profiles);
     MuteMethods mutes = new MuteMethods(services, readings, pages, relations);
     PostSender postSender = new PostSender(services);

@@ -168,8 +168,8 @@ final class Passwords {
       then.accept("");
       return;
     }
-    // Releases up to this format do not fold, so their hosts would refuse the password as typed.
-    byte[] bytes = toHash(password, logFormat > EntryCodec.TALK_FORMAT).orElseThrow();
+    // Releases before this format do not fold, so their hosts would refuse the password as typed.
+    byte[] bytes = toHash(password, logFormat >= EntryCodec.SAFEGUARD_FORMAT).orElseThrow();
     work(
         call,
         () -> true,

@@ -124,7 +124,9 @@ final class PostMethods {
     List<Command> commands = new ArrayList<>();
     kept.forEach(
         picture -> commands.add(new Command.AddPicture(author, picture, picture.upload())));
-    commands.add(new Command.RemovePost(author, post.index(), !kept.isEmpty()));
+    commands.add(
+        Command.RemovePost.of(
+            post.post(), post.index(), !kept.isEmpty(), services.logFormat().getAsInt()));
     services.submit(
         call,
         request.getRule(),

@@ -84,9 +84,18 @@ final class SignInMethods {
         : WRONG;
   }
 
-  /** Continues if the password is the user's. */
   private void whenRight(
       UnaryCall<?, ?> call, String name, String password, Consumer<PrivateAccount> then) {
+    whenRight(call, name, password, then, () -> call.fail(WRONG));
+  }
+
+  /** Continues if the password is the user's. A wrong one counts against the limits of attempts. */
+  void whenRight(
+      UnaryCall<?, ?> call,
+      String name,
+      String password,
+      Consumer<PrivateAccount> then,
+      Runnable otherwise) {
     Consumer<PrivateAccount> verify =
         account -> {
           PasswordAttemptLimit.Account target =
@@ -101,7 +110,7 @@ final class SignInMethods {
                   passwordAttemptLimit.wasRight(target, call.address(), System.nanoTime());
                   then.accept(account);
                 } else {
-                  call.fail(WRONG);
+                  otherwise.run();
                 }
               });
         };
@@ -167,7 +176,7 @@ final class SignInMethods {
   }
 
   /** A caller who knows the password counts as signed in. */
-  private static Principal userNamed(String name) {
+  static Principal userNamed(String name) {
     return new Principal.SignedIn(name, ByteString.EMPTY, Long.MAX_VALUE);
   }
 

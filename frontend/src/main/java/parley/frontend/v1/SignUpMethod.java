@@ -4,11 +4,15 @@ import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.List;
+import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.OutcomeListener;
+import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.steps.CallError;
@@ -18,6 +22,7 @@ import parley.frontend.v1.steps.Submissions;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.EntryCodec;
+import parley.log.Standing;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.User;
 
@@ -35,24 +40,37 @@ final class SignUpMethod {
   private final Profiles profiles;
   private final Passwords passwords;
   private final CommunityReader community;
+  private final SignInMethods signIn;
 
   SignUpMethod(
       FrontendServices services,
       ReadBarrier readings,
       Profiles profiles,
       Passwords passwords,
-      CommunityReader community) {
+      CommunityReader community,
+      SignInMethods signIn) {
     this.services = services;
     this.readings = readings;
     this.profiles = profiles;
     this.passwords = passwords;
     this.community = community;
+    this.signIn = signIn;
   }
 
   void create(UnaryCall<?, User> call, CreateUserRequest request) throws InvalidInput {
     services.rules().checkName("name", request.getName());
     services.rules().checkProfile(request.getDisplayName(), request.getAbout());
     CommunityReader.checkCode(request.getInvitation());
+    InputRules.checkChars(
+        "join_reason", request.getJoinReason(), Command.SetJoinReason.TEXT_CHARS_MAX);
+    services.checkFits("join_reason", call.caller(), joinReason(request));
+    if (!request.getInvitation().isEmpty()
+        && call.caller() instanceof Principal.SignedIn caller
+        && caller.standing() == Standing.WAITING
+        && caller.mayActAs(request.getName())) {
+      useLink(call, request);
+      return;
+    }
     Passwords.check("password", request.getPassword(), services.access().ownNamesOnly());
     // Each host must let in a person whom a link or a switch has admitted a moment ago.
     int format = request.getInvitation().isEmpty() ? 0 : EntryCodec.COMMUNITY_FORMAT;
@@ -72,6 +90,10 @@ final class SignUpMethod {
           Joiners joiners = view.settings().joiners();
           if (joiners == Joiners.INVITED && !CommunityReader.isLinkFor("", view)) {
             refuse(call, request.getName(), notInvited(request));
+          } else if (hasReasonToStore(request)
+              && !CommunityReader.isLinkFor("", view)
+              && !services.knows(EntryCodec.SAFEGUARD_FORMAT)) {
+            call.fail(FrontendServices.notYet(EntryCodec.SAFEGUARD_FORMAT));
           } else {
             // A link may end before the commit. Administrators see only those users who do wait.
             hash(
@@ -122,8 +144,8 @@ final class SignUpMethod {
         command,
         (done, outcome, index) -> {
           switch (outcome) {
-            case DONE -> profiles.replyWithNew(call, user);
-            case USER_EXISTS -> CallError.userExists(user).end(call);
+            case DONE -> storeReason(call, request, () -> profiles.replyWithNew(call, user));
+            case USER_EXISTS -> onNameTaken(call, request, user);
             case USER_REMOVED -> CallError.nameOfRemovedUser(user).end(call);
             case NAME_TOO_SIMILAR -> CallError.nameTooSimilar(user).end(call);
             case NOT_INVITED -> notInvited(request).end(call);
@@ -132,6 +154,74 @@ final class SignUpMethod {
             default -> CallError.unexpected(outcome).end(call);
           }
         });
+  }
+
+  private boolean hasReasonToStore(CreateUserRequest request) {
+    return !request.getJoinReason().isBlank() && services.settings().joiners() == Joiners.APPROVED;
+  }
+
+  private static Command joinReason(CreateUserRequest request) {
+    return new Command.SetJoinReason(request.getName(), request.getJoinReason());
+  }
+
+  /** Every outcome is fine: the log keeps the reason only if the user waits. */
+  private void storeReason(UnaryCall<?, User> call, CreateUserRequest request, Runnable then) {
+    if (hasReasonToStore(request) && services.knows(EntryCodec.SAFEGUARD_FORMAT)) {
+      services.submit(
+          call,
+          SignInMethods.userNamed(request.getName()),
+          List.of(joinReason(request)),
+          (done, outcome, index) -> then.run());
+    } else {
+      then.run();
+    }
+  }
+
+  /**
+   * A person who has asked to join, and then gets a link, signs up again with the same name and
+   * password.
+   */
+  private void onNameTaken(UnaryCall<?, User> call, CreateUserRequest request, NamedUser user) {
+    Runnable refuse = () -> CallError.userExists(user).end(call);
+    if (request.getInvitation().isEmpty() || request.getPassword().isEmpty()) {
+      refuse.run();
+      return;
+    }
+    Consumer<PrivateAccount> found =
+        account -> {
+          if (account.standing() == Standing.WAITING) {
+            signIn.whenRight(
+                call, user.name(), request.getPassword(), right -> useLink(call, request), refuse);
+          } else {
+            refuse.run();
+          }
+        };
+    services.access().find(user.name(), call::isPending, found, refuse);
+  }
+
+  /** Lets a waiting user in. The caller has proved to be this user. */
+  private void useLink(UnaryCall<?, User> call, CreateUserRequest request) {
+    NamedUser user = new NamedUser("name", request.getName());
+    OutcomeListener answer =
+        (done, outcome, index) -> {
+          switch (outcome) {
+            case DONE, ALREADY_FOLLOWING -> profiles.replyWithNew(call, user);
+            case NOT_INVITED -> notInvited(request).end(call);
+            case INVALID_USER -> CallError.noUser(user).end(call);
+            case NOT_PROVEN -> CallError.userExists(user).end(call);
+            default -> CallError.unexpected(outcome).end(call);
+          }
+        };
+    readings.whenCurrent(
+        call,
+        EntryCodec.SAFEGUARD_FORMAT,
+        () ->
+            services.submit(
+                call,
+                SignInMethods.userNamed(user.name()),
+                List.of(
+                    new Command.UseLink(user.name(), community.digest(request.getInvitation()), 0)),
+                answer));
   }
 
   private CallError notInvited(CreateUserRequest request) {

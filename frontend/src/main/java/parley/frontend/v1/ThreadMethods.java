@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
@@ -135,7 +136,9 @@ final class ThreadMethods {
   /** Selects the replies of a page. If some are hidden, it must ask which of them are direct. */
   private void findReplies(
       PendingCall call, long post, long behind, Lookup.Found around, Consumer<ThreadReplies> then) {
-    if (around.commands().keySet().containsAll(around.lists().get(0))) {
+    if (around.lists().get(0).stream()
+        .allMatch(
+            index -> around.commands().containsKey(index) || around.gaps().containsKey(index))) {
       then.accept(ThreadReplies.of(post, around, Set.of()));
       return;
     }
@@ -172,12 +175,30 @@ final class ThreadMethods {
             page.setPost(detailed.apply(post));
           }
           replies.posts().forEach(reply -> page.addReplies(detailed.apply(reply)));
+          page.addAllGaps(gaps(isFirst ? all : replies.posts(), around));
           if (replies.next() >= 0) {
             page.setNextPageToken(
                 ResumeToken.THREAD.of(services.timeline().cluster(), replies.next()));
           }
           call.reply(page.build());
         });
+  }
+
+  /**
+   * Returns the deleted replies that these posts answer, directly or through other deleted ones.
+   */
+  private static List<GetThreadResponse.Gap> gaps(List<Post> posts, Lookup.Found around) {
+    Map<Long, GetThreadResponse.Gap> gaps = new TreeMap<>();
+    for (Post post : posts) {
+      long index = post.getReplyTo();
+      while (around.gaps().containsKey(index) && !gaps.containsKey(index)) {
+        long parent = around.gaps().get(index);
+        gaps.put(
+            index, GetThreadResponse.Gap.newBuilder().setIndex(index).setReplyTo(parent).build());
+        index = parent;
+      }
+    }
+    return List.copyOf(gaps.values());
   }
 
   /**

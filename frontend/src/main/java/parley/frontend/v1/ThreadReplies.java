@@ -52,7 +52,7 @@ record ThreadReplies(List<Post> posts, long next) {
       } else if (found.cutBehind() != 0 && index > found.cutBehind()) {
         complete = false;
         break;
-      } else if (direct.contains(index)) {
+      } else if (direct.contains(index) || found.gaps().getOrDefault(index, 0L) == post) {
         begins = posts.size();
         last = index;
       }

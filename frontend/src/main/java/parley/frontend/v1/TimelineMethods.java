@@ -121,7 +121,10 @@ final class TimelineMethods {
   void markRead(UnaryCall<?, MarkReadResponse> call, MarkReadRequest request) throws InvalidInput {
     NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     checkIndexes(request);
-    if (request.getTalk() == 0) {
+    if (request.getTalk() == 0 && request.getAnnouncement() != 0) {
+      // A frontend that has just started learns the log's format with the newest index.
+      readings.whenCurrent(call, () -> submit(call, user, request));
+    } else if (request.getTalk() == 0) {
       submit(call, user, request);
     } else {
       LongConsumer mark = talk -> submit(call, user, request.toBuilder().setTalk(talk).build());
@@ -147,15 +150,18 @@ final class TimelineMethods {
     InputRules.checkIndexIfAny("notifications_index", request.getNotificationsIndex());
     InputRules.checkIndexIfAny("cleared_index", request.getClearedIndex());
     InputRules.checkIndexIfAny("talk_index", request.getTalkIndex());
+    InputRules.checkIndexIfAny("announcement", request.getAnnouncement());
     if (request.getTalk() != 0 || request.getTalkIndex() != 0) {
       InputRules.checkIndex("talk", request.getTalk());
-    } else if (request.getNotificationsIndex() == 0 && request.getClearedIndex() == 0) {
+    } else if (request.getNotificationsIndex() == 0
+        && request.getClearedIndex() == 0
+        && request.getAnnouncement() == 0) {
       InputRules.checkIndex("index", request.getIndex());
     }
     InputRules.checkIndexIfAny("index", request.getIndex());
   }
 
-  /** Leaves out what not all hosts know yet. Nobody can have read such a thing. */
+  /** Leaves out what not all hosts know yet. An announcement stays unread until they do. */
   private Command.MarkRead read(String user, MarkReadRequest request) {
     if (!services.hasConversations()) {
       return new Command.MarkRead(user, request.getIndex());
@@ -167,7 +173,8 @@ final class TimelineMethods {
         request.getNotificationsIndex(),
         request.getClearedIndex(),
         hasTalks ? request.getTalk() : 0,
-        hasTalks ? request.getTalkIndex() : 0);
+        hasTalks ? request.getTalkIndex() : 0,
+        services.knows(EntryCodec.SAFEGUARD_FORMAT) ? request.getAnnouncement() : 0);
   }
 
   void listPublicTimeline(

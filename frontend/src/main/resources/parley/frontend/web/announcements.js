@@ -1,7 +1,7 @@
-/** Shows what administrators announce, above the home timeline, until the reader has marked it as read in this browser. */
+/** Shows what administrators announce, above the home timeline, until the reader has marked it as read on any device. */
 import { community } from './community.js';
 import { h, icon, say } from './dom.js';
-import { call, query } from './net.js';
+import { call, path, query } from './net.js';
 import { nameLink } from './people.js';
 import { currentContent, meetPosts } from './post.js';
 import { bus, me } from './session.js';
@@ -65,6 +65,7 @@ export class Announcements {
     const answer = await call('GET', '/v1/announcements' + query({ viewer: this.#name })).catch(() => null);
     if (answer) {
       this.#posts = answer.posts ?? [];
+      answer.dismissed?.forEach(index => this.#read.add(index));
       await meetPosts(this.#posts);
     }
     this.#draw();
@@ -99,6 +100,10 @@ export class Announcements {
     this.#read.add(index);
     remember(`announced.${this.#name}`, [...this.#read].sort((a, b) => a - b).slice(-READ_MAX));
     this.#draw();
+    if (this.#name) {
+      // This browser remembers it in any case. If the call fails, other devices go on showing the announcement.
+      call('PUT', path`/v1/users/${this.#name}/home/read`, { body: { announcement: index } }).catch(() => {});
+    }
     const next = document.querySelector('main article') ?? document.querySelector('main h1');
     next.focus({ preventScroll: true });
   }

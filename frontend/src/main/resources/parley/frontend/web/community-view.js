@@ -66,13 +66,18 @@ const actionButton = (action, label, act, attributes) =>
 
 function requestRow(user) {
   meet([user]);
+  const words = [user.joinReason, user.about].filter(Boolean);
+  // Another administrator may have decided. Approving would then end a suspension, or let in a new person of this name.
+  const stillWaits = async () => {
+    const now = await unlessGone(call('GET', path`/v1/users/${user.name}`));
+    return now?.standing === 'WAITING' && now.id === user.id;
+  };
   const approve = async () => {
-    // Another administrator may have decided. Approving would then end a suspension.
-    const { standing } = await call('GET', path`/v1/users/${user.name}`);
-    if (standing === 'WAITING') {
+    const waits = await stillWaits();
+    if (waits) {
       await setStanding(user, 'MEMBER');
     }
-    settle(user, buttons, standing === 'WAITING' ? 'Approved' : 'Decided already');
+    settle(user, buttons, waits ? 'Approved' : 'Decided already');
   };
   const decline = async () => (await removeAccount(user)) && settle(user, buttons, 'Declined');
   const buttons = h(
@@ -85,7 +90,7 @@ function requestRow(user) {
     'article',
     { class: 'case', 'data-user': user.name, tabindex: '-1' },
     h('header', {}, nameLink(user.name), user.createTime && timeOf(user.createTime)),
-    user.about ? contentOf({ text: user.about }) : h('p', { class: 'muted' }, 'They wrote nothing about themselves.'),
+    words.length ? words.map(text => contentOf({ text })) : h('p', { class: 'muted' }, 'They gave no reason.'),
     user.outcome ?? buttons,
   );
 }
@@ -128,13 +133,18 @@ function reportRow(report) {
       refreshCommunity();
     }
   };
-  const changed = ({ isRemoved }) => isRemoved && settle(report, buttons, 'Account deleted');
+  const showDeleted = () => manage.replaceWith(h('span', { class: 'tag' }, 'account deleted'));
+  const manage = manageButton(about, ({ isRemoved }) => isRemoved && showDeleted(), {
+    label: ['Manage ', h('bdi', {}, about)],
+  });
   const buttons = h(
     'div',
     { class: 'buttons' },
-    manageButton(about, changed, { label: ['Manage ', h('bdi', {}, about)] }),
+    manage,
     actionButton('close-report', 'Close report', close, { class: 'primary' }),
   );
+  // Without an answer the button stays, and tells why it fails.
+  call('GET', path`/v1/users/${about}`).catch(error => error.status === 404 && showDeleted());
   return h(
     'article',
     { class: 'case', 'data-report': index, tabindex: '-1' },

@@ -16,6 +16,8 @@ const PROBLEMS = {
   405: 'Not all hosts run this release yet: until then you can’t edit posts.', // the answer of an older host
 };
 
+const EDITED_MEANWHILE = 'This post was edited in the meantime. Save again to replace that version with yours.';
+
 const requestOf = ({ text = '', warning = '', pictures = [], sensitive }) => ({
   text,
   warning,
@@ -77,17 +79,31 @@ function editor(post, close) {
   const mentions = newMentions(post);
   const problem = h('p', { class: 'problem', role: 'alert' });
   let isDeleted = false;
+  let replaces = post.editTime ?? post.createTime;
+
+  /**
+   * Reads the post after a refusal, so that the next attempt replaces its present version.
+   *
+   * @returns {Promise<boolean>} whether that version differs from the one that the refused attempt named
+   */
+  async function learnVersion() {
+    const named = replaces;
+    const newest = await call('GET', path`/v1/posts/${index}`).catch(() => null); // the refusal is shown anyway
+    replaces = newest?.editTime ?? named;
+    return replaces !== named;
+  }
 
   async function save(written) {
     problem.replaceChildren();
     try {
-      const body = { ...requestOf(written), language: post.language };
+      const body = { ...requestOf(written), language: post.language, replaces };
       learnEdit(await call('PUT', path`/v1/users/${author}/posts/${index}`, { body }));
       close();
       say('Post saved');
     } catch (error) {
       isDeleted = error.status === 404;
-      problem.textContent = PROBLEMS[error.status] ?? error.message;
+      const isOutdated = error.status === 412 && (await learnVersion());
+      problem.textContent = isOutdated ? EDITED_MEANWHILE : (PROBLEMS[error.status] ?? error.message);
       form.elements.text.focus();
     }
   }

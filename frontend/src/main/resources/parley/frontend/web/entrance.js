@@ -6,6 +6,7 @@ import {
   introduction,
   isClosed,
   isOperator,
+  learnCommunity,
   ofCommunity,
   refreshCommunity,
 } from './community.js';
@@ -19,6 +20,7 @@ import { bytes, count } from './text.js';
 const limits = document.documentElement.dataset;
 const PASSWORD_BYTES_MIN = 8;
 const PASSWORD_BYTES_MAX = 72;
+const JOIN_REASON_CHARACTERS_MAX = 1_000;
 const WAITING_POLL_MS = 5_000;
 const LINK_ENDED = 'This link no longer works. Ask the person who sent it for a new one.';
 const LINK_MISTYPED =
@@ -330,9 +332,9 @@ function signupForm(invitation, done) {
       ),
       asks &&
         field(
-          'About you',
-          h('textarea', { name: 'about', rows: '3', dir: 'auto' }),
-          'A few words about you. Administrators read them now, and everybody who reads here can see them later.',
+          'Why do you want to join?',
+          h('textarea', { name: 'joinReason', rows: '3', dir: 'auto', maxlength: JOIN_REASON_CHARACTERS_MAX }),
+          'Only administrators read this. It’s erased when they decide.',
         ),
     ],
     asks ? 'Ask to join' : takesPasswords ? 'Sign up' : 'Sign up without a password',
@@ -380,7 +382,7 @@ export function waitingView() {
   const withdraw = () =>
     ask(
       'Withdraw your request?',
-      [h('p', {}, 'This deletes your account. It can’t be undone, and no one can use this username again.')],
+      [h('p', {}, 'This deletes your account. You can ask again later.')],
       'Delete account',
       () => call('DELETE', user(me())).then(() => setSession()),
     );
@@ -433,7 +435,8 @@ export async function inviteView({ code, go }) {
   }
   const { by, forUser } = invitation;
   const title = forUser ? 'Choose a new password' : 'You’re invited';
-  if (me() && me() !== forUser) {
+  const waits = !forUser && community.standing === 'WAITING';
+  if (me() && me() !== forUser && !waits) {
     const words = [
       'This link works, but you’re signed in as ',
       h('bdi', {}, me()),
@@ -456,10 +459,15 @@ export async function inviteView({ code, go }) {
     }
     leave('/public');
   };
+  const joinWithoutWaiting = async () => {
+    await call('POST', '/v1/users', { body: { name: me(), invitation: code } });
+    await learnCommunity();
+    await welcome();
+  };
   const view = entrance(
     title,
     notice(isOperator(by) ? 'This link lets you join.' : [h('bdi', {}, by), ' invites you to join.'], ' ', audience()),
-    signupForm(code, welcome),
+    waits ? form([], 'Join', joinWithoutWaiting) : signupForm(code, welcome),
     orSignIn(),
   );
   view.element.classList.add('invited');

@@ -199,8 +199,9 @@ export async function removeAccount(user) {
       h(
         'p',
         {},
-        waits ? 'This deletes the account. ' : 'This deletes the account, all its posts, and all reports about it. ',
-        'It can’t be undone, and no one can use this username again.',
+        waits
+          ? 'This deletes the account. The username is free again, so they can ask once more.'
+          : 'This deletes the account and all its posts. Open reports stay. It can’t be undone, and no one can use this username again.',
       ),
       ruleField(),
       !waits && (await waysBack()),

@@ -45,7 +45,7 @@ export class Replies {
     this.#draw();
   }
 
-  /** Adds a new reply behind all earlier answers to the same post. Returns its article. */
+  /** Adds a new reply behind all earlier answers to the same post. Returns its article; a gap has none. */
   insert(reply) {
     if (!this.has(reply.index)) {
       const answered = new Set([reply.replyTo]);
@@ -72,8 +72,8 @@ export class Replies {
       if (!item) {
         const isDeep = reply.replyTo !== this.#post;
         // Name the answered post, unless it is directly above.
-        const element = postElement(reply, { inThread: !isDeep || this.#replies[at - 1]?.index === reply.replyTo });
-        item = h('li', { class: isDeep && 'deep' }, element);
+        const inThread = !isDeep || this.#replies[at - 1]?.index === reply.replyTo;
+        item = h('li', { class: isDeep && 'deep' }, reply.isGap ? missingPost() : postElement(reply, { inThread }));
         this.#items.set(reply.index, item);
         last ? last.after(item) : this.#list.prepend(item);
       }

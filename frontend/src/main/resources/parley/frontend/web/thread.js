@@ -23,11 +23,29 @@ function drawFacts(element, { author, index, createTime }) {
   );
 }
 
+/**
+ * Inserts each deleted reply before its first remaining descendant.
+ *
+ * @param {{index: string, replyTo: string}[]} replies in reading order
+ * @param {{index: string, replyTo: string}[]} gaps the deleted replies
+ * @returns {{index: string, replyTo: string, isGap?: boolean}[]}
+ */
+function withGaps(replies, gaps) {
+  const unplaced = new Map(gaps.map(gap => [gap.index, gap]));
+  return replies.flatMap(reply => {
+    const chain = [reply];
+    for (let gap; (gap = unplaced.get(chain[0].replyTo)); unplaced.delete(gap.index)) {
+      chain.unshift({ ...gap, isGap: true });
+    }
+    return chain;
+  });
+}
+
 async function load(index, pageToken) {
   const answer = await call('GET', path`/v1/posts/${index}/thread` + query({ viewer: me(), pageToken }));
-  const { ancestors = [], post, replies = [] } = answer;
+  const { ancestors = [], post, replies = [], gaps = [] } = answer;
   await meetPosts([...ancestors, ...(post ? [post] : []), ...replies]);
-  return { ancestors, post, replies, next: answer.nextPageToken };
+  return { ancestors, post, replies: withGaps(replies, gaps), next: answer.nextPageToken };
 }
 
 /** The view of one post. */
@@ -50,9 +68,10 @@ export async function threadView({ name, index }) {
   function draw() {
     drawFacts(facts, post);
     waiting = waiting.filter(reply => !replies.has(reply.index));
-    fresh.textContent = `↓ ${count(waiting.length, 'new reply', 'new replies')}`;
-    fresh.dataset.newPosts = waiting.length;
-    fresh.hidden = !waiting.length;
+    const number = waiting.filter(reply => !reply.isGap).length;
+    fresh.textContent = `↓ ${count(number, 'new reply', 'new replies')}`;
+    fresh.dataset.newPosts = number;
+    fresh.hidden = !number;
     more.hidden = !replies.hasMore && !next;
   }
 
@@ -67,7 +86,7 @@ export async function threadView({ name, index }) {
   }
 
   function reveal() {
-    const [shown] = waiting.map(reply => replies.insert(reply));
+    const shown = waiting.map(reply => replies.insert(reply)).find(Boolean);
     draw();
     shown?.focus({ preventScroll: true });
     shown?.scrollIntoView({ block: 'center' });
@@ -85,7 +104,7 @@ export async function threadView({ name, index }) {
     const before = replies.indexes;
     try {
       const page = await load(index);
-      const there = new Set(page.replies.map(reply => reply.index));
+      const there = new Set(page.replies.filter(reply => !reply.isGap).map(reply => reply.index));
       waiting = page.replies;
       before.filter(known => !page.next && !there.has(known)).forEach(known => replies.remove(known));
       drawReactions(element);
@@ -121,6 +140,10 @@ export async function threadView({ name, index }) {
   };
   Object.entries(listeners).forEach(([type, listener]) => bus.addEventListener(type, listener));
 
+  // A post that does not answer the one above it follows deleted or hidden ones.
+  const gapBefore = (below, at) =>
+    Number(below.replyTo) > 0 && below.replyTo !== ancestors[at - 1]?.index && h('li', {}, missingPost());
+
   const element = h(
     'div',
     { class: 'feed' },
@@ -128,8 +151,8 @@ export async function threadView({ name, index }) {
     h(
       'ol',
       { class: 'list above', 'aria-label': 'Conversation up to this post' },
-      Number((ancestors[0] ?? post).replyTo) > 0 && h('li', {}, missingPost()),
-      ancestors.map(above => h('li', {}, postElement(above, { inThread: true }))),
+      ancestors.flatMap((above, at) => [gapBefore(above, at), h('li', {}, postElement(above, { inThread: true }))]),
+      gapBefore(post, ancestors.length),
       h(
         'li',
         { 'aria-current': 'true' },

@@ -410,7 +410,15 @@ public final class FakeStore implements AutoCloseable {
 
   /** Commits a command of its user, as if another frontend had sent it, and returns its index. */
   public synchronized long commit(Command command) {
+    raiseFormat();
     return done(command, timeline.commit(command).results().get(0));
+  }
+
+  /** Writes the hosts' format into the log, as late as possible: a test may still lower it. */
+  private void raiseFormat() {
+    if (state.format() < format) {
+      timeline.apply(List.of(new Entry(0, 0, new Command.RaiseFormat(format))));
+    }
   }
 
   private long done(Command command, Result result) {
@@ -430,6 +438,7 @@ public final class FakeStore implements AutoCloseable {
     if (!state.knows(OPERATORS_PRODUCER)) {
       register(OPERATORS_PRODUCER, OPERATORS_HOST, 0);
     }
+    raiseFormat();
     Deed deed = new Deed(Deed.host(1), rule, timeMs);
     long sequence = state.nextSequence(OPERATORS_PRODUCER);
     Entry entry = new Entry(OPERATORS_PRODUCER, sequence, true, deed, command);
@@ -955,6 +964,7 @@ public final class FakeStore implements AutoCloseable {
         byte[] entries = submit.getEntries().toByteArray();
         EntryCodec.check(entries, producer, submit.getFirstSequence(), submit.getCount());
         EntryCodec.writeTimes(entries, timeMs);
+        raiseFormat();
         for (Result result : timeline.apply(EntryCodec.decode(entries)).results()) {
           Result.Executed executed =
               result instanceof Result.Duplicate again

@@ -266,4 +266,34 @@ class ModerationTest extends MastodonTest {
           .isEqualTo(live);
     }
   }
+
+  @Test
+  void aReportStaysWhenItsUsersAreDeleted() throws Exception {
+    json(alice, REPORT, "status_ids[]", post(bob, "an insult"), "comment", "Again");
+    cluster.store().commit(new Command.RemoveUser("bob"));
+    cluster.store().commitDeed(new Command.RemoveUser("alice"), 0);
+
+    assertThat(
+            fieldsOfEach(
+                json(carol, NOTIFICATIONS),
+                "account.display_name",
+                "report.target_account.display_name",
+                "report.comment"))
+        .containsExactly("alice (deleted) bob (deleted) Again");
+    assertThat(
+            cluster
+                .operator(2)
+                .call(ParleyGrpc.getListReportsMethod(), "")
+                .getReports(0)
+                .getPosts(0)
+                .getText())
+        .isEqualTo("an insult");
+  }
+
+  @Test
+  void aReportGoesWithAReporterWhoDeletesTheOwnAccount() throws Exception {
+    json(alice, REPORT, "comment", "Again");
+    cluster.store().commit(new Command.RemoveUser("alice"));
+    assertThat(ids(carol, NOTIFICATIONS)).isEmpty();
+  }
 }

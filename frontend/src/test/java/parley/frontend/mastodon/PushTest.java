@@ -123,7 +123,7 @@ class PushTest extends MastodonTest {
   }
 
   @Test
-  void announcementsAreListedAndCountAsReadBehindAMarker() throws Exception {
+  void announcementsAreListedAndCountAsReadOnlyOnceDismissed() throws Exception {
     String first = announce("text: 'No <school> today'");
     String post = post(alice, "An ordinary post");
     String second = announce("text: 'The details' warning: 'Bad news'");
@@ -134,7 +134,17 @@ class PushTest extends MastodonTest {
         .hasToString("{}");
 
     assertThat(fieldsOfEach(json(bob, list), "id", "read"))
-        .containsExactly(first + " true", second + " false");
+        .containsExactly(first + " false", second + " true");
+    for (String other : List.of(alice, "")) {
+      assertThat(fieldsOfEach(json(other, list), "read")).containsExactly("false", "false");
+    }
+    assertThat(
+            cluster
+                .parleyClient(2)
+                .call(ParleyGrpc.getListAnnouncementsMethod(), "viewer: 'bob'")
+                .getDismissedList())
+        .as("for a stranger")
+        .isEmpty();
     assertThat(fieldsOfEach(json("", list), "content"))
         .satisfiesExactly(
             text -> assertThat(text).isEqualTo("<p>No &lt;school&gt; today</p>"),

@@ -78,7 +78,7 @@ class SignUpTest extends MastodonTest {
     HttpResponse<String> answer = signUp(app, "reason", "I like tea");
     String dora = token(answer);
     assertThat(fields(answer, "scope").split(" ")).containsOnly("read", "write", "follow", "push");
-    assertThat(fields(json(dora, SELF), "acct", "source.note")).isEqualTo("dora I like tea");
+    assertThat(fields(json(dora, SELF), "acct", "source.note")).isEqualTo("dora ");
     assertThat(fields(json(dora, "GET /api/v1/apps/verify_credentials"), "name"))
         .isEqualTo("An app");
     post(dora, "Hello");
@@ -136,6 +136,11 @@ class SignUpTest extends MastodonTest {
 
     cluster.store().setStanding("dora", Standing.MEMBER);
     assertThat(fields(json(dora, SELF), "acct")).isEqualTo("dora");
+    for (String reader : List.of(alice, bob, dora)) {
+      assertThat(as(reader, "GET /api/v1/accounts/lookup?acct=dora").body())
+          .contains("dora")
+          .doesNotContain("3b");
+    }
     post(dora, "Hello");
   }
 

@@ -1,6 +1,7 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
@@ -33,6 +34,7 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.v1.pages.PostMapping;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.More;
 import parley.log.Standing;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Picture;
@@ -332,5 +334,48 @@ class EditMethodTest {
     assertThat(ann.call(getListPostsMethod(), "author: 'ann' page_size: 100").getPostsList())
         .hasSameSizeAs(posts)
         .allMatch(post -> post.getText().equals("@bob " + post.getIndex()));
+  }
+
+  private static String replacing(long versionMs, String text) {
+    return "text: '%s' replaces { seconds: %d }".formatted(text, versionMs / 1_000);
+  }
+
+  @Test
+  void anEditThatNamesAnOlderVersionIsRefusedUnlessItChangesNothing() {
+    long post = create(ann(1), "text: 'one'").getIndex();
+    store.setTime(EDITED_MS);
+    Post edited = edit(ann(1), post, replacing(POSTED_MS, "three"));
+
+    assertRefused(
+        Code.FAILED_PRECONDITION,
+        "was edited in the meantime",
+        () -> edit(ann(2), post, replacing(POSTED_MS, "two")));
+    assertThat(edit(ann(2), post, replacing(POSTED_MS, "three"))).as("repeated").isEqualTo(edited);
+    assertThat(edit(ann(2), post, replacing(EDITED_MS, "four")).getText()).isEqualTo("four");
+  }
+
+  /** Sends an edit that stalls on its way to the log, and lets another one overtake it. */
+  private ListenableFuture<Post> overtaken(long post, String fields) {
+    store.holdCommits();
+    ListenableFuture<Post> stalled = ann(1).begin(getUpdatePostMethod(), request(post, fields));
+    await().until(() -> store.waiting() > 0);
+    store.commit(new Command.EditPost("ann", post, "three", More.NONE).at(EDITED_MS));
+    store.release();
+    return stalled;
+  }
+
+  @Test
+  void aStalledEditDoesNotUndoALaterOne() {
+    long post = create(ann(1), "text: 'one'").getIndex();
+    assertThatThrownBy(overtaken(post, replacing(POSTED_MS, "two"))::get)
+        .hasMessageContaining("was edited in the meantime");
+    assertThat(get(ann(2), post).getText()).isEqualTo("three");
+  }
+
+  @Test
+  void anEditThatNamesNoVersionReplacesAnyWhileItsCallerWaits() throws Exception {
+    long post = create(ann(1), "text: 'one'").getIndex();
+    assertThat(overtaken(post, "text: 'two'").get().getText()).isEqualTo("two");
+    assertThat(get(ann(2), post).getText()).isEqualTo("two");
   }
 }

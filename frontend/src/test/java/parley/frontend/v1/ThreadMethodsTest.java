@@ -15,6 +15,7 @@ import parley.frontend.fake.ParleyClient;
 import parley.log.Command;
 import parley.log.Command.React.Kind;
 import parley.proto.v1.GetThreadResponse;
+import parley.proto.v1.GetThreadResponse.Gap;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
@@ -69,7 +70,7 @@ class ThreadMethodsTest {
   }
 
   @Test
-  void removedPostsEndAThreadAndMutedUsersAreLeftOut() {
+  void removalsOfOlderFormatsEndAThreadAndMutedUsersAreLeftOut() {
     store.commit(new Command.Mute("cy", "ann", false));
     assertThat(texts(thread(answer, "cy", "").getAncestorsList())).isEmpty();
     assertThat(texts(thread(answer, "cy", "").getRepliesList())).containsExactly("Any time");
@@ -81,6 +82,55 @@ class ThreadMethodsTest {
         .containsExactly("Which one?", "The red one");
     assertThat(thread(thanks, "", "").getAncestorsList()).isEmpty();
     assertThat(failure(() -> thread(answer, "", "")).getCode()).isEqualTo(Status.Code.NOT_FOUND);
+  }
+
+  @Test
+  void repliesToADeletedReplyStayInTheThreadBelowAGap() {
+    client.deletePost("bob", answer);
+    Gap gap = Gap.newBuilder().setIndex(answer).setReplyTo(question).build();
+
+    GetThreadResponse all = thread(question, "", "");
+    assertThat(texts(all.getRepliesList()))
+        .containsExactly("Thanks", "Any time", "Which one?", "The red one");
+    assertThat(all.getGapsList()).containsExactly(gap);
+    GetThreadResponse part = thread(thanks, "", "");
+    assertThat(texts(part.getAncestorsList())).containsExactly("Who has the key?");
+    assertThat(part.getGapsList()).containsExactly(gap);
+  }
+
+  @Test
+  void deletingAnAccountCutsNoThread() {
+    long post = store.reply("ann", "Who comes?", 0);
+    long middle =
+        client
+            .call(
+                ParleyGrpc.getCreatePostMethod(),
+                "author: 'bob' text: 'I' request_id: 'a' reply_to: " + post)
+            .getIndex();
+    store.reply("cy", "Me too", middle);
+    store.commit(new Command.RemoveUser("bob"));
+    assertThat(texts(thread(post, "", "").getRepliesList())).containsExactly("Me too");
+  }
+
+  @Test
+  void aPageOfAThreadEndsBeforeAGapWhoseRepliesDoNotFit() {
+    long post = store.reply("ann", "Who comes?", 0);
+    store.reply("bob", "first", post);
+    long gap = store.reply("bob", "deleted", post);
+    for (int i = 0; i < 1_000; i++) {
+      store.reply("cy", "below", gap);
+    }
+    store.reply("bob", "last", post);
+    client.deletePost("bob", gap);
+
+    GetThreadResponse first = thread(post, "", "");
+    assertThat(texts(first.getRepliesList())).containsExactly("first");
+    assertThat(first.getGapsList()).isEmpty();
+    GetThreadResponse second = thread(post, "", first.getNextPageToken());
+    assertThat(texts(second.getRepliesList())).hasSize(1_000).containsOnly("below");
+    assertThat(second.getGapsList()).extracting(Gap::getIndex).containsExactly(gap);
+    assertThat(texts(thread(post, "", second.getNextPageToken()).getRepliesList()))
+        .containsExactly("last");
   }
 
   @Test

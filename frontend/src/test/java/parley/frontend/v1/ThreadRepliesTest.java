@@ -28,7 +28,9 @@ class ThreadRepliesTest {
 
   private ThreadReplies page(List<Long> order, long cutBehind) {
     return ThreadReplies.of(
-        1, new Lookup.Found(List.of(order), Map.of(), commands, Map.of(), cutBehind), Set.of());
+        1,
+        new Lookup.Found(List.of(order), Map.of(), commands, Map.of(), cutBehind, Map.of()),
+        Set.of());
   }
 
   private static List<Long> indexes(ThreadReplies page) {
@@ -60,7 +62,8 @@ class ThreadRepliesTest {
   @Test
   void aPageGoesOnBehindHiddenReplies() {
     List<Long> hidden = LongStream.range(2, 2 + ThreadReplies.LOOKED_UP).boxed().toList();
-    Lookup.Found found = new Lookup.Found(List.of(hidden), Map.of(), commands, Map.of(), 0);
+    Lookup.Found found =
+        new Lookup.Found(List.of(hidden), Map.of(), commands, Map.of(), 0, Map.of());
     assertThat(ThreadReplies.of(1, found, Set.copyOf(hidden)))
         .as("all are direct")
         .isEqualTo(new ThreadReplies(List.of(), hidden.get(hidden.size() - 1) - 1));

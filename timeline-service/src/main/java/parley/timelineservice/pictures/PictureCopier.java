@@ -10,11 +10,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.Backoff;
 import parley.log.Command;
+import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.timelineservice.state.TimelineReads;
 
@@ -102,14 +104,27 @@ final class PictureCopier {
   /** Returns the names of the files that were added at these indexes, and not removed since. */
   private Map<Long, String> names(SortedSet<Long> uploads) {
     Map<Long, String> names = new TreeMap<>();
-    for (TimelineReads.IndexedEntry found : reads.commands(uploads)) {
+    List<TimelineReads.IndexedEntry> lasting = reads.commands(uploads);
+    for (TimelineReads.IndexedEntry found : lasting) {
       if (found.entry().command() instanceof Command.AddPicture add
           && add.again() == 0
           && !add.removed()) {
         names.put(found.index(), add.picture().name());
       }
     }
+    if (lasting.size() < uploads.size()) {
+      reportedOfRemovedUsers()
+          .filter(picture -> uploads.contains(picture.upload()))
+          .forEach(picture -> names.put(picture.upload(), picture.name()));
+    }
     return names;
+  }
+
+  /** Returns the pictures that have outlasted their users, and their uploads, in open reports. */
+  private Stream<Picture> reportedOfRemovedUsers() {
+    return reads.graph().reportsAboutRemovedUsers().stream()
+        .flatMap(report -> reads.commands(new TreeSet<>(List.of(report))).stream())
+        .flatMap(found -> Picture.shownBy(found.entry().command()).stream());
   }
 
   /** Copies the newest missing file. Returns false if there is nothing to do now. */

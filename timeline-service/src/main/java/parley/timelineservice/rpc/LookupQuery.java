@@ -1,9 +1,6 @@
 package parley.timelineservice.rpc;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -49,6 +46,7 @@ final class LookupQuery {
   private final LookupRequest request;
   private final TimelineReads reads;
   private final Visibility visibility;
+  private final ThreadQuery threads;
 
   /** The commands of the answer, by index. If not all fit, those with the lowest indexes stay. */
   private final NavigableMap<Long, IndexedEntry> commands = new TreeMap<>();
@@ -62,6 +60,7 @@ final class LookupQuery {
     this.request = request;
     this.reads = reads;
     this.visibility = visibility;
+    threads = new ThreadQuery(request, reads);
   }
 
   /** Refuses a question whose answer could be too large. */
@@ -100,6 +99,7 @@ final class LookupQuery {
     }
     return reply
         .addAllCommands(commands.values())
+        .putAllGaps(threads.gaps())
         .setCutBehind(cutAt == Long.MAX_VALUE ? 0 : cutAt - 1)
         .build();
   }
@@ -119,47 +119,26 @@ final class LookupQuery {
   // ------------------------------------------------------------------ lists
 
   private List<List<Long>> lists() {
-    return request.getWithThreads()
-        ? request.getKeysList().stream().map(this::thread).toList()
-        : lists(request.getKeysList(), request.getLimit());
+    if (!request.getWithThreads()) {
+      return lists(request.getKeysList());
+    }
+    return request.getKeysList().stream()
+        .map(
+            key ->
+                PostingKind.REPLIES.has(key)
+                    ? threads.below(PostingKind.behind(key))
+                    : lists(List.of(key)).get(0))
+        .toList();
   }
 
-  private List<List<Long>> lists(List<Long> keys, int limit) {
+  private List<List<Long>> lists(List<Long> keys) {
     return reads.lists(
         new TimelineReads.Lists(
             keys.stream().mapToLong(key -> key).toArray(),
             request.getBehindIndex(),
             request.getUpToIndex(),
-            limit,
+            request.getLimit(),
             request.getOldest()));
-  }
-
-  /**
-   * Returns a list in which each reply is followed by the replies to it, and so on.
-   *
-   * <p>A reply may be removed, alone or with its author. The replies to it then leave the threads
-   * above, for ever. The log forgets which post a removed one has answered. So a host that copies
-   * the log later could not show more. These replies stay wherever else they are shown, and have
-   * threads of their own.
-   */
-  private List<Long> thread(long key) {
-    List<Long> thread = new ArrayList<>();
-    Deque<Long> next = new ArrayDeque<>(lists(List.of(key), request.getLimit()).get(0));
-    while (!next.isEmpty()) {
-      long index = next.remove();
-      thread.add(index);
-      int left = request.getLimit() - thread.size();
-      if (PostingKind.REPLIES.has(key) && left > 0) {
-        List<Long> replies = lists(List.of(PostingKind.REPLIES.key(index)), left).get(0);
-        for (int i = replies.size() - 1; i >= 0; i--) {
-          next.addFirst(replies.get(i));
-        }
-      }
-      while (next.size() > left) {
-        next.removeLast();
-      }
-    }
-    return thread;
   }
 
   // ------------------------------------------------------------------ commands
@@ -171,7 +150,10 @@ final class LookupQuery {
     int left = request.getWithThreads() ? ANSWERED_MAX : 0;
     while (!answered.isEmpty() && left > 0) {
       left -= answered.size();
-      answered = add(answered, false, LookupQuery::answered);
+      SortedSet<Long> level = answered;
+      answered = add(level, false, LookupQuery::answered);
+      level.removeAll(commands.keySet());
+      answered.addAll(threads.aboveDeleted(level));
     }
   }
 

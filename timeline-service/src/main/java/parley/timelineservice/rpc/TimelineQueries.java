@@ -186,6 +186,7 @@ final class TimelineQueries {
                     .setMutedUntilMs(visibility.mutedUntilMs(id))
                     .setBlockedByViewer(visibility.isBlocked(id))
                     .setStanding(visibility.standing(id).message())
+                    .setJoinReason(visibility.joinReason(id))
                     .build())
         .toList();
   }

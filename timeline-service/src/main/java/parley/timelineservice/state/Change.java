@@ -151,10 +151,7 @@ public sealed interface Change {
     }
   }
 
-  /**
-   * A post has the text of the edit at this index. Only storage acts on it, so the state needs no
-   * memory for edits.
-   */
+  /** A post has the text of the edit at this index. Only storage keeps the text. */
   record PostEdited(long index, Command.EditPost edit) implements Change {
     @Override
     public <E extends Exception> void passTo(Handler<E> handler) throws E {
@@ -164,7 +161,7 @@ public sealed interface Change {
 
   /**
    * The text of the command at this index is removed for ever. It belonged to a post, a message, a
-   * reaction, a push subscription, a report or an account.
+   * reaction, a push subscription, a report, a reason to join or an account.
    */
   record TextRemoved(long index) implements Change {
     @Override
@@ -184,7 +181,10 @@ public sealed interface Change {
     }
   }
 
-  /** The user is removed for ever, with all posts. Nobody gets the name again. */
+  /**
+   * The user is removed for ever, with all posts. The name stays taken, unless the {@link
+   * Community} frees it.
+   */
   record UserRemoved(int id) implements Change {
     @Override
     public <E extends Exception> void passTo(Handler<E> handler) throws E {

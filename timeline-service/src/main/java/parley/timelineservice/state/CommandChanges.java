@@ -2,13 +2,13 @@ package parley.timelineservice.state;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.log.TokenDigest;
 import parley.timelineservice.state.Invitations.Invitation;
@@ -20,15 +20,19 @@ import parley.timelineservice.state.Invitations.Invitation;
 final class CommandChanges implements Command.Cases<List<Change>> {
   private final SocialGraph graph;
   private final Community community;
+  private final int format;
   private final long index;
   private final Entry entry;
 
   /**
+   * @param format the log's format at the command's position, so that older entries replay as they
+   *     were applied
    * @param index the command's index in the timeline
    */
-  CommandChanges(SocialGraph graph, long index, Entry entry) {
+  CommandChanges(SocialGraph graph, int format, long index, Entry entry) {
     this.graph = graph;
     community = graph.community();
+    this.format = format;
     this.index = index;
     this.entry = entry;
   }
@@ -48,6 +52,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     int id = graph.users();
     int createdSeconds = (int) (create.timeMs() / 1_000);
     List<Change> changes = new ArrayList<>(joining(create));
+    changes.addAll(ended(community.freedAt(create.name())));
     changes.add(new Change.UserCreated(id, create.name(), index, createdSeconds));
     changes.addAll(
         account(
@@ -60,12 +65,37 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   /** Returns that the new user has used a link, or waits, or neither. */
   private List<Change> joining(Command.CreateUser create) {
-    Optional<Invitation> invitation = community.invitations().of(create);
-    if (invitation.filter(Invitation::hasOnePlaceLeft).isPresent()) {
-      return withoutInvitations(one -> one.index() == invitation.get().index());
-    }
     boolean waits = !entry.authenticated() && community.joiners() == Joiners.APPROVED;
-    return invitation.isPresent() || waits ? List.of(inForce()) : List.of();
+    return community
+        .invitations()
+        .of(create)
+        .map(this::used)
+        .orElse(waits ? List.of(inForce()) : List.of());
+  }
+
+  private List<Change> used(Invitation invitation) {
+    return invitation.hasOnePlaceLeft()
+        ? withoutInvitations(one -> one.index() == invitation.index())
+        : List.of(inForce());
+  }
+
+  @Override
+  public List<Change> of(Command.SetJoinReason set) {
+    return join(List.of(inForce()), withoutJoinReason(set.name()));
+  }
+
+  @Override
+  public List<Change> of(Command.UseLink use) {
+    return join(used(community.invitations().of(use).orElseThrow()), withoutStanding(use.name()));
+  }
+
+  /** Returns the end of a user's present standing. The reason of a user who waited goes with it. */
+  private List<Change> withoutStanding(String user) {
+    return join(ended(community.status(user).index()), withoutJoinReason(user));
+  }
+
+  private List<Change> withoutJoinReason(String user) {
+    return community.joinReason(user).map(reason -> erased(reason.index())).orElse(List.of());
   }
 
   @Override
@@ -75,11 +105,26 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     changes.addAll(account(id, Account.NONE));
     changes.add(new Change.UserRemoved(id));
     String name = remove.name();
-    changes.addAll(ended(community.status(name).index()));
+    changes.addAll(withoutStanding(name));
     community.blocksOf(name).forEach(block -> changes.addAll(ended(block)));
-    community.reportsOf(name).forEach(report -> changes.addAll(closed(report)));
+    reportsThatGoWith(name).forEach(report -> changes.addAll(closed(report)));
     changes.addAll(withoutInvitations(one -> one.isFor(name) || one.deed().by().equals(name)));
+    if (format >= EntryCodec.SAFEGUARD_FORMAT && community.standing(name) == Standing.WAITING) {
+      changes.add(inForce());
+    }
     return changes;
+  }
+
+  /**
+   * Users who delete their own accounts take their own reports along, like all that they wrote.
+   * Nobody else can end a report by deleting an account: neither the reported user nor an
+   * administrator.
+   */
+  private List<Long> reportsThatGoWith(String user) {
+    if (format < EntryCodec.SAFEGUARD_FORMAT) {
+      return community.reportsOf(user);
+    }
+    return entry.deed().isNone() ? community.reportsBy(user) : List.of();
   }
 
   @Override
@@ -215,11 +260,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   /** Returns the end of a token's subscription, if it has one. The log loses its texts. */
   private List<Change> unsubscribed(String user, TokenDigest token) {
-    return community
-        .phones()
-        .of(user, token)
-        .map(push -> join(ended(push.index()), List.of(new Change.TextRemoved(push.index()))))
-        .orElse(List.of());
+    return community.phones().of(user, token).map(push -> erased(push.index())).orElse(List.of());
   }
 
   @Override
@@ -261,7 +302,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     if (set.standing() != Standing.MEMBER) {
       changes.add(inForce());
     }
-    changes.addAll(ended(community.status(name).index()));
+    changes.addAll(withoutStanding(name));
     boolean isAdministrator = set.standing() == Standing.ADMINISTRATOR;
     changes.addAll(
         withoutInvitations(
@@ -314,6 +355,11 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   /** Returns the end of the entry in force at an index; nothing for 0. */
   private static List<Change> ended(long inForce) {
     return inForce == 0 ? List.of() : List.of(new Change.ForceEnded(inForce));
+  }
+
+  /** Returns the end of an entry in force, and of its texts. */
+  private static List<Change> erased(long inForce) {
+    return join(ended(inForce), List.of(new Change.TextRemoved(inForce)));
   }
 
   private static List<Change> join(List<Change> first, List<Change> second) {

@@ -23,6 +23,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   private final Removals removals;
   private final Writers writers;
   private final Writers reactions;
+  private final RecentEdits edits;
   private final long appliedIndex;
   private final Entry entry;
 
@@ -34,6 +35,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
       Removals removals,
       Writers writers,
       Writers reactions,
+      RecentEdits edits,
       long appliedIndex,
       Entry entry) {
     this.graph = graph;
@@ -41,6 +43,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     this.removals = removals;
     this.writers = writers;
     this.reactions = reactions;
+    this.edits = edits;
     this.appliedIndex = appliedIndex;
     this.entry = entry;
   }
@@ -98,10 +101,28 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (graph.id(create.name()) != SocialGraph.UNKNOWN) {
       return Outcome.USER_EXISTS;
     }
+    if (community.freedAt(create.name()) != 0) {
+      return Outcome.DONE;
+    }
     if (graph.idEver(create.name()) != SocialGraph.UNKNOWN) {
       return Outcome.USER_REMOVED;
     }
     return graph.hasSimilar(create.name()) ? Outcome.NAME_TOO_SIMILAR : Outcome.DONE;
+  }
+
+  @Override
+  public Outcome of(Command.SetJoinReason set) {
+    return ofUser(
+        set.name(), community.standing(set.name()) == Standing.WAITING, Outcome.ALREADY_FOLLOWING);
+  }
+
+  /** A member uses up no place, so it is safe to repeat the command. */
+  @Override
+  public Outcome of(Command.UseLink use) {
+    if (community.standing(use.name()) != Standing.WAITING) {
+      return ofUser(use.name(), false, Outcome.ALREADY_FOLLOWING);
+    }
+    return community.invitations().of(use).isPresent() ? Outcome.DONE : Outcome.NOT_INVITED;
   }
 
   @Override
@@ -255,7 +276,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (!areTwo(report.name(), report.about())) {
       return Outcome.INVALID_USER;
     }
-    return community.openReportsBy(report.name()) < REPORTS_EACH_MAX
+    return community.reportsBy(report.name()).size() < REPORTS_EACH_MAX
         ? Outcome.DONE
         : Outcome.TOO_MANY;
   }
@@ -312,7 +333,10 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.EditPost edit) {
-    return ofUser(edit.author(), isThere(edit.index()), Outcome.NO_SUCH_POST);
+    Outcome ofPost = ofUser(edit.author(), isThere(edit.index()), Outcome.NO_SUCH_POST);
+    boolean isStale =
+        edit.readIndex() != 0 && edits.mayHaveEditAfter(edit.index(), edit.readIndex());
+    return ofPost == Outcome.DONE && isStale ? Outcome.OUT_OF_SEQUENCE : ofPost;
   }
 
   /**

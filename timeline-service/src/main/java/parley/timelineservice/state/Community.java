@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.agrona.collections.Long2ObjectHashMap;
 import parley.log.Command;
 import parley.log.CommunitySettings;
@@ -13,10 +15,10 @@ import parley.log.Entry;
 import parley.log.Standing;
 
 /**
- * The settings of the community, standings, blocks, invitations, open reports and phones. All of it
- * follows from the entries that are <em>in force</em>: the last {@code SetCommunity}, each block
- * that has not ended, and so on. So storage keeps only their indexes, and a start reads these
- * entries again, in order.
+ * The settings of the community, standings, reasons to join, freed names, blocks, invitations, open
+ * reports and phones. All of it follows from the entries that are <em>in force</em>: the last
+ * {@code SetCommunity}, each block that has not ended, and so on. So storage keeps only their
+ * indexes, and a start reads these entries again, in order.
  *
  * <p>The replica's loop changes it, and any thread may read it meanwhile. A new entry comes into
  * force before the one that it replaces ends. So no reader sees a closed community open in between.
@@ -44,6 +46,9 @@ public final class Community {
     static final Status MEMBER = new Status(Standing.MEMBER, 0, 0);
   }
 
+  /** Why a waiting user wants to join, and the index of its command. */
+  record JoinReason(String text, long index) {}
+
   private record Report(String name, String about) {}
 
   /** An entry in force: the memory that it takes, and how it ends. */
@@ -52,6 +57,10 @@ public final class Community {
   private final StateChecksum checksum;
   private final Long2ObjectHashMap<InForce> inForce = new Long2ObjectHashMap<>();
   private final Map<String, Status> standings = new TreeMap<>();
+  private final Map<String, JoinReason> joinReasons = new TreeMap<>();
+
+  /** The index of each removal that has freed a name, by the name in lower case. */
+  private final Map<String, Long> freedNames = new TreeMap<>();
 
   /** The index of each block, by the user who blocks and then the blocked one. */
   private final Map<String, Map<String, Long>> blocks = new LinkedHashMap<>();
@@ -110,6 +119,18 @@ public final class Community {
         .toList();
   }
 
+  synchronized Optional<JoinReason> joinReason(String user) {
+    return Optional.ofNullable(joinReasons.get(user));
+  }
+
+  /**
+   * Returns the index of the removal that has freed a name, in any case; 0 if it is taken, or was
+   * never used.
+   */
+  synchronized long freedAt(String name) {
+    return freedNames.getOrDefault(NameTable.lowerCase(name), 0L);
+  }
+
   /** Returns the users whom a user blocks. */
   public synchronized List<String> blockedBy(String user) {
     return List.copyOf(blocks.getOrDefault(user, Map.of()).keySet());
@@ -146,8 +167,14 @@ public final class Community {
     return reports.containsKey(index) && !reports.get(index).about().equals(administrator);
   }
 
-  synchronized long openReportsBy(String user) {
-    return reports.values().stream().filter(report -> report.name().equals(user)).count();
+  /** Returns the indexes of the open reports about the users who pass. */
+  List<Long> reportsAbout(Predicate<String> user) {
+    return reports(report -> user.test(report.about()));
+  }
+
+  /** Returns the indexes of the open reports by a user. */
+  List<Long> reportsBy(String user) {
+    return reports(report -> report.name().equals(user));
   }
 
   synchronized boolean isInForce(long index) {
@@ -155,9 +182,13 @@ public final class Community {
   }
 
   /** Returns the indexes of the open reports by a user and about a user. */
-  synchronized List<Long> reportsOf(String user) {
+  List<Long> reportsOf(String user) {
+    return reports(report -> report.name().equals(user) || report.about().equals(user));
+  }
+
+  private synchronized List<Long> reports(Predicate<Report> which) {
     return reports.entrySet().stream()
-        .filter(open -> open.getValue().name().equals(user) || open.getValue().about().equals(user))
+        .filter(open -> which.test(open.getValue()))
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -189,6 +220,9 @@ public final class Community {
     if (command instanceof Command.SetPush set) {
       return SUBSCRIPTION_BYTES + set.bytes();
     }
+    if (command instanceof Command.SetJoinReason set) {
+      return Character.BYTES * set.text().length();
+    }
     return command instanceof Command.AddLinks add ? add.digests().size() * LINK_BYTES : 0;
   }
 
@@ -207,13 +241,21 @@ public final class Community {
       return () -> {};
     } else if (command instanceof Command.SetStanding set) {
       return stand(set.name(), new Status(set.standing(), entry.deed().rule(), index));
-    } else if (command instanceof Command.CreateUser create) {
-      if (invitations.of(create).isEmpty()) {
-        return stand(create.name(), new Status(Standing.WAITING, 0, index));
+    } else if (command instanceof Command.Joining joining) {
+      if (invitations.of(joining).isEmpty()) {
+        return stand(joining.user(), new Status(Standing.WAITING, 0, index));
       }
       // A use ends only together with its invitation.
-      invitations.use(create, index);
+      invitations.use(joining, index);
       return () -> {};
+    } else if (command instanceof Command.SetJoinReason set) {
+      JoinReason reason = new JoinReason(set.text(), index);
+      joinReasons.put(set.name(), reason);
+      return () -> joinReasons.remove(set.name(), reason);
+    } else if (command instanceof Command.RemoveUser remove) {
+      String name = NameTable.lowerCase(remove.name());
+      freedNames.put(name, index);
+      return () -> freedNames.remove(name);
     } else if (command instanceof Command.AddLinks add) {
       invitations.add(index, entry.deed(), add);
       return () -> invitations.remove(index);

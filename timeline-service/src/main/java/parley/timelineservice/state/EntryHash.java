@@ -32,12 +32,12 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.Post post) {
-    return posted(post.author(), post.key());
+    return withIfSet(posted(post.author(), post.key()), post.parent());
   }
 
   @Override
   public Long of(Command.RemovedPost post) {
-    return posted(post.author(), post.key());
+    return withIfSet(posted(post.author(), post.key()), post.parent());
   }
 
   private long posted(String author, Command.PostKey key) {
@@ -61,7 +61,8 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.RemovePost remove) {
-    return of(remove.keepsPictures() ? 22 : 11, remove.author(), remove.index());
+    return withIfSet(
+        of(remove.keepsPictures() ? 22 : 11, remove.author(), remove.index()), remove.parent());
   }
 
   @Override
@@ -96,7 +97,9 @@ final class EntryHash implements Command.Cases<Long> {
         read.notificationsIndex() == 0 && read.clearedIndex() == 0
             ? timelineRead
             : hash(timelineRead, read.notificationsIndex(), read.clearedIndex(), 0);
-    return read.talk() == 0 ? allRead : hash(allRead, read.talk(), read.talkIndex(), 0);
+    return withIfSet(
+        read.talk() == 0 ? allRead : hash(allRead, read.talk(), read.talkIndex(), 0),
+        read.announcement());
   }
 
   @Override
@@ -107,8 +110,7 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.Mute mute) {
-    long without = of(mute.off() ? 20 : 19, mute.name(), hash(mute.muted()));
-    return mute.untilMs() == 0 ? without : hash(without, mute.untilMs(), 0, 0);
+    return withIfSet(of(mute.off() ? 20 : 19, mute.name(), hash(mute.muted())), mute.untilMs());
   }
 
   @Override
@@ -158,7 +160,7 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.EditPost edit) {
-    return of(32, edit.author(), edit.index());
+    return withIfSet(of(32, edit.author(), edit.index()), edit.readIndex());
   }
 
   @Override
@@ -196,6 +198,16 @@ final class EntryHash implements Command.Cases<Long> {
   }
 
   @Override
+  public Long of(Command.SetJoinReason set) {
+    return of(40, set.name(), 0);
+  }
+
+  @Override
+  public Long of(Command.UseLink use) {
+    return of(41, use.name(), 0);
+  }
+
+  @Override
   public Long of(Command.Register register) {
     throw new IllegalStateException("has no index: " + register);
   }
@@ -207,5 +219,9 @@ final class EntryHash implements Command.Cases<Long> {
 
   private long of(int kind, String user, long value) {
     return hash(sender, kind, hash(user), value);
+  }
+
+  private static long withIfSet(long without, long field) {
+    return field == 0 ? without : hash(without, field, 0, 0);
   }
 }

@@ -69,9 +69,9 @@ public final class Invitations {
     return isUsedUp || invitation.hasEnded(nowMs) ? Optional.empty() : Optional.of(invitation);
   }
 
-  /** Returns the invitation that lets a new user in. */
-  Optional<Invitation> of(Command.CreateUser create) {
-    return ofLink(new LinkDigest(create.link()), create.timeMs()).filter(one -> one.isFor(""));
+  /** Returns the invitation that lets a new or waiting user in. */
+  Optional<Invitation> of(Command.Joining joining) {
+    return ofLink(new LinkDigest(joining.link()), joining.timeMs()).filter(one -> one.isFor(""));
   }
 
   /** Returns the invitation that lets a user choose a new password. */
@@ -120,8 +120,8 @@ public final class Invitations {
   }
 
   /** Counts that the command at this index has used a link. */
-  synchronized void use(Command.CreateUser create, long index) {
-    Link link = links.get(new LinkDigest(create.link()));
+  synchronized void use(Command.Joining joining, long index) {
+    Link link = links.get(new LinkDigest(joining.link()));
     link.used++;
     uses.get(link.invitation).add(index);
     invitations.compute(

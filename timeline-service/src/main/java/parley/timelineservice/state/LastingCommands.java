@@ -18,13 +18,16 @@ public final class LastingCommands {
 
   /**
    * Returns whether neither the command nor its user was removed. A reaction also needs its post
-   * and the author. A follow must still last.
+   * and the author. A follow must still last. A report lasts until it is closed.
    */
   public boolean has(long index, Command command) {
+    if (command instanceof Command.Report) {
+      return !removals.hasText(index);
+    }
     if (command instanceof Command.RemovedPost
         || command instanceof Command.TalkMessage message && message.removed()
         || removals.hasText(index)
-        || !isUser(command.user())) {
+        || !graph.isThere(graph.idAt(command.user(), index))) {
       return false;
     }
     if (command instanceof Command.React react) {

@@ -54,6 +54,8 @@ final class Permissions {
           command instanceof Command.SetPassword
               || command instanceof Command.AddToken
               || command instanceof Command.RemoveToken
+              || command instanceof Command.SetJoinReason
+              || command instanceof Command.UseLink
               || command instanceof Command.RemoveUser;
     };
   }

@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
-import org.agrona.collections.Object2IntHashMap;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -42,9 +41,7 @@ public final class SocialGraph {
    */
   static final int LOOKED_AT_MAX = 100_000;
 
-  /** Ids by names in lower case. No two users have the same. */
-  private final Object2IntHashMap<String> ids = new Object2IntHashMap<>(UNKNOWN);
-
+  private final NameTable names = new NameTable();
   private final List<Member> users = new ArrayList<>();
 
   /**
@@ -158,32 +155,30 @@ public final class SocialGraph {
 
   /** Returns the user's id for a name in any case. No two users' names differ in case alone. */
   public synchronized int idInAnyCase(String name) {
-    int id = ids.getValue(lowerCase(name));
+    int id = names.id(name);
     return isThere(id) ? id : UNKNOWN;
   }
 
-  /** Returns the id of a user, even of a removed one, or {@link #UNKNOWN}. */
+  /** Returns the id of the newest user with a name, even of a removed one, or {@link #UNKNOWN}. */
   public synchronized int idEver(String name) {
-    int id = ids.getValue(lowerCase(name));
+    return ifSameCase(name, names.id(name));
+  }
+
+  /**
+   * Returns the same for the user whom an entry at this index names. The name may have a new user
+   * by now.
+   */
+  public synchronized int idAt(String name, long index) {
+    return ifSameCase(name, names.idAt(name, index));
+  }
+
+  private int ifSameCase(String name, int id) {
     return id != UNKNOWN && users.get(id).name.equals(name) ? id : UNKNOWN;
   }
 
   /** Returns whether a user has or had this name, or one that differs only in case. */
   synchronized boolean hasSimilar(String name) {
-    return ids.containsKey(lowerCase(name));
-  }
-
-  /** Lowers ASCII letters only. For other letters the rules differ between versions of Java. */
-  private static String lowerCase(String name) {
-    if (name.chars().noneMatch(c -> c >= 'A' && c <= 'Z')) {
-      return name;
-    }
-    StringBuilder lower = new StringBuilder(name);
-    for (int i = 0; i < lower.length(); i++) {
-      char c = lower.charAt(i);
-      lower.setCharAt(i, c >= 'A' && c <= 'Z' ? (char) (c + 'a' - 'A') : c);
-    }
-    return lower.toString();
+    return names.id(name) != UNKNOWN;
   }
 
   /** Returns whether a user has this id, and was not removed. */
@@ -209,6 +204,11 @@ public final class SocialGraph {
   /** Returns whether an account has a text of the command at this index. */
   synchronized boolean isSourceOfAccount(long index) {
     return sourcesOfAccounts.contains(index);
+  }
+
+  /** Returns the indexes of the open reports about removed users. */
+  public synchronized List<Long> reportsAboutRemovedUsers() {
+    return community.reportsAbout(name -> id(name) == UNKNOWN);
   }
 
   /** Returns how many users were ever created. The next one gets this id. */
@@ -356,14 +356,11 @@ public final class SocialGraph {
           "user id " + created.id() + " given out of order after " + users.size() + " users");
     }
     String name = created.name();
-    String lowerCase = lowerCase(name);
-    if (ids.put(lowerCase, created.id()) != UNKNOWN) {
-      throw new IllegalStateException("user created twice: " + name);
-    }
+    names.add(name, created.id(), created.index());
     users.add(new Member(name, created.createdSeconds()));
     followers.addInt(0);
     bytes += USER_BYTES + name.length();
-    bytes += lowerCase.equals(name) ? 0 : NAME_BYTES + name.length();
+    bytes += NameTable.lowerCase(name).equals(name) ? 0 : NAME_BYTES + name.length();
     checksum.add(created);
   }
 

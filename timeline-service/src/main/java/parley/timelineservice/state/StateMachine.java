@@ -25,6 +25,7 @@ public final class StateMachine {
   private final Producers producers = new Producers(checksum);
   private final Writers writers = Writers.ofPosts(checksum);
   private final Writers reactions = Writers.ofReactions(checksum);
+  private final RecentEdits edits = new RecentEdits();
   private final Permissions permissions = new Permissions(graph);
   private final ChangeMaker maker = new ChangeMaker();
   private long appliedSlot;
@@ -71,6 +72,11 @@ public final class StateMachine {
   /** Restores all mutes of a user. */
   public void restoreMutes(int user, Mutes mutes) {
     graph.restore(user, mutes);
+  }
+
+  /** Restores that the post at an index has an edit at another one. */
+  public void restoreEdit(long post, long editIndex) {
+    edits.add(post, editIndex);
   }
 
   /**
@@ -147,7 +153,8 @@ public final class StateMachine {
     Outcome outcome =
         permissions.allow(entry)
             ? command.passTo(
-                new CommandOutcomes(graph, removals, writers, reactions, appliedIndex, entry))
+                new CommandOutcomes(
+                    graph, removals, writers, reactions, edits, appliedIndex, entry))
             : Outcome.NOT_PROVEN;
     producers.take(entry.producerId(), outcome, slot);
     if (outcome != Outcome.DONE) {
@@ -159,7 +166,8 @@ public final class StateMachine {
     } else if (command instanceof Command.RemovedPost post) {
       takePost(post.author(), post.key(), slot.nextIndex());
     } else {
-      for (Change change : command.passTo(new CommandChanges(graph, slot.nextIndex(), entry))) {
+      for (Change change :
+          command.passTo(new CommandChanges(graph, format, slot.nextIndex(), entry))) {
         change.passTo(maker);
         slot.changed(change);
       }
@@ -313,7 +321,7 @@ public final class StateMachine {
 
     @Override
     public void on(Change.PostEdited edited) {
-      // Only storage keeps texts.
+      edits.add(edited.edit().index(), edited.index());
     }
 
     @Override

@@ -105,7 +105,8 @@ public interface TimelineReads {
   /**
    * Returns the indexes in each list, the newest first, or the oldest first if these are wanted.
    * Indexes that were removed alone are left out. Commands of removed users may be among them, but
-   * not their replies in lists of replies.
+   * not their replies in lists of replies. Lists of deleted replies have only what lists of replies
+   * leave out.
    *
    * @throws Incomplete if this replica cannot find them now
    */
@@ -131,6 +132,9 @@ public interface TimelineReads {
    * deeds. All are in memory at once.
    */
   List<IndexedEntry> commands(SortedSet<Long> indexes);
+
+  /** Returns the command at an applied index without its texts, even if it was removed. */
+  Command withoutTexts(long index);
 
   /**
    * A read needs a part of the posting index that is being rebuilt. Another replica can answer, or

@@ -121,6 +121,16 @@ public final class Visibility {
         : standing;
   }
 
+  /**
+   * Returns why a waiting user wants to join; empty unless the caller is an administrator or a
+   * host.
+   */
+  public String joinReason(int user) {
+    return administers()
+        ? community.joinReason(graph.name(user)).map(Community.JoinReason::text).orElse("")
+        : "";
+  }
+
   /** Returns whether the caller may read what this user, or a removed one, has done. */
   public boolean mayRead(String user) {
     return !blocked.contains(user) && !blockers.contains(user);
@@ -132,8 +142,11 @@ public final class Visibility {
    */
   public boolean mayRead(long index, Entry entry) {
     Command command = entry.command();
-    if (command instanceof Command.EditPost || command instanceof Command.SetPush) {
-      // Readers find the new text at the post's own index, and a subscription in the account.
+    if (command instanceof Command.EditPost
+        || command instanceof Command.SetPush
+        || command instanceof Command.SetJoinReason) {
+      // Readers find the new text at the post's own index, a subscription in the account, and a
+      // reason in the profile.
       return false;
     }
     if (command instanceof Command.InTalk inTalk && !entry.isAdministration()) {

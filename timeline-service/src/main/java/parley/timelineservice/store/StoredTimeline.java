@@ -141,11 +141,12 @@ public final class StoredTimeline implements TimelineReads {
   }
 
   private Run run(long firstIndex, byte[] encoded, List<Entry> entries) {
-    List<Integer> users =
-        entries.stream()
-            .flatMap(entry -> entry.command().users().stream())
-            .map(graph::idEver)
-            .toList();
+    List<Integer> users = new ArrayList<>();
+    for (int i = 0; i < entries.size(); i++) {
+      for (String name : entries.get(i).command().users()) {
+        users.add(graph.idAt(name, firstIndex + i));
+      }
+    }
     return new Run(firstIndex, entries.size(), encoded, users);
   }
 
@@ -194,7 +195,8 @@ public final class StoredTimeline implements TimelineReads {
 
   @Override
   public List<List<Long>> lists(Lists wanted) {
-    if (Arrays.stream(wanted.keys()).anyMatch(PostingKind.REPLIES::has)) {
+    if (Arrays.stream(wanted.keys())
+        .anyMatch(key -> PostingKind.REPLIES.has(key) || PostingKind.DELETED_REPLIES.has(key))) {
       postings.removedAuthors().update(postings.parts());
     }
     List<TopIndexes> found =
@@ -245,9 +247,14 @@ public final class StoredTimeline implements TimelineReads {
     if (PostingKind.followsText(key)) {
       return index -> removals.hasText(index) || edited.has(index);
     }
-    return PostingKind.REPLIES.has(key)
-        ? index -> removals.hasText(index) || postings.removedAuthors().hasPost(index)
-        : removals::hasText;
+    if (PostingKind.DELETED_REPLIES.has(key)) {
+      return index -> !isDeletedPost(index);
+    }
+    return PostingKind.REPLIES.has(key) ? this::isDeletedPost : removals::hasText;
+  }
+
+  private boolean isDeletedPost(long index) {
+    return removals.hasText(index) || postings.removedAuthors().hasPost(index);
   }
 
   @Override
@@ -275,6 +282,12 @@ public final class StoredTimeline implements TimelineReads {
       }
     }
     return found;
+  }
+
+  @Override
+  public Command withoutTexts(long index) {
+    requireApplied(index);
+    return slotsFrom(index, true, 0).get(0).withoutTexts(index).entryAt(index).command();
   }
 
   private List<EffectiveSlot> slotsFrom(long index, boolean up, long maxBytes) {

@@ -27,6 +27,7 @@ import parley.common.PictureFolder;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Picture;
+import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.PictureUse;
 import parley.timelineservice.store.TestReplica;
 
@@ -276,5 +277,19 @@ class PictureKeeperTest {
     assertThat(isThere(CAT)).isFalse();
     assertThat(asked).isEmpty();
     assertThat(store.toCopy()).isZero();
+  }
+
+  @Test
+  void hostCopiesAPictureThatOnlyAReportAboutADeletedUserShows() throws Exception {
+    replica.raiseFormat();
+    elsewhere.putAll(Map.of(name(CAT), CAT, name(DOG), DOG));
+    long upload = commit(upload("ann", CAT), upload("ann", DOG));
+    Picture cat = new Picture(upload, picture(CAT).file(), 640, 480, "", CAT.length);
+    Command.Post post =
+        ClosedCommunity.post("ann", "look").with(More.NONE.withPictures(List.of(cat)));
+    commit(post, ClosedCommunity.report("bob", post), new Command.RemoveUser("ann"));
+    keeper.turn();
+    assertThat(isThere(CAT)).isTrue();
+    assertThat(isThere(DOG)).isFalse();
   }
 }

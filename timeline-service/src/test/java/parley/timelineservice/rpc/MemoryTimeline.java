@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import parley.log.Command;
@@ -93,7 +94,7 @@ public final class MemoryTimeline {
             list.remove(post);
           }
         });
-    for (long key : PostingKeys.of(post, entry(post), state.graph()::idEver)) {
+    for (long key : PostingKeys.of(post, entry(post), name -> state.graph().idAt(name, edit))) {
       if (PostingKind.followsText(key)) {
         postings.computeIfAbsent(key, unused -> new TreeSet<>()).add(post);
       }
@@ -133,7 +134,8 @@ public final class MemoryTimeline {
     Entry entry = entries.get((int) index - 1);
     boolean isRemoved =
         state.removals().hasText(index)
-            || state.graph().id(entry.command().user()) == SocialGraph.UNKNOWN;
+            || state.graph().id(entry.command().user()) == SocialGraph.UNKNOWN
+                && !(entry.command() instanceof Command.Report);
     if (isRemoved || entry.command() instanceof Command.EditPost edit && !counts(index, edit)) {
       return withoutTexts(entry);
     }
@@ -206,9 +208,12 @@ public final class MemoryTimeline {
       bytes.writeBytes(encoded);
     }
     List<Integer> users =
-        run.stream()
-            .flatMap(entry -> entry.command().users().stream())
-            .map(state.graph()::idEver)
+        IntStream.range(0, run.size())
+            .boxed()
+            .flatMap(
+                i ->
+                    run.get(i).command().users().stream()
+                        .map(name -> state.graph().idAt(name, firstIndex + i)))
             .toList();
     return new TimelineReads.Run(firstIndex, run.size(), bytes.toByteArray(), users);
   }
@@ -276,7 +281,11 @@ public final class MemoryTimeline {
     }
     return all.stream()
         .filter(index -> index > wanted.behindIndex() && index <= wanted.upToIndex())
-        .filter(index -> PostingKind.DEEDS.has(key) || !isRemovedAlone(index))
+        .filter(
+            index ->
+                PostingKind.DELETED_REPLIES.has(key)
+                    ? !lasts(index)
+                    : PostingKind.DEEDS.has(key) || !isRemovedAlone(index))
         .filter(index -> !PostingKind.REPLIES.has(key) || lasts(index))
         .limit(wanted.limit())
         .toList();
@@ -365,6 +374,11 @@ public final class MemoryTimeline {
           .filter(index -> index >= 1 && index <= last && lasts(index))
           .map(index -> new IndexedEntry(index, entry(index)))
           .toList();
+    }
+
+    @Override
+    public Command withoutTexts(long index) {
+      return MemoryTimeline.withoutTexts(entry(index)).command();
     }
 
     @Override

@@ -63,6 +63,9 @@ final class CommunityModel {
   final TreeMap<Long, Command.Report> reports = new TreeMap<>();
   CommunitySettings settings = CommunitySettings.OPEN;
   private final Set<String> deleted = new HashSet<>();
+  private final Set<String> freed = new HashSet<>();
+  final Map<String, String> joinReasons = new LinkedHashMap<>();
+  int format;
   private long settingsIndex;
 
   /** The index of the next command that takes effect. */
@@ -71,6 +74,7 @@ final class CommunityModel {
   Outcome apply(Entry entry) {
     boolean isAllowed = entry.deed().isNone() ? maySend(entry) : mayDo(entry);
     Outcome outcome = isAllowed ? execute(entry) : NOT_PROVEN;
+    joinReasons.keySet().removeIf(name -> !is(name, WAITING));
     if (outcome == DONE) {
       index++;
     }
@@ -119,7 +123,7 @@ final class CommunityModel {
       return false;
     }
     return user.standing == WAITING
-        ? isOneOf(command, "AddToken RemoveUser SetPassword")
+        ? isOneOf(command, "AddToken RemoveUser SetPassword SetJoinReason UseLink")
         : user.standing != SUSPENDED || isOneOf(command, "SetPassword");
   }
 
@@ -128,7 +132,7 @@ final class CommunityModel {
     if (command instanceof Command.CreateUser create) {
       return create(create, entry.authenticated());
     } else if (command instanceof Command.RemoveUser remove) {
-      return delete(remove.name());
+      return delete(remove.name(), entry.deed().isNone());
     } else if (command instanceof Command.SetPassword set) {
       return setPassword(set);
     } else if (command instanceof Command.SetCommunity set) {
@@ -148,6 +152,17 @@ final class CommunityModel {
       return DONE;
     } else if (!users.keySet().containsAll(command.users())) {
       return INVALID_USER;
+    } else if (isOneOf(command, "SetJoinReason UseLink") && !is(command.user(), WAITING)) {
+      return ALREADY_FOLLOWING;
+    } else if (command instanceof Command.SetJoinReason set) {
+      joinReasons.put(set.name(), set.text());
+    } else if (command instanceof Command.UseLink use) {
+      Invitation invitation = invitation(use.link(), "", use.timeMs());
+      if (invitation == null) {
+        return NOT_INVITED;
+      }
+      use(invitation, use.link());
+      users.get(use.name()).standing = MEMBER;
     } else if (command.users().size() == 2) {
       return betweenTwo(command, command.users().get(0), command.users().get(1));
     }
@@ -204,20 +219,31 @@ final class CommunityModel {
     user.standing = comesIn ? MEMBER : WAITING;
     users.put(name, user);
     if (invitation != null) {
-      invitation.used().add(create.link());
-      invitations.values().removeIf(one -> one.add().digests().stream().noneMatch(one::hasRoom));
+      use(invitation, create.link());
     }
     return DONE;
   }
 
-  private Outcome delete(String name) {
+  private void use(Invitation invitation, ByteString link) {
+    invitation.used().add(link);
+    invitations.values().removeIf(one -> one.add().digests().stream().noneMatch(one::hasRoom));
+  }
+
+  private Outcome delete(String name, boolean isOwnWish) {
+    boolean waits = is(name, WAITING);
     if (users.remove(name) == null) {
-      return deleted.contains(name) ? USER_REMOVED : INVALID_USER;
+      return deleted.contains(name) || freed.contains(name) ? USER_REMOVED : INVALID_USER;
     }
-    deleted.add(name);
+    (waits && format >= 7 ? freed : deleted).add(name);
     follows.removeIf(pair -> pair.contains(name));
     blocks.removeIf(pair -> pair.contains(name));
-    reports.values().removeIf(report -> report.users().contains(name));
+    reports
+        .values()
+        .removeIf(
+            report ->
+                format < 7
+                    ? report.users().contains(name)
+                    : isOwnWish && report.name().equals(name));
     endLinksFor(name);
     endLinksBy(name);
     return DONE;

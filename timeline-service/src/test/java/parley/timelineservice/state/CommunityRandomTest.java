@@ -20,7 +20,8 @@ class CommunityRandomTest {
         .contains("CreateUser NOT_INVITED", "CreateUser USER_EXISTS", "RemoveUser DONE")
         .contains("SetCommunity DONE", "SetCommunity OUT_OF_SEQUENCE", "SetStanding DONE")
         .contains("AddLinks DONE", "AddLinks ALREADY_POSTED", "RemoveLinks DONE")
-        .contains("SetPassword NOT_INVITED", "Block DONE", "Report DONE", "CloseReport DONE");
+        .contains("SetPassword NOT_INVITED", "Block DONE", "Report DONE", "CloseReport DONE")
+        .contains("SetJoinReason DONE", "UseLink DONE", "UseLink NOT_INVITED");
   }
 
   @ParameterizedTest(name = "{0}")
@@ -30,8 +31,10 @@ class CommunityRandomTest {
           """
           a link is not counted | a link works | Invitations.java | link.used++; | ''
           an index is dropped too early | after a restart | CommandChanges.java \
-            | return invitation.isPresent() \
-            | if (invitation.isPresent()) return join(List.of(inForce()), ended(index)); return false
+            | return invitation.hasOnePlaceLeft() \
+            | if (!invitation.hasOnePlaceLeft()) return join(List.of(inForce()), ended(index)); return true
+          old removals free names | USER_REMOVED | CommandChanges.java \
+            | format >= EntryCodec.SAFEGUARD_FORMAT && | ''
           blocks hold one way | is hidden | Visibility.java \
             | && !blockers.contains(user); | ;
           """)

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.LinkDigest;
@@ -71,7 +72,12 @@ final class CommunityRuns implements Supplier<String> {
       RandomCommunity commands =
           new RandomCommunity(random, running, user -> new Command.Post(user, "hi", 0, 0, false));
       apply(Script.register(PRODUCER, 1, 0));
+      int raisedAt = random.nextInt(SLOTS);
       for (int slot = 0; slot < SLOTS; slot++) {
+        if (slot == raisedAt) {
+          model.format = EntryCodec.SAFEGUARD_FORMAT;
+          apply(List.of(new Entry(0, 0, new Command.RaiseFormat(model.format))));
+        }
         List<Entry> entries = new ArrayList<>();
         for (int left = 1 + random.nextInt(6); left > 0; left--) {
           entries.add(commands.entry(PRODUCER, running.nextSequence(PRODUCER) + entries.size()));
@@ -98,7 +104,8 @@ final class CommunityRuns implements Supplier<String> {
       AppliedSlot applied = restarted.apply(slot, entries);
       disk.write(applied.changes());
       restarted =
-          new StateMachine(slot, applied.lastIndex(), restarted.posts(), applied.digest(), 0);
+          new StateMachine(
+              slot, applied.lastIndex(), restarted.posts(), applied.digest(), restarted.format());
       disk.state().forEach(restarted::restore);
       compare("after a restart", restarted);
       return results;
@@ -141,6 +148,12 @@ final class CommunityRuns implements Supplier<String> {
           Stream.of(Standing.WAITING, Standing.SUSPENDED).anyMatch(user.standing::equals);
       requireSame("standing", status.standing(), user.standing);
       requireSame("rule", isOut ? status.rule() : 0, user.rule);
+      for (SocialGraph replica : List.of(graph, restarted.graph())) {
+        requireSame(
+            "reason to join",
+            Visibility.of(replica, Deed.host(1), "", 0).joinReason(graph.id(name)),
+            model.joinReasons.getOrDefault(name, ""));
+      }
       requireSame("signed in", !account.tokens().isEmpty(), user.isSignedIn);
       requireSame("reads", visibility.admits(), !model.settings.closed() || !isOut);
       for (String other : model.users.keySet()) {

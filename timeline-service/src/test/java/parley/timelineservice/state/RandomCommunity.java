@@ -11,6 +11,7 @@ import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.Standing;
 
 /**
@@ -52,6 +53,12 @@ final class RandomCommunity {
   }
 
   private Command command() {
+    List<String> waiting = community.users(Standing.WAITING);
+    if (timeline.format() >= EntryCodec.SAFEGUARD_FORMAT
+        && !waiting.isEmpty()
+        && random.nextInt(3) == 0) {
+      return ofApplicant(rarely() ? guest() : any(waiting));
+    }
     return switch (random.nextInt(24)) {
       case 0, 1, 2, 3 -> signUp();
       case 4 -> new Command.SetCommunity(settings(), rarely() ? 1 : community.settings().index());
@@ -73,8 +80,19 @@ final class RandomCommunity {
     };
   }
 
+  private Command ofApplicant(String name) {
+    return switch (random.nextInt(3)) {
+      case 0 -> new Command.SetJoinReason(name, "at " + now());
+      case 1 -> new Command.UseLink(name, link(), now());
+      default -> new Command.RemoveUser(name);
+    };
+  }
+
   private Command signUp() {
-    String name = rarely() ? guest() : "guest" + timeline.graph().users();
+    String name =
+        rarely() || timeline.format() >= EntryCodec.SAFEGUARD_FORMAT && coin()
+            ? guest()
+            : "guest" + timeline.graph().users();
     ByteString link = rarely() ? ByteString.EMPTY : link();
     return new Command.CreateUser(
         name, Command.Profile.EMPTY, password(), link, List.of(user()), now());

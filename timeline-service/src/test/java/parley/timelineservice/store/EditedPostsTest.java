@@ -23,8 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.log.More;
+import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.timelineservice.rpc.MemoryTimeline;
+import parley.timelineservice.state.Result;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.SocialGraph.Followees;
 import parley.timelineservice.state.TimelineReads;
@@ -72,7 +75,7 @@ class EditedPostsTest {
   }
 
   private static Command.EditPost edit(String author, long index, String text) {
-    return new Command.EditPost(author, index, text, ByteString.EMPTY, false, 9);
+    return new Command.EditPost(author, index, text, ByteString.EMPTY, false, 9, 0);
   }
 
   private static List<Long> list(TimelineReads reads, long key) {
@@ -278,5 +281,29 @@ class EditedPostsTest {
     long before = replica.reads.removals();
     replica.commitProven(edit("user0", post, "second"));
     assertThat(replica.reads.removals()).isGreaterThan(before);
+  }
+
+  @Test
+  void editThatWasOvertakenHasNoEffectAlsoAfterARestart(@TempDir Path data) {
+    long post;
+    long overtaking;
+    try (TestReplica first = new TestReplica(data)) {
+      post =
+          first
+              .commit(new Command.CreateUser("ann"), new Command.Post("ann", "one", 0, 0, false))
+              .lastIndex();
+      overtaking = first.commit(new Command.EditPost("ann", post, "three", More.NONE)).lastIndex();
+      first.store();
+    }
+    try (TestReplica restarted = new TestReplica(data)) {
+      assertThat(
+              restarted.commit(new Command.EditPost("ann", post, "two", More.NONE, post)).results())
+          .containsExactly(new Result.Executed(Outcome.OUT_OF_SEQUENCE, 0));
+      assertThat(
+              restarted
+                  .commit(new Command.EditPost("ann", post, "four", More.NONE, overtaking))
+                  .count())
+          .isOne();
+    }
   }
 }

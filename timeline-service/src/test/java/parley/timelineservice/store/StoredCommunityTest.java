@@ -17,11 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
+import parley.log.More;
 import parley.log.PostingKind;
 import parley.log.Standing;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.Graphs;
+import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads.Lists;
+import parley.timelineservice.state.Visibility;
 import parley.timelineservice.store.postings.PostingIndexTest;
 import parley.timelineservice.store.tables.DatabaseFile;
 
@@ -99,6 +102,72 @@ class StoredCommunityTest {
       assertThat(replica.reads.commands(new TreeSet<>(Set.of(deed))))
           .extracting(found -> found.entry().command())
           .containsExactly(new Command.SetProfile("bob", new Command.Profile("", "\0\0\0\0")));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"crash", "stop", "lost posting index"})
+  void newUserOfADeclinedNameInheritsNothingAfter(String event) throws IOException {
+    long mention;
+    long removal;
+    int declined;
+    try (TestReplica replica = open()) {
+      ClosedCommunity.batches().forEach(replica::commit);
+      replica.raiseFormat();
+      declined = replica.reads.graph().id("wes");
+      mention =
+          replica
+              .commitProven(
+                  ClosedCommunity.post("ann", "@wes").with(More.NONE.withMentions(List.of("wes"))))
+              .lastIndex();
+      removal = replica.commit(ANN, new Command.RemoveUser("wes")).lastIndex();
+      replica.commit(signUp("wes", 2));
+      if (!event.equals("crash")) {
+        replica.store();
+      }
+    }
+    if (event.equals("lost posting index")) {
+      TestReplica.deletePostingIndex(folder);
+    }
+    try (TestReplica replica = open()) {
+      int successor = replica.reads.graph().id("wes");
+      assertThat(successor).isGreaterThan(declined);
+      long[] keys = {PostingKind.NOTICES.key(successor)};
+      Lists notices = new Lists(keys, 0, replica.reads.appliedIndex(), 100, true);
+      assertThat(PostingIndexTest.whenComplete(() -> replica.reads.lists(notices)).get(0))
+          .doesNotContain(mention);
+      assertThat(replica.reads.run(removal, 1_000).users())
+          .as("for frontends that lag")
+          .startsWith(declined);
+
+      replica.commitProven(new Command.RemoveUser("wes"));
+      assertThat(replica.commit(signUp("wes", 0)).count()).as("a former member's name").isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"approved", "declined", "suspended", "link"})
+  void reasonToJoinOutlastsARestartAndIsErasedOnceTheUserIs(String decision) {
+    try (TestReplica replica = open()) {
+      ClosedCommunity.batches().forEach(replica::commit);
+      replica.raiseFormat();
+      replica.commitProven(new Command.SetJoinReason("wes", "phone 555 0100"));
+      replica.store();
+    }
+    try (TestReplica replica = open()) {
+      SocialGraph graph = replica.reads.graph();
+      assertThat(List.of("ann", "bob", ""))
+          .map(caller -> Visibility.of(graph, caller, "", 0).joinReason(graph.id("wes")))
+          .containsExactly("phone 555 0100", "", "");
+      switch (decision) {
+        case "approved" -> replica.commit(ANN, new Command.SetStanding("wes", Standing.MEMBER));
+        case "suspended" -> replica.commit(ANN, new Command.SetStanding("wes", Standing.SUSPENDED));
+        case "declined" -> replica.commit(ANN, new Command.RemoveUser("wes"));
+        default -> replica.commitProven(new Command.UseLink("wes", ClosedCommunity.link(2), 5));
+      }
+      replica.awaitNoFileHas("555 0100");
+      assertThat(graph.account(graph.id("wes")).hasPassword())
+          .isEqualTo(!decision.equals("declined"));
     }
   }
 }

@@ -105,6 +105,11 @@ public final class TestReplica implements AutoCloseable {
     return commit(entries);
   }
 
+  /** Lets the log use the newest format. */
+  public void raiseFormat() {
+    commit(List.of(new Entry(0, 0, new Command.RaiseFormat(EntryCodec.FORMAT))));
+  }
+
   /** Copies and applies further slots of another replica, as far as it has them. */
   public void copy(TestReplica from, int slots) {
     long upToSlot = Math.min(from.lastSlot, lastSlot + slots);

@@ -84,6 +84,7 @@ public final class MemberCommand implements Callable<Integer> {
   }
 
   /**
+   * @param joinReason null if there is none
    * @param changed null if the command only shows the user
    */
   private record Fields(
@@ -92,6 +93,7 @@ public final class MemberCommand implements Callable<Integer> {
       String displayName,
       String about,
       boolean hasPassword,
+      String joinReason,
       Boolean changed) {}
 
   @Override
@@ -172,10 +174,11 @@ public final class MemberCommand implements Callable<Integer> {
   private void show(Member member) {
     Account account = member.account();
     String words = is(member.standing());
+    String introduction = (member.joinReason() + "\n" + account.about()).strip();
     if (!account.hasPassword()) {
       words += " without a password";
-    } else if (member.standing() == Standing.WAITING && !account.about().isBlank()) {
-      words += ": " + account.about().replaceAll("\\s*\\R\\s*", " ");
+    } else if (member.standing() == Standing.WAITING && !introduction.isEmpty()) {
+      words += ": " + introduction.replaceAll("\\s*\\R\\s*", " ");
     }
     print(member, words, null);
   }
@@ -202,6 +205,7 @@ public final class MemberCommand implements Callable<Integer> {
             account.displayName(),
             account.about(),
             account.hasPassword(),
+            member.joinReason().isEmpty() ? null : member.joinReason(),
             changed);
     spec.commandLine()
         .getOut()

@@ -124,7 +124,8 @@ public final class Profiles {
             .setFollowedByViewer(publicProfile.followedByViewer())
             .setFollowsViewer(publicProfile.followsViewer())
             .setMutedByViewer(publicProfile.mutedByViewer())
-            .setBlockedByViewer(publicProfile.blockedByViewer());
+            .setBlockedByViewer(publicProfile.blockedByViewer())
+            .setJoinReason(publicProfile.joinReason());
     if (publicProfile.standing() != Standing.MEMBER) {
       user.setStanding(Standings.encode(publicProfile.standing()));
     }

@@ -25,7 +25,7 @@ public record Viewer(String name, int id, boolean mayActAs) {
     }
   }
 
-  boolean isSomebody() {
+  public boolean isSomebody() {
     return id >= 0;
   }
 

@@ -30,7 +30,10 @@ final class PictureDeletion {
   private final ByteString file;
   private final int rule;
 
-  /** The user who uploaded the picture; empty until one of its uses is found. */
+  /**
+   * The user who uploaded the picture; empty until its upload is found, and if only a report has
+   * outlasted the user.
+   */
   private String owner = "";
 
   /** The index of the first AddPicture; 0 until one is found. */
@@ -80,20 +83,18 @@ final class PictureDeletion {
     List<Command> removals = new ArrayList<>();
     for (long index : indexes) {
       Command use = found.commands().get(index);
-      if (UploadedPictures.isPostWith(use, file)) {
-        owner = use.users().get(0);
-        removals.add(new Command.RemovePost(owner, index));
+      if (use instanceof Command.Post post && UploadedPictures.isPostWith(post, file)) {
+        removals.add(Command.RemovePost.of(post, index, false, services.logFormat().getAsInt()));
         posts++;
       } else if (use instanceof Command.Report report
           && report.copied().stream().anyMatch(copy -> UploadedPictures.isPostWith(copy, file))) {
-        owner = report.about();
         removals.add(new Command.CloseReport(index));
         others++;
       } else if (use instanceof Command.TalkMessage message
           && UploadedPictures.isPostWith(message.asPost(), file)) {
-        owner = message.author();
         removals.add(
-            new Command.RemoveMessage(owner, index, message.talkAt(index), message.others()));
+            new Command.RemoveMessage(
+                message.author(), index, message.talkAt(index), message.others()));
         others++;
       } else if (use instanceof Command.AddPicture add
           && add.picture().file().equals(file)
@@ -111,7 +112,7 @@ final class PictureDeletion {
 
   private void removeUpload() {
     if (owner.isEmpty()) {
-      CallError.noPicture(Picture.name(file)).end(call);
+      finish(List.of());
       return;
     }
     pictures.readProfile(
@@ -127,14 +128,17 @@ final class PictureDeletion {
           if (id != 0) {
             removals.add(new Command.RemovePicture(owner, id));
           }
-          if (posts + others == 0 && removals.isEmpty()) {
-            CallError.noPicture(Picture.name(file)).end(call);
-          } else {
-            submit(
-                removals,
-                () -> call.reply(DeletePictureResponse.newBuilder().setPosts(posts).build()));
-          }
+          finish(removals);
         });
+  }
+
+  private void finish(List<Command> removals) {
+    if (posts + others == 0 && removals.isEmpty()) {
+      CallError.noPicture(Picture.name(file)).end(call);
+    } else {
+      submit(
+          removals, () -> call.reply(DeletePictureResponse.newBuilder().setPosts(posts).build()));
+    }
   }
 
   /**

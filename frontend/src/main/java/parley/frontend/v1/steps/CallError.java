@@ -117,6 +117,14 @@ public record CallError(Status status, Metadata details) {
             .formatted(user.name()));
   }
 
+  /** The post has another version than the one that an edit replaces. */
+  public static CallError editedMeanwhile(long index) {
+    return unmet(
+        "VERSION",
+        "replaces",
+        "post %d was edited in the meantime: read it again before you replace it".formatted(index));
+  }
+
   /** The user has uploaded no picture with this id, or it was removed. */
   public static CallError noPicture(String field, String user, long id) {
     String text = "%s has no picture with the id %d".formatted(InputRules.shown(user), id);

@@ -20,6 +20,7 @@ import parley.frontend.call.Principal;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
+import parley.log.Standing;
 import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.DeletePictureRequest;
@@ -71,7 +72,7 @@ public final class UserNames {
 
   /**
    * Names as their users have chosen them. They stay right for ever, because nobody else can take
-   * such a name. The last used is at the end.
+   * the name of a user who was once a member. The last used is at the end.
    */
   private final Map<String, String> known =
       new LinkedHashMap<>(16, 0.75f, true) {
@@ -142,7 +143,9 @@ public final class UserNames {
           Map<String, String> bySmallLetters = new HashMap<>();
           for (PublicProfile user : found) {
             bySmallLetters.put(Ascii.toLowerCase(user.name()), user.name());
-            known.put(user.name(), user.name());
+            if (user.standing() != Standing.WAITING) {
+              known.put(user.name(), user.name());
+            }
           }
           for (String name : names) {
             users.computeIfAbsent(name, any -> bySmallLetters.get(Ascii.toLowerCase(name)));

@@ -39,11 +39,13 @@ import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.frontend.v1.pages.PostMapping;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
+import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.AddInvitationsResponse;
 import parley.proto.v1.Community;
 import parley.proto.v1.Invitation;
 import parley.proto.v1.ListInvitationsResponse;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SignInResponse;
 import parley.proto.v1.User;
 
@@ -380,5 +382,59 @@ class JoiningTest {
         full,
         () -> late.call(getAddReportMethod(), "user: 'ann' about: 'bob'"));
     assertThat(late.call(getUnblockUserMethod(), both).getChanged()).isTrue();
+  }
+
+  @Test
+  void theNameOfADeclinedPersonIsFreeAgainAndThatOfAMemberIsNot() {
+    members.close(Joiners.APPROVED);
+    long declined = join("Emma", "").getId();
+    assertThat(ann.call(ParleyGrpc.getGetUserMethod(), "name: 'Emma'").getId()).isEqualTo(declined);
+    ann.call(ParleyGrpc.getDeleteUserMethod(), "name: 'Emma'");
+
+    long second = join("emma", "").getId();
+    assertThat(second).isNotEqualTo(declined);
+    assertThat(ann.call(ParleyGrpc.getSetStandingMethod(), "name: 'Emma' standing: MEMBER").getId())
+        .isEqualTo(second);
+    ann.call(ParleyGrpc.getDeleteUserMethod(), "name: 'emma'");
+    assertRefused(Code.ALREADY_EXISTS, "belonged to a deleted user", () -> join("emma", ""));
+  }
+
+  @Test
+  void aLinkLetsInAWaitingUserWhoHasThePasswordOrAToken() {
+    members.close(Joiners.APPROVED);
+    long finn = join("finn", "").getId();
+    ParleyClient gus = cluster.parleyClient(1, "Bearer " + store.signUpWaiting("gus"));
+    String code = link("people: 2");
+
+    assertRefused(
+        Code.ALREADY_EXISTS,
+        "taken",
+        () ->
+            stranger.call(
+                getCreateUserMethod(),
+                "name: 'finn' password: 'a wrong one' invitation: '%s'".formatted(code)));
+    assertThat(join("finn", code)).returns(finn, User::getId).returns(false, User::hasStanding);
+    assertRefused(
+        Code.PERMISSION_DENIED,
+        ENDED,
+        () ->
+            gus.call(
+                getCreateUserMethod(),
+                "name: 'gus' invitation: '%s'".formatted(link("for_user: 'gus'"))));
+    gus.call(getCreateUserMethod(), "name: 'gus' invitation: '%s'".formatted(code));
+    assertThat(gus.post("gus", "Hello", "id").getIndex()).isPositive();
+    assertThat(lookAt(code).hasInvitation()).as("both places are used").isFalse();
+  }
+
+  @Test
+  void aReasonToJoinIsRefusedRatherThanPublishedUntilAllHostsCanKeepItPrivate() {
+    members.close(Joiners.APPROVED);
+    store.setFormat(EntryCodec.TALK_FORMAT);
+    ParleyClient late = cluster.parleyClient(3);
+    assertRefused(
+        Code.FAILED_PRECONDITION,
+        "without a reason",
+        () -> late.call(getCreateUserMethod(), signUp("finn", "") + " join_reason: '555 0100'"));
+    assertThat(late.call(getCreateUserMethod(), signUp("finn", "")).hasStanding()).isTrue();
   }
 }

@@ -100,11 +100,13 @@ class ModerationTest {
   }
 
   @Test
-  void aReportEndsWithTheReportedUser() {
+  void aReportOutlastsTheReportedUserUntilItIsClosed() {
     WatchStream watch = ann.watch("user: 'ann' with_inbox: true");
-    report("");
+    long index = report("").getIndex();
     Members.awaitUnread(watch, 1);
     ann.call(getDeleteUserMethod(), "name: 'bob'");
+    assertThat(reports()).extracting(Report::getAbout).containsExactly("bob");
+    ann.call(getCloseReportMethod(), "index: " + index);
     Members.awaitUnread(watch, 0);
     assertThat(reports()).isEmpty();
   }

@@ -401,7 +401,8 @@ public final class PostingIndex implements AutoCloseable {
       long first = postings.lastIndex() + 1;
       List<long[]> keys = new ArrayList<>();
       for (Entry entry : commands.from(first).limit(lastIndex - postings.lastIndex()).toList()) {
-        keys.add(PostingKeys.of(first + keys.size(), entry, timeline.graph()::idEver));
+        long index = first + keys.size();
+        keys.add(PostingKeys.of(index, entry, name -> timeline.graph().idAt(name, index)));
       }
       postings.add(keys);
     }

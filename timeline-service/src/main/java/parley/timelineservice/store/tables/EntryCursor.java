@@ -68,7 +68,7 @@ interface EntryCursor {
 
   private static Integer idOf(Connection connection, String name) throws SQLException {
     try (PreparedStatement select =
-        connection.prepareStatement("SELECT id FROM users WHERE name = ?")) {
+        connection.prepareStatement("SELECT id FROM users WHERE name = ? ORDER BY id DESC")) {
       select.setString(1, name);
       try (ResultSet row = select.executeQuery()) {
         return row.next() ? row.getInt(1) : null;

@@ -98,7 +98,10 @@ final class Eraser {
     return removals;
   }
 
-  /** Returns the names of removed users whose texts may still be in the log. */
+  /**
+   * Returns the names of removed users whose texts may still be in the log, unless a new user has
+   * the name.
+   */
   static Set<String> unfinishedUsers(Connection connection) throws SQLException {
     Set<String> names = new HashSet<>();
     try (Statement statement = connection.createStatement();
@@ -106,7 +109,8 @@ final class Eraser {
             statement.executeQuery(
                 """
                 SELECT name FROM removed_users JOIN users ON users.id = removed_users.id
-                WHERE posts_below > 0\
+                WHERE posts_below > 0
+                AND NOT EXISTS(SELECT 1 FROM users later WHERE later.id > users.id AND later.name = users.name)\
                 """)) {
       while (rows.next()) {
         names.add(rows.getString(1));
@@ -161,7 +165,7 @@ final class Eraser {
     putText.executeBatch();
     if (isUnfinished()) {
       try {
-        addSomeOfUsers(positions);
+        addSomeOfUsers(positions, appliedIndex, removed);
         pictures.addAsked(appliedIndex, removed);
       } catch (TimelineReads.Incomplete e) {
         // A file of the posting index is damaged. These texts are erased once it is rebuilt.
@@ -175,14 +179,15 @@ final class Eraser {
     }
   }
 
-  private void addSomeOfUsers(Map<Long, Set<Integer>> positions) throws SQLException {
+  private void addSomeOfUsers(
+      Map<Long, Set<Integer>> positions, long appliedIndex, Set<Long> removed) throws SQLException {
     int more = OF_USERS_AT_ONCE;
     while (more > 0 && !unfinished.isEmpty()) {
       Unfinished user = unfinished.element();
       List<Long> indexes = newestBelow(user, more, WRITTEN);
       List<Long> uploads = new ArrayList<>(newestBelow(user, more, PostingKind.UPLOADS));
       uploads.retainAll(indexes);
-      pictures.addUploads(uploads);
+      pictures.addUploads(uploads, appliedIndex, removed);
       unfinished.remove();
       for (long index : indexes) {
         addPosition(index, positions);

@@ -180,6 +180,11 @@ final class StateTables {
         }
       }
       readCommunity(connection, entries, timeline);
+      try (ResultSet rows = statement.executeQuery("SELECT idx, edit_idx FROM edits")) {
+        while (rows.next()) {
+          timeline.restoreEdit(rows.getLong(1), rows.getLong(2));
+        }
+      }
       try (ResultSet rows = statement.executeQuery("SELECT * FROM clients")) {
         while (rows.next()) {
           long producerId = rows.getLong(1);

@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import parley.log.Command;
 import parley.log.Picture;
 import parley.log.PostingKind;
@@ -108,6 +110,21 @@ final class UnusedPictures {
   }
 
   private void addUnlessShown(String name, long upToIndex, Set<Long> removed) throws SQLException {
+    Optional<Set<Long>> uploads = uploadsUnless(use -> true, name, upToIndex, removed);
+    if (uploads.isPresent()) {
+      gone.names().add(name);
+      gone.uploads().addAll(uploads.get());
+    }
+  }
+
+  /**
+   * Returns the uploads of a picture; empty if a command shows it that keeps it.
+   *
+   * @param keeps tells which of the commands that show the picture keep it
+   */
+  private Optional<Set<Long>> uploadsUnless(
+      Predicate<Command> keeps, String name, long upToIndex, Set<Long> removed)
+      throws SQLException {
     long[] key = {PostingKind.picture(name)};
     Set<Long> uploads = new HashSet<>();
     long upTo = upToIndex;
@@ -120,27 +137,32 @@ final class UnusedPictures {
       for (EntryCursor.IndexedEntry indexed = cursor.next();
           indexed != null;
           indexed = cursor.next()) {
-        if (names(indexed.entry().command()).contains(name)) {
-          if (!(indexed.entry().command() instanceof Command.AddPicture)) {
-            return;
-          }
+        Command use = indexed.entry().command();
+        if (!names(use).contains(name)) {
+          continue;
+        }
+        if (use instanceof Command.AddPicture) {
           uploads.add(indexed.index());
+        } else if (keeps.test(use)) {
+          return Optional.empty();
         }
       }
       upTo = page.isEmpty() ? 0 : page.get(0) - 1;
     } while (page.size() == READ_AT_ONCE);
-    gone.names().add(name);
-    gone.uploads().addAll(uploads);
+    return Optional.of(uploads);
   }
 
-  /** Removes some uploads of a removed user. Nobody else can show their pictures. */
-  void addUploads(List<Long> indexes) throws SQLException {
+  /** Removes some uploads of a removed user. Only an open report keeps such a picture. */
+  void addUploads(List<Long> indexes, long upToIndex, Set<Long> removed) throws SQLException {
     EntryCursor cursor = read(indexes);
     for (EntryCursor.IndexedEntry indexed = cursor.next();
         indexed != null;
         indexed = cursor.next()) {
-      gone.names().addAll(names(indexed.entry().command()));
-      gone.uploads().add(indexed.index());
+      String name = ((Command.AddPicture) indexed.entry().command()).picture().name();
+      if (uploadsUnless(Command.Report.class::isInstance, name, upToIndex, removed).isPresent()) {
+        gone.names().add(name);
+        gone.uploads().add(indexed.index());
+      }
     }
   }
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.More;
 import parley.log.Picture;
 import parley.timelineservice.state.Account;
@@ -233,7 +234,7 @@ class RemovalTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"closed", "ann", "bob"})
-  void reportKeepsAPostAndItsPictureUntilItIsClosedOrOneOfItsUsersLeaves(String end)
+  void reportOfAnOlderFormatKeepsAPostAndItsPictureUntilItIsClosedOrOneOfItsUsersLeaves(String end)
       throws IOException {
     Picture cat = picture(1, "a cat");
     Command.Post post = post("ann", "rude").with(More.NONE.withPictures(List.of(cat)));
@@ -256,6 +257,32 @@ class RemovalTest {
       soon().until(() -> !isAnywhereOnDisk(text));
     }
     assertThat(use(cat).isRemoved()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ann", "bob"})
+  void reportOutlastsADeletedAccountUntilItIsClosed(String deleted) throws IOException {
+    Picture cat = picture(1, "a cat");
+    Command.Post post = post("ann", "rude").with(More.NONE.withPictures(List.of(cat)));
+    replica.raiseFormat();
+    Set<String> gone = heardOfPictures();
+    replica.commit(new Command.AddPicture("ann", cat, 0), post);
+    replica.commit(ClosedCommunity.report("bob", post), new Command.RemovePost("ann", 4));
+    replica.commit(post(deleted, "last words"));
+    replica.commit(
+        deleted.equals("ann") ? Deed.NONE : ClosedCommunity.HOST, new Command.RemoveUser(deleted));
+    replica.awaitNoFileHas("last words");
+    assertThat(gone).isEmpty();
+    restart();
+    assertThat(use(cat).isShown()).isTrue();
+    assertThat(replica.reads.commands(new TreeSet<>(Set.of(5L))))
+        .extracting(found -> found.entry().command())
+        .containsExactly(ClosedCommunity.report("bob", post));
+
+    Set<String> goneLater = heardOfPictures();
+    replica.commit(ClosedCommunity.HOST, new Command.CloseReport(5));
+    replica.awaitNoFileHas("rude", "please look", "a cat");
+    soon().untilAsserted(() -> assertThat(goneLater).containsExactly(cat.name()));
   }
 
   @Test
