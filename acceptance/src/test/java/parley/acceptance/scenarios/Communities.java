@@ -66,6 +66,7 @@ interface Communities extends Operated {
         deletePost(teacher, carol);
         suspend(teacher, carol);
         givePassword(teacher, carol);
+        joinWhileWaitingAndLeaveAReport(teacher, dora);
       } finally {
         openAgain();
       }
@@ -191,6 +192,27 @@ interface Communities extends Operated {
     oldtimer.goTo(takeLink(teacher));
     oldtimer.fill("[name=newPassword]", PASSWORD + Keys.ENTER);
     oldtimer.await("[data-composer]");
+  }
+
+  private void joinWhileWaitingAndLeaveAReport(Reader teacher, Reader finn) throws Exception {
+    finn.run("localStorage.clear()");
+    finn.goTo("/signup");
+    enter(finn, "finn");
+    finn.awaitShown("An administrator will look at your request.");
+    teacher.goTo("/community?show=links");
+    teacher.choose("main form button");
+    finn.goTo(takeLink(teacher));
+    finn.choose("main form button");
+    finn.await("[aria-label='Public timeline']");
+
+    operate("POST", "/v1/reports", "{'user': 'dora', 'about': 'finn', 'text': 'He is rude'}");
+    operate("DELETE", "/v1/users/finn", "");
+    teacher.goTo("/community?show=decide");
+    teacher.awaitShown("He is rude");
+    teacher.awaitShown("account deleted");
+    teacher.choose("[data-action=close-report]");
+    teacher.choose(CONFIRM);
+    teacher.await("#navigation [data-to-decide='0']");
   }
 
   /** Fills in the form to sign in or up. */

@@ -2,6 +2,7 @@ package parley.acceptance.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -71,5 +72,41 @@ interface Corrections extends Operated {
       typist.choose("dialog [data-action=confirm]");
       typist.awaitRead(List.of());
     }
+  }
+
+  @Test
+  default void aDeletedReplyLeavesAGapAndAnOutdatedEditAsksFirst() throws Exception {
+    operate("POST", "/v1/users", "{'name': 'asker'}");
+    String question = reply("Who has the key?", "0");
+    String answer = reply("I have", question);
+    String thanks = reply("Thanks", answer);
+    operate("DELETE", "/v1/users/asker/posts/" + answer, "");
+    try (Reader asker = Reader.open(hosts().web(1), PATIENCE)) {
+      asker.signIn("asker");
+      asker.goTo("/@asker/" + question);
+      asker.await(".replies li:has(.missing) + li [data-post='%s']".formatted(thanks));
+      asker.goTo("/@asker/" + thanks);
+      asker.await(".above li:has([data-post='%s']) + li .missing".formatted(question));
+
+      String save = Keys.chord(Keys.CONTROL, Keys.ENTER);
+      asker.tabTo("[aria-current=true] [data-action=reply]");
+      asker.press("e");
+      asker.awaitFocus("[data-edit] [name=text]");
+      operate("PUT", "/v1/users/asker/posts/" + thanks, "{'text': 'From the phone'}");
+      asker.press(" a lot" + save);
+      asker.awaitShown("This post was edited in the meantime.");
+      assertThat(operate("GET", "/v1/posts/" + thanks, "")).contains("From the phone");
+      asker.press(save);
+      asker.awaitFocus("[data-action=edit]");
+      assertThat(operate("GET", "/v1/posts/" + thanks, "")).contains("Thanks a lot");
+    }
+  }
+
+  private String reply(String text, String to) throws Exception {
+    String post = "{'text': '%s', 'replyTo': '%s', 'requestId': 'to %2$s'}".formatted(text, to);
+    return JsonParser.parseString(operate("POST", "/v1/users/asker/posts", post))
+        .getAsJsonObject()
+        .get("index")
+        .getAsString();
   }
 }

@@ -11,8 +11,8 @@ import parley.common.config.OperatorKey;
 
 /** A scenario in which an operator prepares the hosts over HTTP. */
 interface Operated extends Scenario {
-  /** Makes a call as the operator of host 1. The JSON has single quotes. */
-  default void operate(String method, String path, String json) throws Exception {
+  /** Makes a call as the operator of host 1, and returns the answer. The JSON has single quotes. */
+  default String operate(String method, String path, String json) throws Exception {
     String key = OperatorKey.read(HostFolder.of(hosts().data(1), 1)).key();
     HttpResponse<String> answer =
         send(
@@ -20,6 +20,7 @@ interface Operated extends Scenario {
                 .header("authorization", "Operator " + key)
                 .method(method, HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'))));
     assertThat(answer.statusCode()).as("%s %s: %s", method, path, answer.body()).isEqualTo(200);
+    return answer.body();
   }
 
   default HttpRequest.Builder request(int host, String path) {
