@@ -274,7 +274,7 @@ export function loginView({ name = '', go }) {
           h('input', { name: 'password', type: 'password', autocomplete: 'current-password' }),
           isClosed()
             ? 'Forgot it, or have none? Ask an administrator for a link.'
-            : 'Leave empty if your account has none.',
+            : 'Leave empty if your account has none. Forgot it? Ask an administrator for a link.',
         ),
       ],
       'Sign in',

@@ -184,14 +184,11 @@ class ModerationTest extends MastodonTest {
   }
 
   @Test
-  void aSuspendedFollowerIsRemovedOnlyByABlock() throws Exception {
+  void aSuspendedFollowerIsRemovedLikeAnyOther() throws Exception {
     json(bob, "POST /api/v1/accounts/1/follow");
     cluster.store().setStanding("bob", Standing.SUSPENDED);
 
-    assertThat(refusal(as(alice, "POST /api/v1/accounts/2/remove_from_followers")))
-        .isEqualTo(
-            "422 'bob' can't be removed from your followers now; a block ends the follow, too.");
-    assertThat(fields(json(alice, "POST /api/v1/accounts/2/block"), "followed_by"))
+    assertThat(fields(json(alice, "POST /api/v1/accounts/2/remove_from_followers"), "followed_by"))
         .isEqualTo("false");
   }
 

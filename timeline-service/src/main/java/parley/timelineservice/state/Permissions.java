@@ -3,6 +3,7 @@ package parley.timelineservice.state;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.Standing;
 
 /**
@@ -18,11 +19,14 @@ final class Permissions {
     community = graph.community();
   }
 
-  boolean allow(Entry entry) {
-    return entry.deed().isNone() ? allowUser(entry) : allowDeed(entry);
+  /**
+   * @param format the log's format at the entry's position
+   */
+  boolean allow(Entry entry, int format) {
+    return entry.deed().isNone() ? allowUser(entry, format) : allowDeed(entry);
   }
 
-  private boolean allowUser(Entry entry) {
+  private boolean allowUser(Entry entry, int format) {
     Command command = entry.command();
     if (Deed.isNeededFor(command)) {
       return false;
@@ -43,13 +47,18 @@ final class Permissions {
             && !command.revealsTalk()
             && !community.isClosed()
             && !graph.account(graph.id(user)).hasPassword();
-    return (entry.authenticated() || isAnybodys) && fits(community.standing(user), command);
+    return (entry.authenticated() || isAnybodys) && fits(community.standing(user), command, format);
   }
 
-  private static boolean fits(Standing standing, Command command) {
+  /**
+   * Frontends send an Unfollow in a suspended user's name when the followee removes that follower.
+   */
+  private static boolean fits(Standing standing, Command command, int format) {
     return switch (standing) {
       case MEMBER, ADMINISTRATOR -> true;
-      case SUSPENDED -> command instanceof Command.SetPassword;
+      case SUSPENDED ->
+          command instanceof Command.SetPassword
+              || command instanceof Command.Unfollow && format >= EntryCodec.SAFEGUARD_FORMAT;
       case WAITING ->
           command instanceof Command.SetPassword
               || command instanceof Command.AddToken

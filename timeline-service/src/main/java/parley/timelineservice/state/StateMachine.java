@@ -151,7 +151,7 @@ public final class StateMachine {
   private void take(Entry entry, SlotInProgress slot) {
     Command command = entry.command();
     Outcome outcome =
-        permissions.allow(entry)
+        permissions.allow(entry, format)
             ? command.passTo(
                 new CommandOutcomes(
                     graph, removals, writers, reactions, edits, appliedIndex, entry))

@@ -44,6 +44,8 @@ import parley.log.Command.SetPassword;
 import parley.log.Command.SetStanding;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Deed;
+import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 
 /** What each sender may do in the {@link ClosedCommunity}, and what comes of it. */
@@ -398,5 +400,15 @@ class CommunityTest extends TimelineTest {
     assertThat(community.blockersOf("dan")).isEmpty();
     assertThat(community.reportsFor("ann", 9)).isEmpty();
     assertThat(timeline.removals().hasText(REPORT)).isTrue();
+  }
+
+  @Test
+  void followOfASuspendedUserCanEndFromFormat7On() {
+    expectProven(DONE, new Command.Follow("dan", "bob"));
+    expectOf(ANN, DONE, new SetStanding("dan", SUSPENDED));
+    expectProven(NOT_PROVEN, new Command.Unfollow("dan", "bob"));
+    apply(List.of(new Entry(0, 0, new Command.RaiseFormat(EntryCodec.SAFEGUARD_FORMAT))));
+    expect(NOT_PROVEN, new Command.Unfollow("dan", "bob"));
+    expectProven(DONE, new Command.Unfollow("dan", "bob"));
   }
 }

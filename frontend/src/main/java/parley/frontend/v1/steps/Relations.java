@@ -111,8 +111,8 @@ public final class Relations {
 
   /**
    * Sends an Unfollow with this host's authority, because the log takes it only in the follower's
-   * name. The log still refuses it if the follower is suspended. The error does not name that
-   * reason, which only administrators may know.
+   * name. Before format 7, the log refuses it if the follower is suspended. The error does not name
+   * that reason, which only administrators may know.
    */
   private void unfollowFor(
       UnaryCall<?, ?> call, NamedUser follower, NamedUser followee, Consumer<Boolean> then) {
