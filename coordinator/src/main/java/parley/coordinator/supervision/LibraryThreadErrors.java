@@ -9,11 +9,13 @@ import ch.qos.logback.core.UnsynchronizedAppenderBase;
 
 /**
  * Passes an error of the JVM from a thread of ZooKeeper or Netty to the process's handler of
- * uncaught errors. Such a thread only logs a warning before it ends. Its connections would then
+ * uncaught errors. Such a thread only logs the error before it ends. Its connections would then
  * stay dead in a process that answers probes.
  */
 final class LibraryThreadErrors extends UnsynchronizedAppenderBase<ILoggingEvent> {
   private static final String ZOOKEEPER = "org.apache.zookeeper.server.ZooKeeperThread";
+  private static final String ZOOKEEPER_CRITICAL =
+      "org.apache.zookeeper.server.ZooKeeperCriticalThread";
   private static final String NETTY =
       "io.grpc.netty.shaded.io.netty.util.concurrent.SingleThreadEventExecutor";
 
@@ -27,6 +29,8 @@ final class LibraryThreadErrors extends UnsynchronizedAppenderBase<ILoggingEvent
     zooKeeper.setLevel(Level.WARN);
     zooKeeper.setAdditive(false);
     zooKeeper.addAppender(errors);
+    // This subclass has its own logger. Its exceptions stay in the log.
+    logging.getLogger(ZOOKEEPER_CRITICAL).addAppender(errors);
     logging.getLogger(NETTY).addAppender(errors);
   }
 

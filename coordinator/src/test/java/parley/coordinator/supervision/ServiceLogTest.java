@@ -20,6 +20,7 @@ import java.util.Properties;
 import java.util.concurrent.ThreadFactory;
 import org.apache.curator.CuratorConnectionLossException;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.server.ZooKeeperCriticalThread;
 import org.apache.zookeeper.server.ZooKeeperThread;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,11 +123,29 @@ class ServiceLogTest {
   }
 
   @Test
+  void anErrorInACriticalThreadOfZooKeeperReachesTheHandlerOfTheProcess() throws Exception {
+    assertHandled(FailingCriticalThread.class);
+  }
+
+  @Test
+  void anExceptionInACriticalThreadIsLoggedAndLeftToZooKeeper() throws Exception {
+    String printed = run(FailingCriticalThread.class, "exception");
+
+    assertEquals("ZooKeeper stops its server because of selector\n", printed);
+    assertTrue(Files.readString(folder.resolve("service.log")).contains("IllegalStateException"));
+  }
+
+  @Test
   void anErrorThatEndsALoopOfNettyReachesTheHandlerOfTheProcess() throws Exception {
     assertHandled(FailingLoop.class);
   }
 
   private void assertHandled(Class<?> main) throws Exception {
+    String printed = run(main, "error");
+    assertTrue(printed.contains("Handled in selector: java.lang.NoClassDefFoundError"), printed);
+  }
+
+  private String run(Class<?> main, String failure) throws Exception {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -135,12 +154,11 @@ class ServiceLogTest {
                 "-Dparley.log.files=2",
                 "-cp",
                 System.getProperty("java.class.path"),
-                main.getName())
+                main.getName(),
+                failure)
             .redirectErrorStream(true)
             .start();
-
-    String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(printed.contains("Handled in selector: java.lang.NoClassDefFoundError"), printed);
+    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
   private static void printUncaughtErrors() {
@@ -179,6 +197,32 @@ class ServiceLogTest {
     @Override
     public void run() {
       throw new NoClassDefFoundError();
+    }
+  }
+
+  /** A process whose only work fails in a thread like those that process ZooKeeper's requests. */
+  static final class FailingCriticalThread extends ZooKeeperCriticalThread {
+    private final boolean byError;
+
+    private FailingCriticalThread(boolean byError) {
+      super(
+          "selector",
+          (thread, status) ->
+              System.out.println("ZooKeeper stops its server because of " + thread));
+      this.byError = byError;
+    }
+
+    public static void main(String[] arguments) {
+      printUncaughtErrors();
+      new FailingCriticalThread(arguments[0].equals("error")).start();
+    }
+
+    @Override
+    public void run() {
+      if (byError) {
+        throw new NoClassDefFoundError();
+      }
+      throw new IllegalStateException();
     }
   }
 
