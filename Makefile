@@ -20,6 +20,8 @@ export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
 build: ## Build a runnable Parley in target/parley (the default)
 	@scripts/install_tools.sh
 	@[ -d $(HOME_BUILT) ] || echo 'Building; the first time this downloads libraries and takes some minutes.'
+	@# Maven adds the new version of a library, and leaves the old one on the class path.
+	@[ ! pom.xml -nt $(HOME_BUILT)/lib ] || rm -rf $(HOME_BUILT)/lib target/acceptance/lib
 	$(MVN) -q package -DskipTests
 	mkdir -p $(HOME_BUILT)
 	rm -rf $(HOME_BUILT)/scripts $(HOME_BUILT)/zk-conf $(HOME_BUILT)/design

@@ -58,8 +58,8 @@
     <commonsCli.version>1.5.0</commonsCli.version>
     <jline.version>3.30.6</jline.version>
     <progressbar.version>0.10.2</progressbar.version>
-    <!-- The version that Curator's service discovery brings. -->
-    <jackson.version>2.18.1</jackson.version>
+    <!-- A patch release of the version that Curator's service discovery is built with. -->
+    <jackson.version>2.18.10</jackson.version>
     <hdrHistogram.version>2.2.2</hdrHistogram.version>
     <xchart.version>4.0.3</xchart.version>
     <vectorGraphics2d.version>0.13</vectorGraphics2d.version>
@@ -80,6 +80,13 @@
         <groupId>io.grpc</groupId>
         <artifactId>grpc-bom</artifactId>
         <version>${grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -297,16 +304,6 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-core</artifactId>
-        <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-databind</artifactId>
-        <version>${jackson.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>
