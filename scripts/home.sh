@@ -92,22 +92,6 @@ find_archive() {
   [[ ! -e $archive.jsa ]] || archive_flags=(-XX:SharedArchiveFile="$archive.jsa")
 }
 
-# Tells whether an archive is missing that could be made. Where nobody may write one, processes start without it.
-lacks_archive() {
-  [[ ! -e $archive.jsa && ! -e $archive.failed ]] && mkdir -p "${archive%/*}" 2>/dev/null && [[ -w ${archive%/*} ]]
-}
-
-# Lets HostCommand make an archive in the background, once this process has ended. Until then, it may have become a JVM.
-# $1: a line that the file $2 must have by then; both may be empty. 8 is the lock of run_local.sh.
-archive_afterwards() {
-  local line=$1 file=$2
-  shift 2
-  # shellcheck disable=SC2016 # expands where it runs
-  setsid nice bash -c 'while [[ -e /proc/$1 ]]; do sleep 1; done; [[ -z $2 ]] || grep -q "$2" "$3" || exit; exec "${@:4}"' \
-    bash $$ "$line" "$file" "$java" -XX:+UseSerialGC -Xmx64m -cp "$lib/*" parley.coordinator.app.HostCommand "$@" \
-    </dev/null >/dev/null 2>&1 8>&- &
-}
-
 # Ends with one line if a tool that hosts need is missing. BusyBox has tools of the same names, which lack some options.
 check_tools() {
   local tool

@@ -7,8 +7,8 @@
 #   --data DIR   where the hosts keep their data; default: data/local
 #   --empty      begin without the users of the demo
 set -euo pipefail
-# shellcheck source=scripts/home.sh
-source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/home.sh"
+# shellcheck source=scripts/process.sh
+source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/process.sh"
 explain_if_asked "$@"
 
 conf=$home/zk-conf/local
@@ -33,14 +33,18 @@ check_tools
 mkdir -p "$data"
 exec 8>>"$data/run_local.lock"
 flock --nonblock 8 || die "these hosts run already, in another terminal: stop them there, or take another --data DIR"
-sleeper=""
+# The commands below are the tenth process, one at a time. While this lock is held, no coordinator runs another (HelperProcess).
+exec 7<"$data"
+until flock --timeout 0.3 7; do :; done
 hosts=() # their numbers
+runs=() # their run folders
 servers="" # their addresses, joined by commas
 page="" # of the first host
 find_java
-named=$("${small_jvm[@]}" parley.coordinator.app.HostCommand hosts "$home" "$conf")
+named=$(exec "${small_jvm[@]}" parley.coordinator.app.HostCommand hosts "$home" "$conf")
 while read -r number address its_page; do
   hosts+=("$number")
+  runs+=("$(readlink -f -- "$data")/host$number/run")
   servers+=${servers:+,}$address
   page=${page:-$its_page}
 done <<<"$named"
@@ -53,14 +57,8 @@ wait_until_serving() {
 stop_all() {
   trap '' INT TERM HUP
   trap - EXIT
-  [[ -z $sleeper ]] || kill "$sleeper" 2>/dev/null || true
-  local host
   { echo; echo "stopping"; } 2>/dev/null || true # the terminal may be gone
-  for host in "${hosts[@]}"; do
-    "$home/scripts/stop_zk_and_services.sh" --conf "$conf" --host "$host" --data "$data" \
-      >/dev/null &
-  done
-  wait
+  stop_hosts "$stop_order" "${runs[@]}" >/dev/null
 }
 
 trap stop_all EXIT
@@ -72,16 +70,18 @@ trap 'stop_all; exit 129' HUP
 failed=0
 for host in "${hosts[@]}"; do
   status=0
-  "$home/scripts/start_zk_and_services.sh" --conf "$conf" --host "$host" --data "$data" 8>&- || status=$?
+  "$home/scripts/start_zk_and_services.sh" --conf "$conf" --host "$host" --data "$data" || status=$?
   # A busy machine starts three hosts slowly, so a host that is still trying is waited for below. The others do without a
   # host that cannot run, as long as they are a majority.
   ((status == 0 || status == 4 || (status == 1 && 2 * ++failed < ${#hosts[@]}))) || exit "$status"
 done
 wait_until_serving
 # The cluster also works without the users of the demo.
-sign_in=$([[ -z $demo ]] || "$home/scripts/parley" demo --server "$servers") || true
+sign_in=""
+[[ -z $demo ]] || sign_in=$(exec "$home/scripts/parley" demo --server "$servers") || true
 echo
 "$home/scripts/parley" status --conf "$conf" --data "$data" || echo "(no primary serves yet)"
+exec 7<&-
 cat <<END
 
 Parley runs${page:+: $page}${sign_in:+
@@ -92,6 +92,8 @@ In another terminal:
   scripts/parley status --watch
 Ctrl-C here stops all three hosts; their data stays in $data.
 END
-sleep infinity 8>&- &
-sleeper=$!
-wait "$sleeper"
+# Waits for a signal without a process such as sleep: nothing ever arrives in this pipe.
+exec 7<> <(:)
+while :; do
+  read -r -t 1 -u 7 || true
+done

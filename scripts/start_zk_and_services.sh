@@ -13,8 +13,8 @@
 #
 # Exit status: 0 done, 1 nothing runs, 2 wrong usage, 4 not all processes serve yet, and those that run keep trying.
 set -euo pipefail
-# shellcheck source=scripts/home.sh
-source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/home.sh"
+# shellcheck source=scripts/host_start.sh
+source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/host_start.sh"
 explain_if_asked "$@"
 
 # Becomes the owner of the data folder. Files of root would later keep that user from starting the host.
@@ -38,7 +38,11 @@ become_owner() {
 
 check_tools
 ((EUID != 0)) || become_owner "$@"
-find_java
+find_program frontend
 name_left_out
-! lacks_archive || archive_afterwards "" "" archive "$home" "$@"
-exec "${small_jvm[@]}" parley.coordinator.app.HostCommand start "$home" "$@" </dev/null
+if ! confirm_running_or_lock "$@"; then
+  make_plan "$@"
+  follow_plan
+fi
+await_host
+report_host

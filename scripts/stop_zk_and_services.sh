@@ -8,8 +8,8 @@
 # The options are those that the host was started with. Neither Java nor a configuration is needed,
 # so you can stop a host even if they are broken.
 set -euo pipefail
-# shellcheck source=scripts/home.sh
-source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/home.sh"
+# shellcheck source=scripts/process.sh
+source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/process.sh"
 explain_if_asked "$@"
 
 host=""
@@ -38,5 +38,4 @@ if [[ -z $host ]]; then
 else
   run=$data/host$host/run
 fi
-words=$("$home/scripts/process.sh" stop "$run" frontend timeline-service coordinator) || die "$words"
-echo "$words"
+stop_hosts "$stop_order" "$run"

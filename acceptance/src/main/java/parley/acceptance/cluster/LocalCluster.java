@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.acceptance.cluster.HostProbe.PeerRole;
@@ -250,7 +251,13 @@ public final class LocalCluster implements AutoCloseable {
   private CommandRun run(int host, String script) throws IOException {
     List<String> command = new ArrayList<>(javaOptions);
     command.addAll(command(home(host), script, hostOptions(host)));
-    return CommandRun.start(network.onHost(host, clocks.of(host, command)), folder.scripts());
+    return CommandRun.start(
+        network.onHost(host, clocks.of(host, marked(command))), folder.scripts());
+  }
+
+  /** Returns a command whose process and descendants are among the {@link #startedProcesses}. */
+  public List<String> marked(List<String> command) {
+    return Stream.concat(Stream.of("env", table.mark()), command.stream()).toList();
   }
 
   /** Deletes all that a stopped host keeps, as a new disk would. */
@@ -296,7 +303,12 @@ public final class LocalCluster implements AutoCloseable {
     return command;
   }
 
-  /** Returns all running processes of these hosts. */
+  /** Returns the start and stop scripts that run, and everything that descends from any of them. */
+  public List<StartedProcess> startedProcesses() {
+    return table.readMarked();
+  }
+
+  /** Returns all running services of these hosts. */
   public List<ServiceProcess> processes() {
     return table.read();
   }

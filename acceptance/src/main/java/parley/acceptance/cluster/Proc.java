@@ -2,9 +2,11 @@ package parley.acceptance.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,6 +16,30 @@ import java.util.stream.Stream;
  */
 record Proc(long pid) {
   private static final Path PROC = Path.of("/proc");
+  private static final int TICK_MS = 10;
+
+  /** Field 22 of proc(5)'s stat, counted from the third. */
+  private static final int START_FIELD = 22 - 3;
+
+  /** Returns the variables with which the process was started, each as {@code NAME=VALUE}. */
+  List<String> environment() {
+    return List.of(read("environ").split("\0"));
+  }
+
+  /** Returns the age by the machine's uptime, which nobody sets; zero if the process has ended. */
+  Duration age() {
+    try {
+      // Read first, so that a stall of this thread cannot add to the age.
+      String uptime = Files.readString(PROC.resolve("uptime")).split(" ")[0];
+      long nowMs = new BigDecimal(uptime).movePointRight(3).longValue();
+      List<String> stat = stat();
+      return stat.isEmpty()
+          ? Duration.ZERO
+          : Duration.ofMillis(nowMs - TICK_MS * Long.parseLong(stat.get(START_FIELD)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   /** The program and its arguments; empty if the process has ended. */
   List<String> commandLine() {

@@ -7,11 +7,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * Counts the processes again and again, on a thread of its own: never more than ten, never two
- * copies of one. Its methods may be called by any thread.
+ * copies of one service. It sees all that the hosts' scripts start, see {@link StartedProcess}. Its
+ * methods may be called by any thread.
  */
 public final class ProcessCounter implements AutoCloseable {
   private static final int PROCESSES_MAX = 10;
@@ -20,11 +22,12 @@ public final class ProcessCounter implements AutoCloseable {
   private final LocalCluster hosts;
   private final Duration countEvery;
   private final Thread thread = new Thread(this::count, "census");
+  private final AtomicInteger highest = new AtomicInteger();
   private volatile boolean closed;
   // Guarded by this.
   private final List<String> violations = new ArrayList<>();
 
-  /** Begins to count, with so long a pause between two counts. */
+  /** Begins to count, at the given interval. */
   public ProcessCounter(LocalCluster hosts, Duration countEvery) {
     this.hosts = hosts;
     this.countEvery = countEvery;
@@ -43,26 +46,33 @@ public final class ProcessCounter implements AutoCloseable {
 
   private void countUntilClosed() {
     while (!closed) {
-      Optional<String> violation = violation();
+      long began = System.nanoTime();
       // Again at once: one look is not of one moment.
-      if (violation.isPresent() && violation().isPresent()) {
-        keep(violation.get());
-      }
-      LockSupport.parkNanos(countEvery.toNanos());
+      twice().filter(first -> twice().isPresent()).ifPresent(this::keep);
+      countAll();
+      LockSupport.parkNanos(countEvery.toNanos() - (System.nanoTime() - began));
     }
   }
 
-  private Optional<String> violation() {
+  private void countAll() {
+    List<StartedProcess> seen = hosts.startedProcesses();
+    // Those that still run after the look have all run at the same moment.
+    List<StartedProcess> counted =
+        seen.stream().filter(process -> process.counts() && process.isRunning()).toList();
+    highest.accumulateAndGet(counted.size(), Math::max);
+    if (counted.size() > PROCESSES_MAX) {
+      keep(counted.size() + " processes: " + counted);
+    }
+  }
+
+  private Optional<String> twice() {
     List<ServiceProcess> running = hosts.processes();
     Set<String> seen = new HashSet<>();
     List<String> twice =
         running.stream().map(ProcessCounter::place).filter(place -> !seen.add(place)).toList();
-    if (!twice.isEmpty()) {
-      return Optional.of("more than one " + String.join(", ", twice) + ": " + running);
-    }
-    return running.size() > PROCESSES_MAX
-        ? Optional.of(running.size() + " processes: " + running)
-        : Optional.empty();
+    return twice.isEmpty()
+        ? Optional.empty()
+        : Optional.of("more than one " + String.join(", ", twice) + ": " + running);
   }
 
   private static String place(ServiceProcess process) {
@@ -73,6 +83,11 @@ public final class ProcessCounter implements AutoCloseable {
     if (violations.size() < VIOLATIONS_KEPT_MAX) {
       violations.add(violation);
     }
+  }
+
+  /** Returns the highest count so far. */
+  public int highest() {
+    return highest.get();
   }
 
   /** Returns the violations that were seen. */

@@ -35,6 +35,20 @@ final class ProcessTable {
         .toList();
   }
 
+  /** Returns the variable that marks a script of this cluster. All its descendants inherit it. */
+  String mark() {
+    return "PARLEY_LAB=" + folder.path().getFileName();
+  }
+
+  /** Returns all processes with the {@link #mark}. */
+  List<StartedProcess> readMarked() {
+    return ProcessHandle.allProcesses()
+        .map(process -> new Proc(process.pid()))
+        .filter(proc -> proc.environment().contains(mark()))
+        .flatMap(proc -> StartedProcess.of(proc).stream())
+        .toList();
+  }
+
   private Optional<ServiceProcess> service(long pid) {
     List<String> words = new Proc(pid).commandLine();
     // A script that is about to start the service has the same argument.

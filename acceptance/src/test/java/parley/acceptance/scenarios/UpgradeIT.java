@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.EarlierRelease;
 import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.ProcessCounter;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.RealHosts;
 import parley.acceptance.cluster.StoredPost;
@@ -61,6 +62,9 @@ class UpgradeIT {
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
   private static final ProgressWait PATIENCE =
       new ProgressWait(Duration.ofSeconds(60)).lookingEvery(Duration.ofMillis(50));
+  private static final ProgressWait ARCHIVE_PATIENCE =
+      new ProgressWait(Duration.ofMinutes(10)).lookingEvery(Duration.ofMillis(100));
+  private static final Duration COUNT_EVERY = Duration.ofMillis(100);
 
   private final List<String> posted = new ArrayList<>();
   private final List<Visitors> visitors = new ArrayList<>();
@@ -326,10 +330,29 @@ class UpgradeIT {
     String push = release.equals(old) ? "" : "push.local=" + pushService.origin() + "\n";
     Files.writeString(file, commonSettings + settings + push);
     hosts.install(host, release);
-    hosts.start(host).orThrow();
-    PATIENCE.await("all hosts serve", hosts::serving);
+    if (release.equals(RealHosts.home())) {
+      startAndCount(host);
+    } else {
+      start(host);
+    }
     // The scripts of earlier releases refuse a setting that they do not know.
     Files.writeString(file, commonSettings + settings);
+  }
+
+  private void start(int host) throws Exception {
+    hosts.start(host).orThrow();
+    PATIENCE.await("all hosts serve", hosts::serving);
+  }
+
+  private void startAndCount(int host) throws Exception {
+    // Earlier releases make their class archives without regard to the limit.
+    ARCHIVE_PATIENCE.await(
+        "only services run", () -> hosts.startedProcesses().size() == hosts.processes().size());
+    try (ProcessCounter counter = new ProcessCounter(hosts, COUNT_EVERY)) {
+      start(host);
+      counter.requireNoViolation();
+      System.out.printf("upgrade of host %d: at most %d processes%n", host, counter.highest());
+    }
   }
 
   private String log(int host) throws IOException {

@@ -9,11 +9,13 @@ import parley.common.RepeatedTask;
 import parley.common.config.ProcessKind;
 import parley.coordinator.ensemble.EnsemblePeer;
 import parley.coordinator.ensemble.PeerState;
+import parley.coordinator.supervision.ArchiveMaker;
 import parley.coordinator.supervision.HostProcess;
+import parley.coordinator.zookeeper.ZooKeeperLock;
 
 /**
  * The coordinator's process. It runs this host's ZooKeeper peer, and supervises the timeline
- * service and the frontend.
+ * service and the frontend. It also makes missing class archives.
  *
  * <p>Its own loop, the thread {@code coordinator}, regularly tells people the state of the peer.
  */
@@ -41,6 +43,7 @@ public final class CoordinatorMain {
             process.folder(),
             why -> process.halt(why, null));
     peer.start();
+    process.beforeStop(ArchiveMaker.start(process, new ZooKeeperLock(process.config()))::close);
     AtomicBoolean rehearsed = new AtomicBoolean();
     loop.scheduleWithFixedDelay(
         new RepeatedTask(

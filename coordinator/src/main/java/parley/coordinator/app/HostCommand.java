@@ -1,11 +1,11 @@
 package parley.coordinator.app;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
@@ -13,24 +13,24 @@ import parley.common.config.Host;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 import parley.common.terminal.Utf8Input;
+import parley.coordinator.supervision.ArchiveMaker;
 import parley.coordinator.supervision.HostArguments;
 import parley.coordinator.supervision.HostStart;
-import parley.coordinator.supervision.HostStart.Running;
 import parley.coordinator.supervision.StartFailure;
 
 /**
  * The part of {@code scripts/start_zk_and_services.sh} that is written in Java.
  *
  * <ul>
- *   <li>{@code start HOME [OPTION...]} starts the host.
- *   <li>{@code archive HOME [OPTION...]} archives the host's classes once it serves.
+ *   <li>{@code plan HOME [OPTION...]} checks that the host can start, and writes the plan of {@link
+ *       HostStart} to file descriptor 3.
  *   <li>{@code archive-commands HOME LIST} archives the classes of commands.
  *   <li>{@code hosts HOME CONF} prints number, address and page of each host of a configuration, so
  *       that no script has to read it.
  * </ul>
  */
 public final class HostCommand {
-  private static final Duration START_MAX = Duration.ofSeconds(60);
+  private static final Path PLAN_OUTPUT = Path.of("/proc/self/fd/3");
 
   private HostCommand() {}
 
@@ -41,20 +41,14 @@ public final class HostCommand {
   public static void main(String[] arguments) throws InterruptedException {
     try {
       Path home = Path.of(arguments[1]).toRealPath();
-      if (arguments[0].equals("archive-commands")) {
-        HostStart.archiveClasses(home, Path.of(arguments[2]));
-        return;
-      }
-      if (arguments[0].equals("hosts")) {
-        printHosts(ClusterConfig.load(Path.of(arguments[2])));
-        return;
-      }
-      HostArguments host =
-          HostArguments.parse(
-              home, Utf8Input.arguments(Arrays.copyOfRange(arguments, 2, arguments.length)));
       switch (arguments[0]) {
-        case "start" -> start(home, host);
-        case "archive" -> archive(home, host);
+        case "plan" ->
+            plan(
+                home,
+                HostArguments.parse(
+                    home, Utf8Input.arguments(Arrays.copyOfRange(arguments, 2, arguments.length))));
+        case "archive-commands" -> ArchiveMaker.archiveCommands(home, Path.of(arguments[2]));
+        case "hosts" -> printHosts(ClusterConfig.load(Path.of(arguments[2])));
         default -> throw new IllegalArgumentException("unknown command " + arguments[0]);
       }
     } catch (ConfigException e) {
@@ -74,34 +68,13 @@ public final class HostCommand {
     }
   }
 
-  private static void start(Path home, HostArguments arguments)
-      throws ConfigException, StartFailure, InterruptedException {
+  private static void plan(Path home, HostArguments arguments)
+      throws ConfigException, StartFailure, IOException {
     ClusterConfig config = ClusterConfig.load(arguments.conf());
     Host host = config.host(arguments.hostId());
     HostStart start = new HostStart(home, arguments, config);
     Map<ProcessKind, String> obstacles = takenPorts(start, new Ports(config, host));
-    start.start(obstacles);
-    List<Running> running = start.await(START_MAX);
-    if (!running.isEmpty()) {
-      System.out.printf("host %d (%s) runs:%n", host.id(), host.address());
-      for (Running process : running) {
-        System.out.printf(
-            "  %-16s  pid %-7d  %s%n", process.kind().label(), process.pid(), process.state());
-      }
-      System.out.printf("  logs in %s%n", arguments.folder().log());
-    }
-    if (!start.troubles().isEmpty()) {
-      throw new StartFailure(
-          start.missing().size() == ProcessKind.values().length
-              ? StartFailure.FAILED
-              : StartFailure.SLOW,
-          String.join(" ", start.troubles()));
-    }
-  }
-
-  private static void archive(Path home, HostArguments arguments)
-      throws ConfigException, IOException, InterruptedException {
-    new HostStart(home, arguments, ClusterConfig.load(arguments.conf())).archiveClasses();
+    Files.writeString(PLAN_OUTPUT, start.plan(host.address(), obstacles), StandardOpenOption.WRITE);
   }
 
   /**

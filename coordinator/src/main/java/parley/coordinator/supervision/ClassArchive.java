@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Halves the processor time of a process until it serves. An archive holds its classes as the JVM
@@ -31,13 +33,11 @@ import java.util.stream.Stream;
  * All hosts of an installation share the archive. Any process may call this class.
  */
 final class ClassArchive {
+  private static final Logger log = LoggerFactory.getLogger(ClassArchive.class);
   private static final String ENDING = ".jsa";
 
   /** Ends the name of the output of a JVM that could make no archive. */
   private static final String FAILED = ".failed";
-
-  /** Long enough for a busy machine, where this work has the lowest priority. */
-  private static final int DUMP_MINUTES_MAX = 10;
 
   /** With less free space any JVM fails, and this says nothing about the next attempt. */
   private static final long ROOM_MIN = 256 << 20;
@@ -54,13 +54,6 @@ final class ClassArchive {
   private final Path folder;
   private final Path java;
   private final Path jars;
-
-  /** Waits until processes have loaded their classes. */
-  @FunctionalInterface
-  interface ClassLists {
-    /** Returns the files with the recorded classes; none if the processes have ended before. */
-    List<Path> await() throws IOException, InterruptedException;
-  }
 
   /**
    * @param folder where archives are kept
@@ -97,24 +90,33 @@ final class ClassArchive {
   }
 
   /**
-   * Makes the archive, and deletes older ones. Does nothing if it exists, or if another process is
-   * making it. The same holds after a failed attempt, since the JVM would fail again.
+   * Returns whether the archive is missing and can be made. After a failed attempt it cannot, since
+   * the JVM would fail again.
+   */
+  boolean isMissing() throws IOException {
+    return !Files.exists(file(ENDING))
+        && !Files.exists(file(FAILED))
+        && (folder.toFile().mkdirs() || Files.isWritable(folder));
+  }
+
+  /**
+   * Makes the archive if it is missing, and deletes older ones. It stays missing if another process
+   * is making it, or if the helper does not run to its end.
    *
+   * @param recorded the files with the recorded classes, which are deleted once the archive exists
    * @throws IOException with the reason in one line, if it cannot be made
    */
-  void make(ClassLists lists) throws IOException, InterruptedException {
+  void make(List<Path> recorded, HelperProcess helper) throws IOException, InterruptedException {
     Files.createDirectories(folder);
     try (FileChannel channel =
             FileChannel.open(
                 folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = channel.tryLock()) {
-      if (lock == null || Files.exists(file(ENDING)) || Files.exists(file(FAILED))) {
+      if (lock == null || !isMissing()) {
         return;
       }
-      List<Path> recorded = lists.await();
-      if (!recorded.isEmpty()) {
-        deleteOldFiles();
-        dump(recorded);
+      deleteOldFiles();
+      if (dump(recorded, helper)) {
         for (Path list : recorded) {
           Files.deleteIfExists(list); // A process that still writes it does so for nobody.
         }
@@ -137,13 +139,16 @@ final class ClassArchive {
     }
   }
 
-  private void dump(List<Path> recorded) throws IOException, InterruptedException {
+  /** Returns false if the helper did not run to its end. */
+  private boolean dump(List<Path> recorded, HelperProcess helper)
+      throws IOException, InterruptedException {
     Path list = folder.resolve("classes");
     Path unfinished = folder.resolve("unfinished");
     Path output = folder.resolve("output");
+    Path archive = file(ENDING); // The jars may be replaced while the JVM works.
     Files.deleteIfExists(unfinished);
     Files.write(list, union(recorded));
-    Process dump =
+    ProcessBuilder dump =
         new ProcessBuilder(
                 java.toString(),
                 "-Xshare:dump",
@@ -153,20 +158,19 @@ final class ClassArchive {
                 "-cp",
                 jars + "/*")
             .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    dump.getOutputStream().close();
-    boolean ended = dump.waitFor(DUMP_MINUTES_MAX, TimeUnit.MINUTES);
-    if (!ended) {
-      dump.destroyForcibly().waitFor();
-    }
+            .redirectOutput(output.toFile());
+    HelperProcess.Outcome outcome = helper.run(dump);
     Files.delete(list);
-    if (ended && dump.exitValue() == 0 && Files.exists(unfinished)) {
-      Files.move(unfinished, file(ENDING), StandardCopyOption.ATOMIC_MOVE);
+    if (outcome == HelperProcess.Outcome.SUCCEEDED && Files.exists(unfinished)) {
+      Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
       Files.delete(output);
-      return;
+      log.info("Made the class archive {}.", archive);
+      return true;
     }
     Files.deleteIfExists(unfinished);
+    if (outcome == HelperProcess.Outcome.POSTPONED) {
+      return false;
+    }
     if (folder.toFile().getUsableSpace() >= ROOM_MIN) {
       output = Files.move(output, file(FAILED), StandardCopyOption.REPLACE_EXISTING);
     }

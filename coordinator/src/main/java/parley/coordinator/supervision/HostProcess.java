@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
+import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
 
@@ -153,6 +154,10 @@ public final class HostProcess implements Closeable {
     return arguments.folder();
   }
 
+  Installation installation() {
+    return installation;
+  }
+
   /** Returns the configuration, which names this host. */
   public ClusterConfig config() {
     return config;
@@ -271,6 +276,19 @@ public final class HostProcess implements Closeable {
     @Override
     public String state() {
       return state;
+    }
+
+    @Override
+    public String checkConfiguration(boolean byAddress) {
+      try {
+        ClusterConfig current = ClusterConfig.load(arguments.conf());
+        Host host = byAddress ? current.localHost() : current.host(arguments.hostId());
+        return host.id() == arguments.hostId() ? host.address() + " " + arguments.conf() : "";
+      } catch (ConfigException e) {
+        // The reason may quote a setting, and every user of this machine can ask.
+        log.debug("The configuration has become invalid: {}", e.getMessage());
+        return "";
+      }
     }
   }
 }

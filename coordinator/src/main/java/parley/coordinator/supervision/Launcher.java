@@ -2,6 +2,7 @@ package parley.coordinator.supervision;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,10 @@ final class Launcher {
   /** Longer than all waits of the script together. */
   private static final int SCRIPT_SECONDS_MAX = 100;
 
+  /** How long to try again while another start or stop of the host is under way. */
+  private static final Duration BUSY_MAX = Duration.ofSeconds(60);
+
+  private static final String BUSY = "busy ";
   private static final int WORDS_MAX = 4_096;
   private static final String NONE = "-";
 
@@ -78,15 +83,23 @@ final class Launcher {
     command.add(files.out().toString());
     command.add(hung.isPresent() ? Long.toString(hung.getAsLong()) : NONE);
     command.add(healer.map(own -> RoleFiles.of(folder, own).lock().toString()).orElse(NONE));
-    command.addAll(jvm(kind, files));
+    command.addAll(jvm(kind));
     try {
-      return run(command);
+      // This thread does the waiting, because a waiting script would be one more process.
+      long end = System.nanoTime() + BUSY_MAX.toNanos();
+      String outcome = run(command);
+      while (outcome.startsWith(BUSY) && System.nanoTime() - end < 0) {
+        outcome = run(command);
+      }
+      return parse(outcome);
     } catch (IOException e) {
       return new LaunchResult.Failed(e.getMessage());
     }
   }
 
-  private List<String> jvm(ProcessKind kind, RoleFiles files) {
+  /** Returns the command of a process's JVM, without the options that the script adds. */
+  List<String> jvm(ProcessKind kind) {
+    RoleFiles files = RoleFiles.of(arguments.folder(), kind);
     List<String> command = new ArrayList<>();
     command.add(installation.java().toString());
     command.addAll(installation.jvmFlags(files.classes()));
@@ -101,24 +114,29 @@ final class Launcher {
     return command;
   }
 
-  private static LaunchResult run(List<String> command) throws IOException, InterruptedException {
+  private static String run(List<String> command) throws IOException, InterruptedException {
     Process script = new ProcessBuilder(command).redirectErrorStream(true).start();
     script.getOutputStream().close();
     if (!script.waitFor(SCRIPT_SECONDS_MAX, TimeUnit.SECONDS)) {
       script.destroyForcibly();
-      return new LaunchResult.Failed("process.sh did not end within " + SCRIPT_SECONDS_MAX + " s");
+      throw new IOException("process.sh did not end within " + SCRIPT_SECONDS_MAX + " s");
     }
     String words =
         new String(script.getInputStream().readNBytes(WORDS_MAX), StandardCharsets.UTF_8).strip();
     if (script.exitValue() != 0) {
-      return new LaunchResult.Failed(words);
+      throw new IOException(words);
     }
-    String[] said = words.split(" ");
+    return words;
+  }
+
+  private static LaunchResult parse(String outcome) {
+    String[] said = outcome.split(" ", 2);
     return switch (said[0]) {
       case "started" -> new LaunchResult.Started(Long.parseLong(said[1]));
       case "running" -> new LaunchResult.Running(Long.parseLong(said[1]));
       case "withdrawn" -> new LaunchResult.Withdrawn();
-      default -> new LaunchResult.Failed(words);
+      case "busy", "failed" -> new LaunchResult.Failed(said[1]);
+      default -> new LaunchResult.Failed(outcome);
     };
   }
 }

@@ -23,13 +23,16 @@ import org.slf4j.LoggerFactory;
  * instant in which the process does. A probe is answered only if the process's own loop turns.
  *
  * <p>Requests are single bytes. {@link #PROBE} is sent back once the {@link Probe} has completed.
- * The answer to {@link #STATE} is a line for people, at once. Any other byte ends the connection.
- * The thread {@code liveness} accepts connections and does housekeeping. Each connection has a
- * thread {@code liveness-answers}, at most {@value #CONNECTIONS_MAX}.
+ * The answer to {@link #STATE} is a line for people, at once. {@link #CHECK} and {@link
+ * #CHECK_BY_ADDRESS} get the line of {@link Answers#checkConfiguration}. Any other byte ends the
+ * connection. The thread {@code liveness} accepts connections and does housekeeping. Each
+ * connection has a thread {@code liveness-answers}, at most {@value #CONNECTIONS_MAX}.
  */
 final class LivenessServer implements Closeable {
   static final int PROBE = 'p';
   static final int STATE = 's';
+  static final int CHECK = 'c';
+  static final int CHECK_BY_ADDRESS = 'a';
 
   private static final int CONNECTIONS_MAX = 16;
   private static final int SECOND_MS = 1_000;
@@ -47,11 +50,19 @@ final class LivenessServer implements Closeable {
   private boolean infoFailed;
 
   /**
-   * The questions of a liveness port to its process. Several threads may call both methods at once.
+   * The questions of a liveness port to its process. Several threads may call all methods at once.
    */
   interface Answers extends Probe {
     /** Returns what the process does, in a few words for people. */
     String state();
+
+    /**
+     * Reads the configuration again, for a start script that has no room for a JVM of its own.
+     *
+     * @param byAddress whether this machine's addresses must identify this host, too
+     * @return the host's address, a blank and the configuration folder; empty if the check fails
+     */
+    String checkConfiguration(boolean byAddress);
   }
 
   private LivenessServer(
@@ -153,6 +164,9 @@ final class LivenessServer implements Closeable {
           }
         } else if (question == STATE) {
           out.write((answers.state() + "\n").getBytes(StandardCharsets.UTF_8));
+        } else if (question == CHECK || question == CHECK_BY_ADDRESS) {
+          String line = answers.checkConfiguration(question == CHECK_BY_ADDRESS);
+          out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
         } else {
           return;
         }

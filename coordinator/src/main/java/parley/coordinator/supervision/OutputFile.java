@@ -27,7 +27,8 @@ record OutputFile(Path path) {
 
   /**
    * Returns why a process has ended, in a line for people. Each process prints its reason, unless
-   * it had no time for that.
+   * it had no time for that. {@code why_ended} in {@code scripts/host_start.sh} follows the same
+   * rules.
    *
    * @param pid the process; 0 for the last one
    */

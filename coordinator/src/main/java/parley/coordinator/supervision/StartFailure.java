@@ -14,9 +14,6 @@ public final class StartFailure extends Exception {
   /** Everything else. */
   public static final int FAILED = 1;
 
-  /** The start takes longer than expected, and continues. */
-  public static final int SLOW = 4;
-
   private final int exitStatus;
 
   /** Creates a failure with one of the exit statuses above. */

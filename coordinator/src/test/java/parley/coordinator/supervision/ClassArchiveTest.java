@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,16 +27,16 @@ class ClassArchiveTest {
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
   private static final String A_SERVICES_CLASS = Logger.class.getName();
   private static final String FROM_ARCHIVE = " source: shared objects file";
-  private static final ClassArchive.ClassLists NOT_ASKED =
-      () -> {
-        throw new AssertionError("there is nothing to make");
-      };
+
+  /** Reading this list throws, so an attempt to make an archive of it fails the test. */
+  private static final List<Path> NOT_READ = List.of(Path.of("no such list"));
 
   @TempDir private Path home;
   private Path jars;
   private Path jar;
   private Path list;
   private ClassArchive archive;
+  private HelperProcess helper;
 
   @BeforeEach
   void copyOneOfTheServicesJars() throws Exception {
@@ -44,6 +46,7 @@ class ClassArchiveTest {
     jar = Files.copy(original, jars.resolve("slf4j.jar"));
     list = home.resolve("list");
     archive = new ClassArchive(home.resolve("cache"), JAVA, jars);
+    helper = new HelperProcess(home, new CompletableFuture<>());
   }
 
   @Test
@@ -58,13 +61,13 @@ class ClassArchiveTest {
     }
     // As while a process is writing its last line.
     Files.writeString(list, "@lambda-proxy org/slf4j/Log", StandardOpenOption.APPEND);
-    archive.make(() -> List.of(list));
+    archive.make(List.of(list), helper);
     assertThat(archives())
         .as("of the old ones only the newest")
         .containsExactlyInAnyOrder(archive.file(".jsa"), cache.resolve("3.jsa"));
     assertThat(classesLoaded()).contains(A_SERVICES_CLASS + FROM_ARCHIVE);
     assertThat(list).as("needed no more, and not written again").doesNotExist();
-    archive.make(NOT_ASKED);
+    archive.make(NOT_READ, helper);
     Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000_000_000_000L));
     assertThat(classesLoaded())
         .as("with another jar")
@@ -79,20 +82,19 @@ class ClassArchiveTest {
         new ProcessBuilder(
                 JAVA.toString(),
                 "-cp",
-                System.getProperty(
-                    "surefire.test.class.path", System.getProperty("java.class.path")),
+                classPath(),
                 Holder.class.getName(),
                 cache.resolve("lock").toString())
             .start();
     try {
       assertThat(other.getInputStream().read()).isEqualTo('1');
-      archive.make(NOT_ASKED);
+      archive.make(NOT_READ, helper);
     } finally {
       other.destroyForcibly().waitFor();
     }
-    assertThatThrownBy(() -> archive.make(NOT_ASKED))
+    assertThatThrownBy(() -> archive.make(NOT_READ, helper))
         .as("once the other one was killed")
-        .isInstanceOf(AssertionError.class);
+        .isInstanceOf(NoSuchFileException.class);
   }
 
   /** Holds the lock of an archive until it is killed. */
@@ -112,9 +114,65 @@ class ClassArchiveTest {
   }
 
   @Test
-  void nothingIsMadeForHostThatIsStoppedBeforeItServes() throws Exception {
-    archive.make(List::of);
-    assertThat(archives()).isEmpty();
+  void attemptThatIsKilledLeavesTheArchiveToALaterOne() throws Exception {
+    Path java = Files.writeString(home.resolve("java"), "#!/bin/sh\nexec sleep 600\n");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    ClassArchive slow = new ClassArchive(home.resolve("cache"), java, jars);
+    Files.writeString(list, "java/lang/Object\n");
+
+    slow.make(List.of(list), new HelperProcess(home, CompletableFuture.completedFuture(null)));
+
+    assertThat(slow.isMissing()).isTrue();
+    assertThat(list).exists();
+  }
+
+  @Test
+  void helperEndsWhenItsCallerIsKilled() throws Exception {
+    Process caller =
+        new ProcessBuilder(
+                JAVA.toString(), "-cp", classPath(), Caller.class.getName(), home.toString())
+            .start();
+    ProcessHandle sleeper;
+    try {
+      sleeper = ProcessHandle.of(Long.parseLong(caller.inputReader().readLine())).orElseThrow();
+    } finally {
+      caller.destroyForcibly().waitFor();
+    }
+    try {
+      // A process that has ended has no command, even if nobody collects its exit status.
+      Awaitility.await().until(() -> sleeper.info().command().isEmpty());
+    } finally {
+      sleeper.destroyForcibly();
+    }
+  }
+
+  /** Runs a helper that prints its pid and then sleeps. */
+  static final class Caller {
+    private Caller() {}
+
+    public static void main(String[] arguments) throws Exception {
+      new HelperProcess(Path.of(arguments[0]), new CompletableFuture<>())
+          .run(new ProcessBuilder("sh", "-c", "echo $$; exec sleep 600").inheritIO());
+    }
+  }
+
+  private static String classPath() {
+    return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+  }
+
+  @Test
+  void nothingIsMadeWhileAScriptHoldsTheLockOfTheFolder() throws Exception {
+    Files.writeString(list, "java/lang/Object\n");
+    Process script =
+        new ProcessBuilder("flock", "--no-fork", home.toString(), "sh", "-c", "echo; exec cat")
+            .start();
+    try {
+      assertThat(script.getInputStream().read()).isEqualTo('\n');
+      archive.make(List.of(list), helper);
+    } finally {
+      script.destroyForcibly().waitFor();
+    }
+    assertThat(archive.isMissing()).isTrue();
   }
 
   @Test
@@ -140,8 +198,14 @@ class ClassArchiveTest {
     ClassArchive expected = new ClassArchive(home.resolve("cache"), java, jars).ofCommands();
     Path classes = expected.file(".classes");
     assertThat(command("None")).contains("-XX:DumpLoadedClassList=" + classes + " ");
-    // The next one lists as soon as the first is known to have had no answer.
-    Awaitility.await().until(() -> command("Utf8").contains("-XX:DumpLoadedClassList=" + classes));
+    assertThat(command("Utf8")).contains("-XX:DumpLoadedClassList=" + classes + " ");
+    Path marker = Files.createFile(home.resolve("cache/runs-hosts"));
+    assertThat(command("Utf8"))
+        .as("where a coordinator makes it")
+        .doesNotContain("DumpLoadedClassList");
+    Files.delete(marker);
+    assertThat(Files.readString(home.resolve("calls"))).doesNotContain("HostCommand");
+    assertThat(command("Utf8")).doesNotContain("DumpLoadedClassList");
     Awaitility.await()
         .until(
             () ->
@@ -173,10 +237,10 @@ class ClassArchiveTest {
   void jvmThatCannotMakeOneSaysWhereAndIsNotAskedAgain() throws Exception {
     ClassArchive impossible = new ClassArchive(home.resolve("cache"), Path.of("/bin/false"), jars);
     Files.writeString(list, "java/lang/Object\n");
-    assertThatThrownBy(() -> impossible.make(() -> List.of(list)))
+    assertThatThrownBy(() -> impossible.make(List.of(list), helper))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(impossible.file(".failed").toString());
-    impossible.make(NOT_ASKED);
+    impossible.make(NOT_READ, helper);
     assertThat(archives()).isEmpty();
   }
 

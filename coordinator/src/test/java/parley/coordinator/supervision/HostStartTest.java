@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import parley.common.config.ProcessKind;
-import parley.coordinator.supervision.HostStart.Running;
+import parley.coordinator.supervision.HostUnderTest.Report;
 
 /** What a person's start of a host says, and what runs afterwards. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -23,17 +24,17 @@ class HostStartTest {
   void processThatEndsAgainAndAgainIsNamedAndTheOthersRun() throws Exception {
     try (HostUnderTest host =
         new HostUnderTest(folder, 1).withFault(StandIns.DIES, ProcessKind.FRONTEND)) {
-      HostStart start = host.wish();
+      Report report = host.startByScript(NO_OBSTACLES);
 
-      start.start(NO_OBSTACLES);
-
-      assertThat(start.await(HostUnderTest.PATIENCE))
-          .extracting(Running::kind)
-          .containsExactly(ProcessKind.COORDINATOR, ProcessKind.TIMELINE_SERVICE);
-      assertThat(start.troubles())
-          .singleElement()
-          .asString()
-          .contains("Its last words: frontend: told to die.");
+      assertThat(report.status()).isEqualTo(4);
+      assertThat(report.output())
+          .containsSubsequence("host 1 (127.0.0.1) runs:", "coordinator", "timeline-service")
+          .doesNotContain("frontend");
+      assertThat(report.errors())
+          .isEqualTo(
+              "parley: the frontend ends right after its start. Its last words: frontend: told to"
+                  + " die. For more see %s.\n",
+              host.files(ProcessKind.FRONTEND).log());
       Files.delete(host.fault(StandIns.DIES, ProcessKind.FRONTEND));
       host.awaitAlive(ProcessKind.FRONTEND);
     }
@@ -43,15 +44,11 @@ class HostStartTest {
   void processThatEndsForARepairOrHasAnObstacleIsLeftToTheOthers() throws Exception {
     try (HostUnderTest host =
         new HostUnderTest(folder, 1).withFault(StandIns.REPAIRS, ProcessKind.COORDINATOR)) {
-      HostStart start = host.wish();
-
-      start.start(Map.of(ProcessKind.FRONTEND, "its port is taken."));
+      Report report = host.startByScript(Map.of(ProcessKind.FRONTEND, "its port is taken."));
 
       // The others may have been quicker, and have started the frontend by now.
-      assertThat(start.await(HostUnderTest.PATIENCE))
-          .extracting(Running::kind)
-          .contains(ProcessKind.COORDINATOR, ProcessKind.TIMELINE_SERVICE);
-      assertThat(start.troubles()).containsExactly("its port is taken.");
+      assertThat(report.output()).contains("coordinator", "timeline-service");
+      assertThat(report.errors()).isEqualTo("parley: its port is taken.\n");
       host.awaitLogged(ProcessKind.TIMELINE_SERVICE, "Started the coordinator");
       host.awaitAlive(ProcessKind.FRONTEND);
     }
@@ -63,12 +60,44 @@ class HostStartTest {
       for (ProcessKind kind : ProcessKind.values()) {
         host.withFault(StandIns.DIES, kind);
       }
-      HostStart start = host.wish();
 
-      start.start(NO_OBSTACLES);
+      Report report = host.startByScript(NO_OBSTACLES);
 
-      assertThat(start.await(HostUnderTest.PATIENCE)).isEmpty();
-      assertThat(start.troubles()).hasSize(ProcessKind.values().length);
+      assertThat(report.status()).isEqualTo(1);
+      assertThat(report.output()).isEmpty();
+      for (ProcessKind kind : ProcessKind.values()) {
+        assertThat(report.errors())
+            .contains("the " + kind.label() + " ends right after its start.");
+      }
+    }
+  }
+
+  @Test
+  void runningHostChecksItsConfigurationSoThatTheScriptNeedsNoJvm() throws Exception {
+    try (HostUnderTest host = new HostUnderTest(folder, 1)) {
+      List<String> options = host.arguments().toOptions();
+      assertThat(host.isConfirmedRunning(options)).as("before the start").isFalse();
+      Report report = host.startByScript(NO_OBSTACLES);
+      assertThat(report.status()).isZero();
+      assertThat(report.output())
+          .contains(
+              "\n  frontend          pid %-7d  serving\n"
+                  .formatted(host.awaitAlive(ProcessKind.FRONTEND)))
+          .endsWith("  logs in " + host.arguments().folder().log() + "\n");
+
+      assertThat(host.isConfirmedRunning(options)).isTrue();
+
+      Path conf = host.arguments().conf();
+      String data = host.arguments().data().toString();
+      List<String> withoutHost = List.of("--conf", conf.toString(), "--data", data);
+      assertThat(host.isConfirmedRunning(withoutHost)).as("two hosts are this machine").isFalse();
+      Files.writeString(conf.resolve("zoo.cfg"), "server.1=127.0.0.1:2888:3888\n");
+      assertThat(host.isConfirmedRunning(withoutHost)).as("only host 1 is this machine").isTrue();
+      assertThat(host.isConfirmedRunning(List.of("--conf", data, "--host", "1", "--data", data)))
+          .as("another configuration")
+          .isFalse();
+      Files.writeString(conf.resolve("parley.conf"), "colour=blue\n");
+      assertThat(host.isConfirmedRunning(options)).as("an unknown setting").isFalse();
     }
   }
 }

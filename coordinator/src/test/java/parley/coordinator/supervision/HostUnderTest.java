@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -84,9 +86,41 @@ final class HostUnderTest implements AutoCloseable {
     }
   }
 
-  /** A person's start of the whole host. */
-  HostStart wish() {
-    return new HostStart(installation, arguments, settings);
+  /** What the start script has printed, and its exit status. */
+  record Report(int status, String output, String errors) {}
+
+  /** Starts the whole host as the start script does, but with this JVM's plan. */
+  Report startByScript(Map<ProcessKind, String> obstacles) throws IOException, StartFailure {
+    String plan = new HostStart(installation, arguments, settings).plan("127.0.0.1", obstacles);
+    // If a process inherited descriptor 7, the output would never end.
+    return runSteps(
+        "exec 7>&1; mapfile -d '' plan; follow_plan; await_host; report_host", plan, List.of());
+  }
+
+  /** Returns whether the start script would do without a JVM if it got these options. */
+  boolean isConfirmedRunning(List<String> options) throws IOException {
+    Report report = runSteps("confirm_running_or_lock \"$@\"", "", options);
+    assertThat(report.errors()).isEmpty();
+    return report.status() == 0;
+  }
+
+  private Report runSteps(String steps, String input, List<String> options) throws IOException {
+    Path script = installation.processScript().resolveSibling("host_start.sh");
+    List<String> command =
+        new ArrayList<>(
+            List.of("bash", "-c", "source \"$1\"; shift; " + steps, "bash", script.toString()));
+    command.addAll(options);
+    Process shell = new ProcessBuilder(command).start();
+    try (OutputStream in = shell.getOutputStream()) {
+      in.write(input.getBytes(StandardCharsets.UTF_8));
+    }
+    String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String errors = new String(shell.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Report(shell.onExit().join().exitValue(), output, errors);
+  }
+
+  HostArguments arguments() {
+    return arguments;
   }
 
   LaunchResult start(ProcessKind processKind) throws InterruptedException {

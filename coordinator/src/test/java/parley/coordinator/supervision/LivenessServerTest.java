@@ -53,6 +53,11 @@ class LivenessServerTest {
     public String state() {
       return "waiting for the test";
     }
+
+    @Override
+    public String checkConfiguration(boolean byAddress) {
+      return "";
+    }
   }
 
   @Test

@@ -1,0 +1,48 @@
+package parley.coordinator.zookeeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import parley.coordinator.supervision.ClusterLock;
+import parley.coordinator.testing.TestEnsemble;
+
+/** One host at a time may run the tenth process. */
+class ZooKeeperLockTest {
+  private static final int SESSION_MS = 40_000;
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @Test
+  void lockHasOneHolderWhoIsToldWhenZooKeeperIsGone(@TempDir Path folder) throws Exception {
+    try (TestEnsemble ensemble = TestEnsemble.of(folder, 3, SESSION_MS).startAll()) {
+      Processes processes = new Processes(ensemble);
+      processes
+          .eyes()
+          .create("/parley", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      processes.end();
+      ClusterLock first = new ZooKeeperLock(ensemble.config());
+      ClusterLock second = new ZooKeeperLock(ensemble.config());
+
+      boolean firstRan =
+          first.tryRun(
+              lost -> {
+                assertThat(second.tryRun(unused -> {})).as("while the first holds it").isFalse();
+                assertThat(lost).isNotDone();
+              });
+      boolean secondRan =
+          second.tryRun(
+              lost -> {
+                List.of(1, 2).forEach(ensemble::stop);
+                assertThat(lost).succeedsWithin(PATIENCE);
+              });
+
+      assertThat(firstRan).isTrue();
+      assertThat(secondRan).isTrue();
+    }
+  }
+}
