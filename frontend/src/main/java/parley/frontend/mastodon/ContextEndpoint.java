@@ -16,6 +16,7 @@ import parley.proto.v1.TalkMessage;
 
 /** Answers with the context of a status: the thread of a post, or the talk around a message. */
 final class ContextEndpoint {
+  // GetThread has the same two limits for posts.
   private static final int EARLIER_MESSAGES_MAX = 1_000;
   private static final int LATER_MESSAGES_MAX = 4_096;
 
@@ -36,6 +37,7 @@ final class ContextEndpoint {
             GetThreadRequest.newBuilder()
                 .setIndex(request.id())
                 .setViewer(request.viewer())
+                .setWholeThread(true)
                 .setPageToken(pageToken)
                 .build())
         .thenCompose(page -> threadPart(request, page));

@@ -129,7 +129,7 @@ public final class MastodonApi {
     add("PUT /api/v1/statuses/{id}", StatusEndpoints::edit);
     add("DELETE /api/v1/statuses/{id}", StatusEndpoints::remove);
     add("GET /api/v1/statuses/{id}/source", StatusEndpoints::source);
-    add("GET /api/v1/statuses/{id}/context", StatusEndpoints::context);
+    add("GET /api/v1/statuses/{id}/context", ContextEndpoint::answer);
     add("GET /api/v1/statuses/{id}/history", StatusEndpoints::history);
     addUpload("POST /api/v1/media", MediaEndpoints::create);
     addUpload("POST /api/v2/media", MediaEndpoints::create);

@@ -243,10 +243,6 @@ final class StatusEndpoints {
     return all.thenCompose(request::statuses).thenApply(Response::json);
   }
 
-  static CompletionStage<Response> context(AppRequest request) {
-    return ContextEndpoint.answer(request);
-  }
-
   /** Answers with one post. */
   static CompletionStage<Response> answer(AppRequest request, Post post) {
     return status(request, post).thenApply(Response::json);

@@ -19,6 +19,9 @@ import parley.proto.store.Postings;
  * at these indexes. Use an object only once.
  */
 public final class Lookup {
+  /** The highest limit that replicas accept for one list. */
+  private static final int LIMIT_MAX = 1_024;
+
   private final LookupRequest.Builder request;
 
   /**
@@ -105,6 +108,17 @@ public final class Lookup {
   public Lookup withThreads() {
     request.setWithThreads(true);
     return this;
+  }
+
+  /**
+   * Asks for the first {@code end} indexes of a thread, and for their commands from position {@code
+   * start} on. An older replica answers with at most 1,024 indexes, and all their commands.
+   *
+   * @param end at most 4,096
+   */
+  public Lookup threadSlice(long upToIndex, int start, int end) {
+    request.setThreadStart(start).setThreadEnd(end);
+    return withThreads().part(0, upToIndex, true, Math.min(end, LIMIT_MAX));
   }
 
   /** Asks for the posts behind the reactions in the lists. */

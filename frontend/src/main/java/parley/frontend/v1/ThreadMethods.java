@@ -86,8 +86,82 @@ final class ThreadMethods {
       throws InvalidInput {
     InputRules.checkIndex("index", request.getIndex());
     Viewer.check(services.rules(), request.getViewer());
-    pages.whenResumed(
-        call, ResumeToken.THREAD, request.getPageToken(), from -> readThread(call, request, from));
+    if (request.getWholeThread()) {
+      whenResumed(call, request.getPageToken(), from -> readSlice(call, request, from));
+    } else {
+      pages.whenResumed(
+          call,
+          ResumeToken.THREAD,
+          request.getPageToken(),
+          from -> readThread(call, request, from));
+    }
+  }
+
+  private void whenResumed(PendingCall call, String pageToken, Consumer<ThreadSlice.Position> then)
+      throws InvalidInput {
+    if (pageToken.isEmpty()) {
+      readings.whenCurrent(
+          call,
+          () -> then.accept(new ThreadSlice.Position(0, 0, services.timeline().appliedIndex())));
+      return;
+    }
+    ResumeToken.Place token = ResumeToken.WHOLE_THREAD.read("page_token", pageToken);
+    long[] numbers = token.numbers();
+    ThreadSlice.Position from =
+        new ThreadSlice.Position(
+            numbers[0], (int) Math.min(numbers[1], ThreadSlice.REPLIES_MAX), numbers[2]);
+    readings.whenReached(
+        call, token.field(), token.cluster(), from.asOf(), () -> then.accept(from));
+  }
+
+  private void readSlice(
+      UnaryCall<?, GetThreadResponse> call, GetThreadRequest request, ThreadSlice.Position from) {
+    findThread(
+        call,
+        request,
+        (post, viewer) -> {
+          Consumer<Lookup.Found> answer =
+              found -> {
+                ThreadSlice slice = ThreadSlice.of(post.getIndex(), from, found);
+                GetThreadResponse.Builder page =
+                    GetThreadResponse.newBuilder()
+                        .addAllAncestors(slice.ancestors())
+                        .addAllReplies(slice.replies());
+                slice.next().map(this::token).ifPresent(page::setNextPageToken);
+                if (request.getPageToken().isEmpty()) {
+                  page.setPost(post);
+                }
+                reply(call, page, found, viewer);
+              };
+          Lookup lookup =
+              ThreadSlice.ask(
+                  new Lookup(services.timeline().appliedIndex()), post.getIndex(), from);
+          services.replicas().as(viewer.reader(call)).lookup(lookup, call.callback(answer));
+        });
+  }
+
+  private String token(ThreadSlice.Position next) {
+    return ResumeToken.WHOLE_THREAD.of(
+        services.timeline().cluster(), next.ancestor(), next.reply(), next.asOf());
+  }
+
+  /** Continues with the post of the request, unless older hosts know no threads. */
+  private void findThread(
+      UnaryCall<?, GetThreadResponse> call,
+      GetThreadRequest request,
+      BiConsumer<Post, Viewer> then) {
+    find(
+        call,
+        request.getIndex(),
+        request.getViewer(),
+        (found, viewer) -> {
+          Post post = found.toBuilder().clearBoost().build();
+          if (services.hasConversations()) {
+            then.accept(post, viewer);
+          } else {
+            call.reply(GetThreadResponse.newBuilder().setPost(post).build());
+          }
+        });
   }
 
   /**
@@ -96,13 +170,10 @@ final class ThreadMethods {
   private void readThread(
       UnaryCall<?, GetThreadResponse> call, GetThreadRequest request, long behind) {
     boolean isFirst = request.getPageToken().isEmpty();
-    find(
+    findThread(
         call,
-        request.getIndex(),
-        request.getViewer(),
-        (found, viewer) -> {
-          Post post = found.toBuilder().clearBoost().build();
-          if (services.hasConversations()) {
+        request,
+        (post, viewer) ->
             lookUp(
                 call,
                 post.getIndex(),
@@ -114,11 +185,8 @@ final class ThreadMethods {
                         post.getIndex(),
                         behind,
                         around,
-                        replies -> reply(call, post, isFirst, around, replies, viewer)));
-          } else {
-            call.reply(GetThreadResponse.newBuilder().setPost(post).build());
-          }
-        });
+                        replies ->
+                            reply(call, page(post, isFirst, around, replies), around, viewer))));
   }
 
   private void lookUp(
@@ -152,34 +220,41 @@ final class ThreadMethods {
     services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
   }
 
+  private GetThreadResponse.Builder page(
+      Post post, boolean isFirst, Lookup.Found around, ThreadReplies replies) {
+    GetThreadResponse.Builder page = GetThreadResponse.newBuilder().addAllReplies(replies.posts());
+    if (isFirst) {
+      page.addAllAncestors(ancestors(post.getIndex(), around)).setPost(post);
+    }
+    if (replies.next() >= 0) {
+      page.setNextPageToken(ResumeToken.THREAD.of(services.timeline().cluster(), replies.next()));
+    }
+    return page;
+  }
+
+  /** Adds the gaps and the details of all posts to a page, and sends it. */
   private void reply(
       UnaryCall<?, GetThreadResponse> call,
-      Post post,
-      boolean isFirst,
+      GetThreadResponse.Builder page,
       Lookup.Found around,
-      ThreadReplies replies,
       Viewer viewer) {
-    List<Post> ancestors = isFirst ? ancestors(post.getIndex(), around) : List.of();
-
-    List<Post> all = new ArrayList<>(ancestors);
-    all.add(post);
-    all.addAll(replies.posts());
+    GetThreadResponse plain = page.build();
+    List<Post> all = new ArrayList<>(plain.getAncestorsList());
+    if (plain.hasPost()) {
+      all.add(plain.getPost());
+    }
+    all.addAll(plain.getRepliesList());
     details.read(
         call,
         viewer,
         all,
         detailed -> {
-          GetThreadResponse.Builder page = GetThreadResponse.newBuilder();
-          ancestors.forEach(ancestor -> page.addAncestors(detailed.apply(ancestor)));
-          if (isFirst) {
-            page.setPost(detailed.apply(post));
+          page.clearAncestors().clearReplies().addAllGaps(gaps(all, around));
+          plain.getAncestorsList().forEach(ancestor -> page.addAncestors(detailed.apply(ancestor)));
+          if (plain.hasPost()) {
+            page.setPost(detailed.apply(plain.getPost()));
           }
-          replies.posts().forEach(reply -> page.addReplies(detailed.apply(reply)));
-          page.addAllGaps(gaps(isFirst ? all : replies.posts(), around));
-          if (replies.next() >= 0) {
-            page.setNextPageToken(
-                ResumeToken.THREAD.of(services.timeline().cluster(), replies.next()));
-          }
+          plain.getRepliesList().forEach(reply -> page.addReplies(detailed.apply(reply)));
           call.reply(page.build());
         });
   }

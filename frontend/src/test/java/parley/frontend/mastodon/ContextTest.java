@@ -41,6 +41,36 @@ class ContextTest extends MastodonTest {
   }
 
   @Test
+  void aLongBranchComesWholeInBothDirections() throws Exception {
+    List<Long> chain = new ArrayList<>(List.of(post));
+    for (int i = 0; i < 160; i++) {
+      chain.add(store.reply("bob", LONG, chain.get(i)));
+    }
+    assertThat(context(chain.get(80)))
+        .isEqualTo(new Context(chain.subList(0, 80), chain.subList(81, 161)));
+    assertThat(context(chain.get(160))).isEqualTo(new Context(chain.subList(0, 160), List.of()));
+  }
+
+  @Test
+  void theFirst4096RepliesInReadingOrderCountEvenIfMuted() throws Exception {
+    store.createUsers("bot");
+    json(alice, "POST /api/v1/accounts/3/mute");
+    List<Long> direct = replies(3, "bob", "Me", post);
+    replies(4_092, "bot", "Spam", direct.get(0));
+    List<Long> nested = replies(2, "bob", "Stop", direct.get(0));
+    assertThat(context(post).descendants())
+        .containsExactly(direct.get(0), nested.get(0), nested.get(1), direct.get(1));
+  }
+
+  @Test
+  void repliesToADeletedReplyStayOnLaterPagesToo() throws Exception {
+    long deleted = store.reply("bob", "Me", post);
+    List<Long> replies = replies(300, "alice", "Good", deleted);
+    json(bob, "DELETE /api/v1/statuses/" + deleted);
+    assertThat(context(post).descendants()).isEqualTo(replies);
+  }
+
+  @Test
   void aLongTalkComesWhole() throws Exception {
     List<Long> talk = new ArrayList<>();
     for (int i = 0; i < 160; i++) {

@@ -32,6 +32,9 @@ final class LookupQuery {
   static final int LISTED_MAX = 16_384;
   static final int INDEXES_MAX = 1_024;
 
+  /** The highest thread_end. It bounds the lists that one question reads for a thread. */
+  static final int THREAD_MAX = 4_096;
+
   /** The most posts above the requested ones. */
   private static final int ANSWERED_MAX = 1_000;
 
@@ -60,16 +63,22 @@ final class LookupQuery {
     this.request = request;
     this.reads = reads;
     this.visibility = visibility;
-    threads = new ThreadQuery(request, reads);
+    threads = new ThreadQuery(request.toBuilder().setLimit(limit(request)).build(), reads);
   }
 
   /** Refuses a question whose answer could be too large. */
   static void requireBounds(LookupRequest request) {
     requireAtMost("limit", Integer.toUnsignedLong(request.getLimit()), LIMIT_MAX);
-    long listed = (long) request.getKeysCount() * Math.max(1, request.getLimit());
+    requireAtMost("thread_end", Integer.toUnsignedLong(request.getThreadEnd()), THREAD_MAX);
+    requireAtMost("thread_start", Integer.toUnsignedLong(request.getThreadStart()), THREAD_MAX);
+    long listed = (long) request.getKeysCount() * Math.max(1, limit(request));
     requireAtMost("limit times the number of keys", listed, LISTED_MAX);
     requireAtMost("the number of counted_keys", request.getCountedKeysCount(), LISTED_MAX);
     requireAtMost("the number of indexes", request.getIndexesCount(), INDEXES_MAX);
+  }
+
+  private static int limit(LookupRequest request) {
+    return request.getThreadEnd() == 0 ? request.getLimit() : request.getThreadEnd();
   }
 
   private static void requireAtMost(String what, long value, int max) {
@@ -83,7 +92,7 @@ final class LookupQuery {
     SortedSet<Long> listed = new TreeSet<>();
     for (List<Long> list : lists()) {
       reply.addLists(Postings.newBuilder().addAllIndexes(list));
-      listed.addAll(list);
+      listed.addAll(list.subList(Math.min(request.getThreadStart(), list.size()), list.size()));
     }
     long[] counted = request.getCountedKeysList().stream().mapToLong(key -> key).toArray();
     Arrays.stream(reads.lengths(counted, request.getUpToIndex())).forEach(reply::addLengths);

@@ -50,6 +50,11 @@ public enum ResumeToken {
   MESSAGES("w1", 1, true),
   /** For GetThread: the next page has replies to the post behind this index. */
   THREAD("d1", 1),
+  /**
+   * For GetThread with whole_thread: the last ancestor so far, the number of replies so far, and
+   * the index as of which page 1 was read.
+   */
+  WHOLE_THREAD("d2", 3),
   /** For live home timelines: they continue behind this index. */
   CURSOR("c1", 1);
 
