@@ -309,7 +309,7 @@ public interface Community {
    *
    * @param text up to 1,000 characters; may be empty
    * @param posts the indexes of up to 10 posts or messages of the reported user. The report keeps a
-   *     copy
+   *     copy, and skips those that were deleted
    */
   CompletableFuture<Report> report(String user, String about, String text, List<Long> posts);
 

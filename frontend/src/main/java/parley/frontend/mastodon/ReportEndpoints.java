@@ -8,10 +8,12 @@ import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
 import parley.log.Command;
 import parley.proto.v1.AddReportRequest;
+import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.Community;
 import parley.proto.v1.ListReportsRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Report;
+import parley.proto.v1.User;
 
 /**
  * Tells administrators about a user. A report has only a text. So the category and the rules that
@@ -29,17 +31,22 @@ final class ReportEndpoints {
       throw AppRequest.impossible("name the reported account in account_id");
     }
     request.all("status_ids").stream().map(AppRequest::id).distinct().forEach(report::addPosts);
+    long about = AppRequest.id(request.value("account_id"));
     return request
-        .account(AppRequest.id(request.value("account_id")), "")
+        .community()
+        .thenApply(community -> report.setAboutId(about).setText(text(request, community)).build())
+        .thenCompose(whole -> request.call(ParleyGrpc.getAddReportMethod(), whole))
         .thenCompose(
-            reported ->
-                request
-                    .community()
-                    .thenApply(community -> text(request, community))
-                    .thenApply(text -> report.setAbout(reported.getName()).setText(text).build())
-                    .thenCompose(whole -> request.call(ParleyGrpc.getAddReportMethod(), whole))
-                    .thenApply(
-                        added -> answer(request, request.entities().report(added, reported))));
+            added ->
+                reported(request, about)
+                    .thenApply(user -> answer(request, request.entities().report(added, user))));
+  }
+
+  /** Reads the reported user. A user who blocks the reporter has nothing but the id. */
+  private static CompletionStage<User> reported(AppRequest request, long id) {
+    return request
+        .users(BatchGetUsersRequest.newBuilder().addIds(id))
+        .thenApply(found -> found.isEmpty() ? User.newBuilder().setId(id).build() : found.get(0));
   }
 
   /** Returns the numbers of the rules that the app names. */

@@ -2,6 +2,7 @@
 import { community, learnCommunity } from './community.js';
 import { field, form, h, say, sure } from './dom.js';
 import { checkNewPassword, explained, signIn, signOut } from './entrance.js';
+import { reportSomeoneButton } from './moderation.js';
 import { call, path } from './net.js';
 import { avatar, meet, peopleFeed } from './people.js';
 import { pushSettings } from './push.js';
@@ -96,7 +97,7 @@ function muted() {
 /** The people whom the reader blocks, each with a button to unblock. */
 function blocked() {
   const feed = peopleFeed('Blocked people', `${user(me())}/blocked`, 'You haven’t blocked anyone.');
-  return h('section', {}, h('h2', {}, 'Blocked people'), feed.element);
+  return h('section', {}, h('h2', {}, 'Blocked people'), feed.element, h('p', {}, reportSomeoneButton()));
 }
 
 /** Lets the reader choose a profile picture. */

@@ -1,6 +1,6 @@
 /** The dialogs in which members report, and in which administrators act on a post or a person. */
 import { community, isClosed, ofCommunity, refreshCommunity } from './community.js';
-import { ask, choice, field, h, openDialog, say } from './dom.js';
+import { ask, choice, field, h, openDialog, say, wrong } from './dom.js';
 import { linksForMany, linkWords, passwordLink, withdraw } from './invitations.js';
 import { call, path, query, unlessGone } from './net.js';
 import { meet } from './people.js';
@@ -12,11 +12,17 @@ const STANDINGS = { ADMINISTRATOR: 'administrator', SUSPENDED: 'suspended', WAIT
 
 const them = name => h('bdi', {}, name);
 
-/** Tells the administrators about a person, and perhaps about one post. `what` may say that it is a `message`. */
+/**
+ * Tells the administrators about a person, and perhaps about one post. `what` may say that it is a `message`.
+ *
+ * @param {string} [name] without it, the dialog asks for the name, because a block may hide the person
+ */
 export async function report(name, post, what = 'post') {
-  const isOnlyAdministrator = community.administrators?.every(one => one === name);
+  const isOnlyAdministrator = name && community.administrators?.every(one => one === name);
+  let about = name;
+  let isCopied = true;
   const isSent = await ask(
-    post ? [`Report this ${what} by `, them(name), '?'] : ['Report ', them(name), '?'],
+    post ? [`Report this ${what} by `, them(name), '?'] : name ? ['Report ', them(name), '?'] : 'Report someone?',
     [
       h(
         'p',
@@ -24,6 +30,7 @@ export async function report(name, post, what = 'post') {
         post ? `The administrators get your name and a copy of the ${what}.` : 'The administrators get your name.',
         what === 'message' && ' The report shows them nothing else of the conversation.',
       ),
+      !name && field('Username', h('input', { name: 'about', autocapitalize: 'none', spellcheck: 'false' })),
       isOnlyAdministrator &&
         h(
           'p',
@@ -35,18 +42,54 @@ export async function report(name, post, what = 'post') {
         'What’s wrong? (optional)',
         h('textarea', { name: 'text', rows: '3', dir: 'auto', maxlength: REPORT_CHARACTERS_MAX }),
       ),
+      !post &&
+        choice(
+          { type: 'checkbox', name: 'messages' },
+          'Include the newest messages that they sent me, up to 10. This also works after a block, or after leaving a conversation.',
+        ),
     ],
     'Report',
-    ({ text }) =>
-      call('POST', '/v1/reports', {
-        body: { user: me(), about: name, text, posts: post && [post.index] },
+    async values => {
+      about = name ?? values.about.trim().replace(/^@/, '');
+      const taken = await call('POST', '/v1/reports', {
+        body: {
+          user: me(),
+          about,
+          text: values.text,
+          posts: post && [post.index],
+          withNewestMessages: Boolean(values.messages),
+        },
         limited: true,
-      }),
+      }).catch(error => {
+        throw post && error.status === 404 && error.field === 'posts'
+          ? wrong('text', `This ${what} was deleted. Describe it to send the report without a copy.`)
+          : error;
+      });
+      isCopied = !post || taken.posts?.length > 0;
+    },
   );
   if (isSent) {
-    say(['Sent to the administrators', ...ofCommunity(), '. ', them(name), ' won’t learn who reported them.']);
+    say([
+      'Sent to the administrators',
+      ...ofCommunity(),
+      isCopied ? '. ' : `, without the ${what}, which was deleted. `,
+      them(about),
+      ' won’t learn who reported them.',
+    ]);
   }
 }
+
+/**
+ * Creates the button that reports a person whose posts and messages a block hides.
+ *
+ * @returns {HTMLElement}
+ */
+export const reportSomeoneButton = () =>
+  h(
+    'button',
+    { class: 'link if-administered', 'data-action': 'report-someone', onclick: () => report() },
+    'Report someone',
+  );
 
 // ------------------------------------------------------------ administrators
 

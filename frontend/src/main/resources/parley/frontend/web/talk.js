@@ -3,6 +3,7 @@ import { ask, h, icon, say } from './dom.js';
 import { facesOf, hiddenWords, othersOf, them, unsentMessageList } from './message.js';
 import { dropDraft, messageForm } from './message-form.js';
 import { isAtEnd, MessageLog, toEnd } from './message-log.js';
+import { reportSomeoneButton } from './moderation.js';
 import { call, inTurn, path, query, unlessGone } from './net.js';
 import { discard, unsentMessages } from './outbox.js';
 import { introduce, userLink } from './people.js';
@@ -36,7 +37,13 @@ function remarksOn({ id, people, hiddenPeople }, deleted) {
   return [
     ...[...deleted].map(name => remark(them(name), '’s account was deleted')),
     hiddenPeople > 0 &&
-      remark(`This conversation has ${hiddenWords(hiddenPeople)}. `, !people.length && 'You can’t write here. ', offer),
+      remark(
+        `This conversation has ${hiddenWords(hiddenPeople)}. `,
+        !people.length && 'You can’t write here. ',
+        offer,
+        ' ',
+        reportSomeoneButton(),
+      ),
     !people.length && !hiddenPeople && remark('Nobody else is here any more. You can read, but not write. ', offer),
   ].filter(Boolean);
 }

@@ -193,6 +193,39 @@ class ModerationTest extends MastodonTest {
   }
 
   @Test
+  void aReportIsTakenWithoutThePostThatWasJustDeleted() throws Exception {
+    String kept = post(bob, "an insult");
+    String deleted = post(bob, "a worse one");
+    json(bob, "DELETE /api/v1/statuses/" + deleted);
+    assertThat(
+            fields(
+                json(alice, REPORT, "status_ids[]", kept, "status_ids[]", deleted), "status_ids"))
+        .isEqualTo("[\"%s\"]".formatted(kept));
+    json(alice, REPORT, "status_ids[]", deleted, "comment", "He threatened me");
+    assertThat(fieldsOfEach(json(carol, NOTIFICATIONS), "report.comment", "report.status_ids"))
+        .containsExactly("He threatened me []", " [\"%s\"]".formatted(kept));
+  }
+
+  @Test
+  void aUserWhoBlocksTheReporterIsReportedAndStaysHidden() throws Exception {
+    String post = post(bob, "an insult");
+    String message =
+        fields(json(bob, "POST /api/v1/statuses?visibility=direct", "status", "@alice Rude"), "id");
+    json(bob, "POST /api/v1/accounts/1/block");
+
+    JsonElement report = json(alice, REPORT, "status_ids[]", post, "status_ids[]", message);
+
+    assertThat(fields(report, "target_account.id")).isEqualTo("2");
+    assertThat(report.toString()).doesNotContain("bob");
+    assertThat(refusal(as(alice, REPORT, "status_ids[]", "999"))).doesNotContain("bob");
+    assertThat(
+            fieldsOfEach(
+                json(carol, NOTIFICATIONS), "report.target_account.acct", "report.status_ids"))
+        .containsExactly("bob [\"%s\",\"%s\"]".formatted(post, message));
+    assertThat(refusal(as(bob, REPORT))).isEqualTo("422 Users can't report themselves.");
+  }
+
+  @Test
   void aReportArrivesWhileAnAdministratorLooks() throws Exception {
     try (BufferedReader events = listen(carol, "user/notification")) {
       json(alice, REPORT, "comment", "Now");

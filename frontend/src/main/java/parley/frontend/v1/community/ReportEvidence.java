@@ -3,6 +3,7 @@ package parley.frontend.v1.community;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import parley.log.Command;
@@ -31,6 +32,30 @@ record ReportEvidence(String author, ImmutableSortedMap<Long, Command> commands)
   private static boolean isBy(String author, Command command) {
     return (command instanceof Command.Post || command instanceof Command.TalkMessage)
         && command.user().equals(author);
+  }
+
+  /** Adds the newest of these messages by the author, until the report is full. */
+  ReportEvidence withNewest(Map<Long, Command.TalkMessage> messages) {
+    ReportEvidence evidence = this;
+    for (long index : messages.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
+      if (!commands.containsKey(index) && isBy(author, messages.get(index))) {
+        ReportEvidence larger = evidence.with(index, messages.get(index));
+        if (!larger.fits()) {
+          break;
+        }
+        evidence = larger;
+      }
+    }
+    return evidence;
+  }
+
+  private ReportEvidence with(long index, Command command) {
+    return new ReportEvidence(
+        author,
+        ImmutableSortedMap.<Long, Command>naturalOrder()
+            .putAll(commands)
+            .put(index, command)
+            .buildOrThrow());
   }
 
   /** Returns whether one report can hold all of it. */

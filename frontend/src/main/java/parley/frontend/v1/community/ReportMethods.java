@@ -1,7 +1,7 @@
 package parley.frontend.v1.community;
 
 import com.google.common.collect.Streams;
-import com.google.protobuf.ByteString;
+import com.google.common.primitives.Ints;
 import io.grpc.Status;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +17,7 @@ import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -31,6 +32,8 @@ import parley.frontend.v1.steps.Submissions;
 import parley.frontend.v1.talks.TalkReader;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.PostingKind;
+import parley.log.Standing;
 import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.CloseReportRequest;
 import parley.proto.v1.CloseReportResponse;
@@ -42,6 +45,9 @@ import parley.proto.v1.Report;
 public final class ReportMethods {
   /** This many reports of any length fit into one answer of a replica. */
   private static final int AT_ONCE = 100;
+
+  /** How many of the reported user's newest messages are searched for those to the reporter. */
+  private static final int SEARCHED_MESSAGES = 1_024;
 
   private static final Status MANY_REPORTS =
       Status.RESOURCE_EXHAUSTED.withDescription(
@@ -72,8 +78,10 @@ public final class ReportMethods {
 
   /** Answers AddReport. */
   public void add(UnaryCall<?, Report> call, AddReportRequest request) throws InvalidInput {
-    NamedUser user = new NamedUser("user", request.getUser());
-    relations.check(user, new NamedUser("about", request.getAbout()), "report");
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
+    if (!request.getAbout().isEmpty() || request.getAboutId() < 1) {
+      relations.check(user, new NamedUser("about", request.getAbout()), "report");
+    }
     InputRules.checkChars("text", request.getText(), Command.Report.TEXT_CHARS_MAX);
     List<Long> posts = request.getPostsList().stream().distinct().sorted().toList();
     if (posts.size() > Command.Report.POSTS_MAX) {
@@ -89,78 +97,134 @@ public final class ReportMethods {
       CallError.noRoom().end(call);
       return;
     }
-    Consumer<Map<Long, Command.TalkMessage>> read =
-        messages -> copy(call, request, posts, messages);
     Consumer<PrivateAccount> admitted =
-        account -> {
-          Lookup lookup = new Lookup(services.timeline().appliedIndex());
-          posts.forEach(lookup::command);
-          talks.readForReport(call, user, account, lookup, read);
-        };
+        account -> new Reporting(call, request, user, account, posts).findReported();
     readings.whenCurrent(
         call, EntryCodec.COMMUNITY_FORMAT, () -> readings.whenAdmitted(call, user, admitted));
   }
 
   /**
-   * Copies posts of an author. It reads as the host, because a block between the two users must not
-   * prevent a report. So the reporting user must not see the copy.
-   *
-   * @param messages those messages at these indexes that were sent to the reporting user
+   * One call of AddReport, with its steps in order. It reads as the host, because a block must not
+   * prevent a report. So the response and the errors repeat only what the request has named.
    */
-  private void copy(
-      UnaryCall<?, Report> call,
-      AddReportRequest request,
-      List<Long> named,
-      Map<Long, Command.TalkMessage> messages) {
-    lookUp(
-        call,
-        Reader.HOST,
-        named,
-        posts -> {
-          Map<Long, Command> found = new HashMap<>(posts);
-          found.putAll(messages);
-          ReportEvidence evidence = ReportEvidence.of(request.getAbout(), named, found);
-          if (!named.isEmpty() && request.getText().isEmpty() && evidence.indexes().isEmpty()) {
-            CallError.noPost("posts", request.getAbout(), named.get(0)).end(call);
-          } else if (evidence.fits()) {
-            addTold(call, request, evidence.indexes(), evidence.copy());
-          } else {
-            String text = "the posts are too long for one report: name fewer, or describe them";
-            CallError.invalid(new InvalidInput("posts", text)).end(call);
-          }
-        });
-  }
+  private final class Reporting {
+    private final UnaryCall<?, Report> call;
+    private final AddReportRequest request;
+    private final NamedUser user;
+    private final PrivateAccount account;
+    private final List<Long> named;
+    private final boolean isById;
 
-  private void addTold(
-      UnaryCall<?, Report> call, AddReportRequest request, List<Long> posts, ByteString copy) {
-    String about = request.getAbout();
-    community.readAsHost(
-        call,
-        "",
-        view -> {
-          List<String> told = CommunityReader.toTell(view, about);
-          submit(
-              call,
-              new Command.Report(
-                  request.getUser(), about, posts, request.getText(), copy, told, 0));
-        });
-  }
+    Reporting(
+        UnaryCall<?, Report> call,
+        AddReportRequest request,
+        NamedUser user,
+        PrivateAccount account,
+        List<Long> named) {
+      this.call = call;
+      this.request = request;
+      this.user = user;
+      this.account = account;
+      this.named = named;
+      isById = request.getAbout().isEmpty();
+    }
 
-  private void submit(UnaryCall<?, Report> call, Command.Report report) {
-    Submissions.submitIfFits(
-        services,
-        call,
-        "posts",
-        report,
-        (done, outcome, index) -> {
-          switch (outcome) {
-            case DONE -> call.reply(encodeForReporter(index, (Command.Report) done));
-            case INVALID_USER -> CallError.noUser(new NamedUser("about", report.about())).end(call);
-            case TOO_MANY -> call.fail(MANY_REPORTS);
-            case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), report.name()).end(call);
-            default -> CallError.unexpected(outcome).end(call);
-          }
-        });
+    void findReported() {
+      Consumer<List<PublicProfile>> answer =
+          found -> {
+            if (found.isEmpty() || found.get(0).standing() == Standing.WAITING) {
+              endWithoutUser();
+            } else if (found.get(0).name().equals(user.name())) {
+              String text = "users can't report themselves";
+              CallError.invalid(new InvalidInput("about_id", text)).end(call);
+            } else {
+              findEvidence(found.get(0));
+            }
+          };
+      // Ids begin with 1 in this interface, and with 0 inside.
+      List<Integer> ids =
+          isById ? List.of(Ints.saturatedCast(request.getAboutId()) - 1) : List.of();
+      List<String> names = isById ? List.of() : List.of(request.getAbout());
+      long asOf = services.timeline().appliedIndex();
+      services.replicas().as(Reader.HOST).profiles(names, ids, "", asOf, call.callback(answer));
+    }
+
+    private void findEvidence(PublicProfile reported) {
+      long asOf = services.timeline().appliedIndex();
+      Lookup lookup = new Lookup(asOf);
+      named.forEach(lookup::command);
+      if (request.getWithNewestMessages()) {
+        lookup.list(PostingKind.SENT.key(reported.id())).part(0, asOf, false, SEARCHED_MESSAGES);
+      }
+      Consumer<Map<Long, Command.TalkMessage>> findPosts =
+          messages ->
+              lookUp(call, Reader.HOST, named, posts -> select(reported.name(), posts, messages));
+      talks.readForReport(call, user, account, lookup, findPosts);
+    }
+
+    private void select(
+        String author, Map<Long, Command> posts, Map<Long, Command.TalkMessage> messages) {
+      Map<Long, Command> found = new HashMap<>(posts);
+      found.putAll(messages);
+      ReportEvidence evidence = ReportEvidence.of(author, named, found);
+      boolean hasOnlyIndexes =
+          !named.isEmpty() && request.getText().isEmpty() && !request.getWithNewestMessages();
+      if (hasOnlyIndexes && evidence.indexes().isEmpty()) {
+        (isById
+                ? CallError.nothingAt("post by this user", named.get(0))
+                : CallError.noPost("posts", author, named.get(0)))
+            .end(call);
+      } else if (evidence.fits()) {
+        ReportEvidence all = evidence.withNewest(messages);
+        community.readAsHost(call, "", view -> submit(all, CommunityReader.toTell(view, author)));
+      } else {
+        String text = "the posts are too long for one report: name fewer, or describe them";
+        CallError.invalid(new InvalidInput("posts", text)).end(call);
+      }
+    }
+
+    private void submit(ReportEvidence evidence, List<String> told) {
+      Submissions.submitIfFits(
+          services,
+          call,
+          "posts",
+          new Command.Report(
+              user.name(),
+              evidence.author(),
+              evidence.indexes(),
+              request.getText(),
+              evidence.copy(),
+              told,
+              0),
+          (done, outcome, index) -> {
+            switch (outcome) {
+              case DONE -> reply(index, (Command.Report) done);
+              case INVALID_USER -> endWithoutUser();
+              case TOO_MANY -> call.fail(MANY_REPORTS);
+              case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
+              default -> CallError.unexpected(outcome).end(call);
+            }
+          });
+    }
+
+    private void reply(long index, Command.Report report) {
+      Report.Builder encoded =
+          withoutPosts(index, report)
+              .setAbout(request.getAbout())
+              .addAllMessages(report.copiedMessages().stream().filter(named::contains).toList());
+      report.posts().stream()
+          .filter(named::contains)
+          .forEach(post -> encoded.addPostsBuilder().setIndex(post).setAuthor(request.getAbout()));
+      call.reply(encoded.build());
+    }
+
+    private void endWithoutUser() {
+      if (isById) {
+        call.fail(Status.NOT_FOUND.withDescription("no user has the id " + request.getAboutId()));
+      } else {
+        CallError.noUser(new NamedUser("about", request.getAbout())).end(call);
+      }
+    }
   }
 
   /** Answers ListReports. */
@@ -231,15 +295,8 @@ public final class ReportMethods {
         Streams.zip(report.posts().stream(), report.copied().stream(), IndexedPost::new);
     return withoutPosts(index, report)
         .addAllPosts(copies.map(PostMapping::encode).toList())
+        .addAllMessages(report.copiedMessages())
         .build();
-  }
-
-  private static Report encodeForReporter(long index, Command.Report report) {
-    Report.Builder encoded = withoutPosts(index, report);
-    report
-        .posts()
-        .forEach(post -> encoded.addPostsBuilder().setIndex(post).setAuthor(report.about()));
-    return encoded.build();
   }
 
   private static Report.Builder withoutPosts(long index, Command.Report report) {
@@ -248,8 +305,7 @@ public final class ReportMethods {
             .setIndex(index)
             .setUser(report.name())
             .setAbout(report.about())
-            .setText(report.text())
-            .addAllMessages(report.copiedMessages());
+            .setText(report.text());
     return report.timeMs() == 0
         ? encoded
         : encoded.setCreateTime(PostMapping.time(report.timeMs()));

@@ -11,6 +11,7 @@ import static parley.proto.v1.ParleyGrpc.getListReportsMethod;
 
 import io.grpc.Status.Code;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,28 @@ class ReportedMessagesTest {
       assertThat(newestReport().getPostsList()).map(Post::getText).containsExactly("Rude");
       assertRefused(Code.NOT_FOUND, "no post by 'alice'", () -> report(bob, "alice", skipped));
     }
+  }
+
+  @Test
+  void aReportAddsTheNewestMessagesToItsReporterOnRequest() {
+    long post = store.post("alice", "Loud");
+    IntStream.rangeClosed(1, 11).forEach(i -> alice.write("No. " + i, "bob"));
+    alice.write("For Carol", "carol");
+    bob.write("His own", "alice");
+    store.commit(new Command.Block("alice", "bob", false));
+    String request = "about: 'alice' with_newest_messages: true posts: " + post;
+
+    Report taken = bob.call(getAddReportMethod(), request);
+
+    assertThat(taken.getPostsList()).map(Post::getIndex).containsExactly(post);
+    assertThat(taken.getMessagesList()).isEmpty();
+    assertThat(newestReport().getPostsList())
+        .map(Post::getText)
+        .hasSize(10)
+        .startsWith("Loud", "No. 3")
+        .endsWith("No. 11");
+    new Person("bob", cluster.operator(1)).call(getAddReportMethod(), request);
+    assertThat(newestReport().getPostsList()).map(Post::getText).containsExactly("Loud");
   }
 
   @Test
