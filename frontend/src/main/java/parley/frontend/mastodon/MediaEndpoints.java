@@ -81,6 +81,7 @@ final class MediaEndpoints {
                 .setUser(request.self())
                 .setId(picture.getId())
                 .setDescription(description)
+                .setUnlessPosted(true)
                 .build());
   }
 

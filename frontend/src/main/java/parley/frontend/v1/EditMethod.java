@@ -1,5 +1,6 @@
 package parley.frontend.v1;
 
+import com.google.common.base.CharMatcher;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +157,11 @@ final class EditMethod {
         return;
       }
       long readIndex = services.knows(EntryCodec.SAFEGUARD_FORMAT) ? asOf : 0;
+      if (CharMatcher.whitespace().matchesAllOf(request.getText()) && more.pictures().isEmpty()) {
+        String text = "the post would be empty: write something, add a picture, or delete the post";
+        CallError.invalid(new InvalidInput("text", text)).end(call);
+        return;
+      }
       Command edit =
           new Command.EditPost(
               post.author(), request.getIndex(), request.getText(), more, readIndex);

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.FakeCluster;
 import parley.log.Standing;
+import parley.proto.v1.ParleyGrpc;
 
 /** Apps edit posts, and learn of edits while they look. */
 class EditsTest extends MastodonTest {
@@ -216,6 +217,31 @@ class EditsTest extends MastodonTest {
     for (String text : texts) {
       JsonElement status = JsonParser.parseString(next(events, "status.update"));
       assertThat(fields(status, "text")).isEqualTo(text);
+    }
+  }
+
+  @Test
+  void aPostedPictureIsDescribedOnlyByAnEdit() throws Exception {
+    String posted = Long.toString(cluster.store().addPicture("alice", "A cat"));
+    String added = Long.toString(cluster.store().addPicture("alice", "A dog"));
+    String id = fields(json(alice, "POST /api/v1/statuses", "media_ids[]", posted), "id");
+    edit(id, "media_ids[]", posted, "media_ids[]", added);
+    for (String picture : List.of(posted, added)) {
+      assertThat(refusal(as(alice, "PUT /api/v1/media/" + picture, "description", "A wolf")))
+          .isEqualTo(
+              "422 This picture is already posted. Edit the post to change its description.");
+    }
+
+    // Neither an open report nor a closed one may show in the answer.
+    long closed =
+        Long.parseLong(
+            fields(json(bob, "POST /api/v1/reports?account_id=1&status_ids=" + id), "id"));
+    cluster.operator(1).call(ParleyGrpc.getCloseReportMethod(), "index: " + closed);
+    json(bob, "POST /api/v1/reports?account_id=1&status_ids=" + id);
+    json(alice, "DELETE" + STATUSES + id);
+    for (String picture : List.of(posted, added)) {
+      JsonElement redrafted = json(alice, "PUT /api/v1/media/" + picture, "description", "A wolf");
+      assertThat(fields(redrafted, "description")).isEqualTo("A wolf");
     }
   }
 }

@@ -73,6 +73,18 @@ class EditMethodTest {
     return client.call(getUpdatePostMethod(), request(post, fields));
   }
 
+  @Test
+  void anEditLeavesNoEmptyPost() {
+    ParleyClient ann = ann(1);
+    String picture = "pictures { id: %d }".formatted(store.addPicture("ann", ""));
+    long post = create(ann, "text: 'Tea' " + picture).getIndex();
+    for (String empty : List.of("", "text: ' \\n'", "warning: 'Only a warning'")) {
+      assertRefused(Code.INVALID_ARGUMENT, "would be empty", () -> edit(ann, post, empty));
+    }
+    assertThat(get(ann, post).getText()).isEqualTo("Tea");
+    assertThat(edit(ann, post, picture).getText()).isEmpty();
+  }
+
   private static Post get(ParleyClient client, long post) {
     return client.call(getGetPostMethod(), "viewer: 'ann' index: " + post);
   }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 import parley.common.PictureFolder;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
@@ -25,6 +26,10 @@ public final class PictureMethods {
       Status.PERMISSION_DENIED.withDescription(
           "only operators of a host and administrators can delete pictures; users delete the posts"
               + " that show them");
+
+  private static final Status POSTED =
+      Status.FAILED_PRECONDITION.withDescription(
+          "This picture is already posted. Edit the post to change its description.");
 
   private final FrontendServices services;
   private final ReadBarrier readings;
@@ -59,7 +64,30 @@ public final class PictureMethods {
         user,
         "id",
         List.of(request.getId()),
-        found -> describe(call, user, found.get(0).withAbout(request.getDescription())));
+        found -> {
+          parley.log.Picture picture = found.get(0).withAbout(request.getDescription());
+          if (request.getUnlessPosted()) {
+            describeUnlessPosted(call, user, picture);
+          } else {
+            describe(call, user, picture);
+          }
+        });
+  }
+
+  private void describeUnlessPosted(
+      UnaryCall<?, Picture> call, NamedUser user, parley.log.Picture picture) {
+    Consumer<Boolean> decide =
+        isPosted -> {
+          if (isPosted) {
+            call.fail(POSTED);
+          } else {
+            describe(call, user, picture);
+          }
+        };
+    readings.whenAdmitted(
+        call,
+        user,
+        account -> pictures.findWhetherPosted(call, account.id(), picture.file(), decide));
   }
 
   private void describe(UnaryCall<?, Picture> call, NamedUser user, parley.log.Picture picture) {

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -38,6 +39,8 @@ public final class UploadedPictures {
    * The number of newest uses of a picture that are looked at: posts, profiles and descriptions.
    */
   private static final int USES = 16;
+
+  private static final int SEARCHED_POSTS = 1_024;
 
   private final FrontendServices services;
   private final ReadBarrier readings;
@@ -178,6 +181,31 @@ public final class UploadedPictures {
                     .mapToLong(add -> add.again() == 0 ? add.picture().bytes() : 0)
                     .map(bytes -> Math.max(least, bytes))
                     .sum()));
+  }
+
+  /**
+   * Finds whether a post of a user shows this user's picture. The picture's list has an edit that
+   * added it, but no reader gets edits. So after such a use it searches the user's newest posts.
+   */
+  void findWhetherPosted(PendingCall call, int user, ByteString file, Consumer<Boolean> then) {
+    long asOf = services.timeline().appliedIndex();
+    Predicate<Lookup.Found> showsIt =
+        found -> found.commands().values().stream().anyMatch(use -> isPostWith(use, file));
+    lookup(
+        call,
+        new Lookup(asOf).list(PostingKind.picture(file)).part(0, asOf, false, USES),
+        uses -> {
+          if (showsIt.test(uses) || uses.commands().keySet().containsAll(uses.lists().get(0))) {
+            then.accept(showsIt.test(uses));
+          } else {
+            lookup(
+                call,
+                new Lookup(asOf)
+                    .list(PostingKind.POSTS.key(user))
+                    .part(0, asOf, false, SEARCHED_POSTS),
+                posts -> then.accept(showsIt.test(posts)));
+          }
+        });
   }
 
   /** Finds the id of a picture that was just added. */
