@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.log.TextLinks;
 import parley.proto.v1.BatchGetUsersRequest;
-import parley.proto.v1.Talk;
-import parley.proto.v1.TalkMessage;
 import parley.proto.v1.User;
 
 /**
@@ -54,10 +52,10 @@ record AddressedText(List<String> first, List<String> further, String text) {
    * take these names from the answered message. So it may name people who have since left, were
    * deleted, or are hidden by a block. They do not get the answer.
    */
-  static CompletionStage<String> readAnswer(AppRequest request, TalkMessage answered, Talk talk) {
+  static CompletionStage<String> readAnswer(AppRequest request, MessageEndpoints.Found answered) {
     String written = request.value("status");
-    List<String> expected = new ArrayList<>(answered.getPeopleList());
-    expected.add(answered.getAuthor());
+    List<String> expected = new ArrayList<>(answered.message().getPeopleList());
+    expected.add(answered.message().getAuthor());
     return users(request, written)
         .thenApply(
             users -> {
@@ -65,7 +63,7 @@ record AddressedText(List<String> first, List<String> further, String text) {
               Predicate<String> isShortened = name -> expected.contains(name + ".");
               List<String> known = new ArrayList<>(expected);
               users.stream()
-                  .filter(user -> talk.getHiddenPeople() == 0 || !user.getBlockedByViewer())
+                  .filter(user -> answered.hiddenPeople() == 0 || !user.getBlockedByViewer())
                   .map(User::getName)
                   .filter(isShortened.negate())
                   .forEach(known::add);
@@ -74,12 +72,12 @@ record AddressedText(List<String> first, List<String> further, String text) {
                   localNames(request, written)
                       .filter(name -> known.stream().noneMatch(name::equalsIgnoreCase))
                       .filter(isShortened.negate())
-                      .limit(talk.getHiddenPeople())
+                      .limit(answered.hiddenPeople())
                       .toList();
               known.addAll(hidden);
               expected.addAll(hidden);
               AddressedText text = of(written, request.self(), among(request, known));
-              text.checkAnswerTo(talk.getPeopleList(), expected);
+              text.checkAnswerTo(answered.talk().getPeopleList(), expected);
               return text.text;
             });
   }

@@ -33,8 +33,12 @@ final class MessageEndpoints {
           Status.Code.PERMISSION_DENIED,
           Status.Code.FAILED_PRECONDITION);
 
-  /** A message that the app's user may read, and its talk as it is now. */
-  record Found(TalkMessage message, Talk talk) {}
+  /**
+   * A message that the app's user may read, and its talk as it is now.
+   *
+   * @param hiddenPeople how many people of the two a block hides from the user
+   */
+  record Found(TalkMessage message, Talk talk, int hiddenPeople) {}
 
   private MessageEndpoints() {}
 
@@ -75,7 +79,11 @@ final class MessageEndpoints {
       return CompletableFuture.completedStage(Optional.empty());
     }
     return list(request, index, PageLinks.only(index), 1)
-        .thenApply(page -> texts(page).findFirst().map(text -> new Found(text, page.getTalk())))
+        .thenApply(
+            page ->
+                texts(page)
+                    .findFirst()
+                    .map(text -> new Found(text, page.getTalk(), page.getHiddenPeople())))
         .exceptionallyCompose(
             why ->
                 NO_MESSAGE.contains(Status.fromThrowable(why).getCode())
@@ -135,7 +143,7 @@ final class MessageEndpoints {
   /** Sends an answer to a message. It stays in the talk, whichever visibility the app asks for. */
   static CompletionStage<Response> answer(AppRequest request, Found answered) {
     List<String> people = answered.talk().getPeopleList();
-    return AddressedText.readAnswer(request, answered.message(), answered.talk())
+    return AddressedText.readAnswer(request, answered)
         .thenApply(text -> Draft.message(request, text).setTalk(answered.talk().getId()))
         .thenCompose(
             message -> AllowedMentions.forPeople(request, people, () -> send(request, message)));

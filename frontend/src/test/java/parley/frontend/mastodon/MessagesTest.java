@@ -167,13 +167,13 @@ class MessagesTest extends MastodonTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"leaves", "is deleted", "blocks", "is blocked"})
+  @ValueSource(strings = {"leaves", "is deleted", "blocks", "is blocked", "blocks and leaves"})
   void anAnswerMayBeginWithTheNamesThatParleyHandedOut(String carolThen) throws Exception {
     String first = message(alice, "@bob @carol Are you coming?");
     switch (carolThen) {
       case "is deleted" -> cluster.store().commit(new Command.RemoveUser("carol"));
       case "is blocked" -> json(bob, "POST /api/v1/accounts/3/block");
-      case "blocks" -> json(carol, "POST /api/v1/accounts/2/block");
+      case "blocks", "blocks and leaves" -> json(carol, "POST /api/v1/accounts/2/block");
       default -> {}
     }
     if (carolThen.endsWith("leaves")) {

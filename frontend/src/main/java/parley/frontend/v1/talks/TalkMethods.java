@@ -235,6 +235,7 @@ public final class TalkMethods {
                     .setNextPageToken(nextPageToken)
                     .setTalk(TalkMapping.encode(found.talks().get(0), shown.messages()))
                     .addAllDeletedPeople(shown.deletedPeople())
+                    .setHiddenPeople(shown.hiddenPeople())
                     .build());
     talks.show(call, reader, found.talks(), commands, answer);
   }

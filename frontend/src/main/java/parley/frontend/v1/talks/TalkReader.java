@@ -43,8 +43,9 @@ public final class TalkReader {
    *
    * @param messages by the index of the command
    * @param deletedPeople the people in these commands whose accounts were deleted
+   * @param hiddenPeople how many people of these commands and their talks a block hides
    */
-  record Shown(Map<Long, TalkMessage> messages, List<String> deletedPeople) {}
+  record Shown(Map<Long, TalkMessage> messages, List<String> deletedPeople, int hiddenPeople) {}
 
   public TalkReader(FrontendServices services, ReadBarrier readings) {
     this.services = services;
@@ -227,7 +228,7 @@ public final class TalkReader {
           inTalks.forEach(
               (index, command) ->
                   messages.put(index, TalkMapping.encode(index, command, hidden::contains)));
-          then.accept(new Shown(messages, deleted));
+          then.accept(new Shown(messages, deleted, hidden.size()));
         });
   }
 
