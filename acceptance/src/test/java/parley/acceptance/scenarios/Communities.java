@@ -14,6 +14,7 @@ interface Communities extends Operated {
   String PASSWORD = "a good password";
   String CONFIRM = "dialog [data-action=confirm]";
   String INSULT = "You are all fools";
+  String ANSWER = "The fool is you";
 
   /** Lets the next sign-up reach its host, and loses the answer. */
   String LOSE_ANSWER =
@@ -63,6 +64,7 @@ interface Communities extends Operated {
         joinByLink(teacher, dora);
         askToJoin(teacher, carol);
         reportAndBlock(dora, carol);
+        reportHiddenPerson(teacher, carol);
         deletePost(teacher, carol);
         suspend(teacher, carol);
         givePassword(teacher, carol);
@@ -136,6 +138,12 @@ interface Communities extends Operated {
     dora.fill("dialog textarea", "That hurts");
     dora.choose(CONFIRM);
     dora.awaitFocus("[data-action=report]");
+    dora.runAsync(
+        """
+        const body = { people: ['carol'], text: arguments[0], requestId: '1' };
+        await (await import('/net.js')).call('POST', '/v1/users/dora/messages', { body });
+        """,
+        ANSWER);
 
     dora.goTo("/@carol");
     dora.choose("[data-block=carol]");
@@ -145,6 +153,24 @@ interface Communities extends Operated {
     dora.await("[aria-label='Blocked people'] [data-block=carol]");
     carol.goTo("/@dora");
     carol.awaitShown("Page not found");
+  }
+
+  /** Dora blocks Carol, who finds neither her profile nor her messages. */
+  private static void reportHiddenPerson(Reader teacher, Reader carol) {
+    carol.goTo("/settings");
+    carol.await("body.administered");
+    carol.choose("[data-action=report-someone]");
+    carol.fill("dialog [name=about]", "@dora");
+    carol.fill("dialog [name=messages]", " ");
+    carol.choose(CONFIRM);
+    carol.awaitFocus("[data-action=report-someone]");
+
+    teacher.goTo("/community?show=decide");
+    teacher.awaitShown("carol reported dora");
+    teacher.awaitShown(ANSWER);
+    teacher.choose("[data-action=close-report]");
+    teacher.choose(CONFIRM);
+    teacher.await("#navigation [data-to-decide='1']");
   }
 
   private static void deletePost(Reader teacher, Reader carol) {
