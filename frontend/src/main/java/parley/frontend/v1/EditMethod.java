@@ -1,6 +1,7 @@
 package parley.frontend.v1;
 
 import com.google.common.base.CharMatcher;
+import com.google.protobuf.util.Timestamps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,11 @@ final class EditMethod {
   void update(UnaryCall<?, Post> call, UpdatePostRequest request) throws InvalidInput {
     NamedUser author = NamedUser.checked(services.rules(), "author", request.getAuthor());
     InputRules.checkIndex("index", request.getIndex());
+    if (!Timestamps.isValid(request.getReplaces())) {
+      throw new InvalidInput(
+          "replaces",
+          "'replaces' is not a valid time: send the post's edit_time, or else its create_time");
+    }
     services.rules().checkPost("", request.getText(), request.getWarning());
     UploadedPictures.checkShown(request.getPicturesList());
     More wanted = PostMapping.readMore("", request);

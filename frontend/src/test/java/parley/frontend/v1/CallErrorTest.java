@@ -251,6 +251,10 @@ class CallErrorTest {
       ListBlocked        | page_token           | user: 'ann' page_token: 'm1.0.0.1'
       AddReport          | user                 | about: 'ann'
       AddReport          | about                | user: 'ann' about: 'ann'
+      AddReport          | about_id             | user: 'ann' about_id: 1               | users can't report themselves
+      CreateUser         | join_reason          | name: 'c' join_reason: 'x{5000}'
+      MarkRead           | announcement         | user: 'ann' announcement: -1
+      UpdatePost         | replaces             | author: 'ann' index: 1 replaces { nanos: -1 }
       AddReport          | text                 | user: 'ann' about: 'bob' text: 'x{1001}'
       AddReport          | posts                | user: 'ann' about: 'bob' posts: 0
       AddReport          | posts                | user: 'ann' about: 'bob' posts: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11] | 11 posts are too many: the limit is 10 for a report
