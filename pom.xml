@@ -104,6 +104,12 @@
       </dependency>
       <dependency>
         <groupId>parley</groupId>
+        <artifactId>parley-proto</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>parley</groupId>
         <artifactId>parley-coordinator</artifactId>
         <version>${project.version}</version>
       </dependency>

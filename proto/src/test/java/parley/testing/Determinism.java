@@ -1,0 +1,177 @@
+package parley.testing;
+
+import static org.junit.platform.commons.support.AnnotationSupport.findAnnotatedMethods;
+import static org.junit.platform.commons.support.AnnotationSupport.findRepeatableAnnotations;
+import static org.junit.platform.commons.support.AnnotationSupport.isAnnotated;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.net.URI;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.platform.commons.annotation.Testable;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * The architecture rule for tests: each belongs to exactly one make target, and no test of {@code
+ * make test} reaches a {@link Hazard}, directly or through the test code of any module.
+ *
+ * <p>Each module's architecture test applies it:
+ *
+ * <pre>
+ * &#64;Test
+ * void untaggedTestsAreDeterministic() {
+ *   new Determinism()
+ *       .forbid("WebServer.start")
+ *       .allow("TestCertificate.make", "waits for keytool without a timeout")
+ *       .checkModuleOf(getClass());
+ * }
+ * </pre>
+ *
+ * <p>Names have no package: {@code Class}, {@code Class.method}, {@code Class.<init>} or {@code
+ * Outer$Inner.method}. The rule does not look into product code. Not thread-safe.
+ */
+public final class Determinism {
+  private static final Set<String> TARGETS = Set.of("system", "operations");
+
+  private final CallGraph graph = new CallGraph();
+  private final List<String> forbidden = new ArrayList<>();
+  private final Map<String, String> allowed = new TreeMap<>();
+  private final Set<String> usedExceptions = new HashSet<>();
+  private final Map<String, Optional<String>> hazards = new HashMap<>();
+
+  /** Names product code that itself opens sockets, starts processes or runs real timers. */
+  public Determinism forbid(String... names) {
+    forbidden.addAll(List.of(names));
+    return this;
+  }
+
+  /** Exempts a test or helper, with all that it calls. An exception that is unused fails. */
+  public Determinism allow(String name, String reason) {
+    allowed.put(name, reason);
+    return this;
+  }
+
+  /**
+   * Checks all tests that are compiled together with the given class.
+   *
+   * @throws AssertionError with the shortest call chain from each offending test to a hazard
+   */
+  public void checkModuleOf(Class<?> anyTest) {
+    URI root = URI.create(anyTest.getProtectionDomain().getCodeSource().getLocation().toString());
+    List<String> violations =
+        violations(
+            ReflectionSupport.findAllClassesInClasspathRoot(
+                root, Determinism::isRunnable, name -> true));
+    if (!violations.isEmpty()) {
+      throw new AssertionError(
+          "Make these tests deterministic, or tag them \"system\" (design/testing.md):\n"
+              + String.join("\n", violations));
+    }
+  }
+
+  private static boolean isRunnable(Class<?> type) {
+    return !Modifier.isAbstract(type.getModifiers())
+        && (type.getEnclosingClass() == null || isAnnotated(type, Nested.class));
+  }
+
+  List<String> violations(List<Class<?>> classes) {
+    Set<String> violations = new TreeSet<>();
+    for (Class<?> type : classes) {
+      for (Method test : findAnnotatedMethods(type, Testable.class, TOP_DOWN)) {
+        String name = shortName(type.getName() + "." + test.getName());
+        violation(type, test)
+            .filter(unused -> !isAllowed(name))
+            .ifPresent(violation -> violations.add(name + ": " + violation));
+      }
+    }
+    allowed.forEach(
+        (name, reason) -> {
+          if (!usedExceptions.contains(name)) {
+            violations.add("%s: remove this unused exception (%s)".formatted(name, reason));
+          }
+        });
+    return List.copyOf(violations);
+  }
+
+  private Optional<String> violation(Class<?> type, Method test) {
+    if (!type.getNestHost().getName().matches(".*(Test|IT)")) {
+      return Optional.of("Maven runs only classes whose names end in Test or IT");
+    }
+    Set<String> tags = new TreeSet<>(tagsOf(test));
+    for (Class<?> outer = type; outer != null; outer = outer.getEnclosingClass()) {
+      tags.addAll(tagsOf(outer));
+    }
+    if (tags.size() > 1 || !TARGETS.containsAll(tags)) {
+      return Optional.of("has the tags " + tags + "; use system, operations or none");
+    }
+    return tags.isEmpty() ? chainToHazard(graph.entryPoints(type, test)) : Optional.empty();
+  }
+
+  private static List<String> tagsOf(AnnotatedElement element) {
+    return findRepeatableAnnotations(element, Tag.class).stream().map(Tag::value).toList();
+  }
+
+  private Optional<String> chainToHazard(Set<String> entries) {
+    Map<String, String> chains = new HashMap<>();
+    entries.forEach(entry -> chains.put(entry, shortName(entry)));
+    Queue<String> queue = new ArrayDeque<>(entries);
+    while (!queue.isEmpty()) {
+      String caller = queue.remove();
+      if (isAllowed(shortName(caller))) {
+        continue;
+      }
+      Optional<String> hazard = hazards.computeIfAbsent(caller, this::hazardOf);
+      if (hazard.isPresent()) {
+        return Optional.of(hazard.get() + " in " + chains.get(caller));
+      }
+      for (String callee : graph.calleesOf(caller)) {
+        if (!chains.containsKey(callee)) {
+          chains.put(callee, chains.get(caller) + " > " + shortName(callee));
+          queue.add(callee);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> hazardOf(String signature) {
+    if (forbidden.stream().anyMatch(name -> covers(name, shortName(signature)))) {
+      return Optional.of("FORBIDDEN");
+    }
+    return Arrays.stream(Hazard.values())
+        .filter(hazard -> hazard.matches(signature))
+        .map(Hazard::name)
+        .findFirst();
+  }
+
+  private boolean isAllowed(String member) {
+    List<String> exceptions =
+        allowed.keySet().stream().filter(name -> covers(name, member)).toList();
+    usedExceptions.addAll(exceptions);
+    return !exceptions.isEmpty();
+  }
+
+  private static boolean covers(String name, String member) {
+    return member.equals(name) || member.startsWith(name + ".");
+  }
+
+  private static String shortName(String signature) {
+    String name = signature.split("\\(")[0];
+    return name.substring(name.lastIndexOf('.', name.lastIndexOf('.') - 1) + 1);
+  }
+}
