@@ -316,8 +316,10 @@ export class Feed {
       const read = this.#parts.flatMap(part => part.items ?? []).find(item => this.key(item) <= this.#since);
       if (this.#skipped) {
         this.#remove(item => this.key(item) > this.#since);
-        if (this.#parts[0]?.items) {
-          this.#insert(0, this.#gap({ before: 0, after: this.#since }));
+        const [top] = this.#parts;
+        // Only a gap without an upper limit already stands for the skipped posts.
+        if (top?.before !== 0) {
+          this.#insert(0, this.#gap({ before: 0, after: top?.before ? top.before - 1 : this.#since }));
         }
       } else {
         this.#waiting.forEach(post => this.#add(post));

@@ -137,6 +137,7 @@ export function recognize(posts) {
 }
 
 async function sendPost(entry) {
+  const isWanted = () => entry.author === me() && entry.state === 'sending'; // both may change between two attempts
   if (entry.attempts && Date.now() - entry.time > FORGOTTEN_MS) {
     const { posts = [] } = await call('GET', path`/v1/users/${entry.author}/posts` + query({ pageSize: 200 }));
     recognize(posts);
@@ -148,6 +149,7 @@ async function sendPost(entry) {
   const post = await call('POST', path`/v1/users/${entry.author}/posts`, {
     body: { ...(entry.request ?? olderRequestOf(entry)), authorTime: new Date(entry.time).toISOString() },
     key: entry.key,
+    isWanted,
   });
   if (entry.state !== 'safe') {
     confirm(entry, post);

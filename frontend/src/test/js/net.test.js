@@ -1,0 +1,132 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Browser, HOSTS, settle } from './browser.js';
+
+const FIRST_PAUSE_MS = 100;
+
+async function open() {
+  const browser = new Browser();
+  const tab = browser.open();
+  return { browser, tab, net: await tab.load('net.js') };
+}
+
+async function watch() {
+  const { browser, tab, net } = await open();
+  const seen = [];
+  const listener = { event: ({ data }) => seen.push(data), lost: () => seen.push('lost') };
+  const stop = net.watch('/events', { cursor: '1' }, listener);
+  await settle();
+  return { browser, tab, seen, stop, stream: browser.take() };
+}
+
+/** @param {number} id @param {string} text */
+const event = (id, text) => `id: ${id}\ndata: "${text}"\n\n`;
+
+for (const [failure, cause] of Object.entries({
+  'a broken connection': request => request.fail(),
+  'a timeout': (_, browser) => browser.advance(8_000),
+  'status 503': request => request.answer({}, 503),
+  'status 429': request => request.answer({}, 429),
+  'an answer of an older release': request => request.answer({ error: 'there is nothing at /call' }, 404),
+})) {
+  test(`after ${failure}, a call continues at the next host with its key`, async () => {
+    const { browser, net } = await open();
+    const result = net.call('POST', '/call', { key: 'k' });
+    await cause(browser.take(), browser);
+    await browser.advance(FIRST_PAUSE_MS);
+    const second = browser.take();
+    assert.deepEqual([second.url.origin, second.key], [HOSTS[1], 'k']);
+    await second.answer({ index: 7 });
+    assert.deepEqual(await result, { index: 7 });
+  });
+}
+
+test('calls that fail together skip only one host', async () => {
+  const { browser, net } = await open();
+  net.call('GET', '/a');
+  net.call('GET', '/b');
+  await Promise.all(browser.requests.splice(0).map(request => request.fail()));
+  await browser.advance(FIRST_PAUSE_MS);
+  assert.deepEqual(
+    browser.requests.map(request => request.url.origin),
+    [HOSTS[1], HOSTS[1]],
+  );
+});
+
+test('a refusal is final, and says that an earlier attempt may have succeeded', async () => {
+  const { browser, net } = await open();
+  const refused = assert.rejects(net.call('POST', '/call'), { status: 409, unsure: true });
+  await browser.take().fail();
+  await browser.advance(FIRST_PAUSE_MS);
+  await browser.take().answer({}, 409);
+  await refused;
+  await browser.assertSilent();
+});
+
+test('pauses grow once all hosts have failed, until the call gives up', async () => {
+  const { browser, net } = await open();
+  const givenUp = assert.rejects(net.call('GET', '/call', { patience: 1_000 }), /reach Parley/);
+  for (const pauseMs of [100, 100, 100, 200, 400, 800]) {
+    await browser.take().fail();
+    await browser.assertSilent(pauseMs - 1);
+    await browser.advance(1);
+  }
+  await browser.take().fail();
+  await givenUp;
+  assert.equal(net.connection.state, 'cut');
+});
+
+test('a stream resumes at the next host after its last complete event', async () => {
+  const { browser, seen, stream } = await watch();
+  await stream.emit(event(2, 'two') + event(3, 'three').slice(0, -1));
+  await stream.fail();
+  await browser.advance(FIRST_PAUSE_MS);
+  const resumed = browser.take();
+  assert.equal(resumed.url.href, `${HOSTS[1]}/events?cursor=2`);
+  await resumed.emit(event(3, 'three'));
+  assert.deepEqual(seen, ['two', 'three']);
+});
+
+test('events may be split at any byte', async () => {
+  const { seen, stream } = await watch();
+  for (const byte of Buffer.from(event(2, 'Grüße 😀') + event(3, 'three').replaceAll('\n', '\r\n'))) {
+    await stream.emit(Uint8Array.of(byte));
+  }
+  assert.deepEqual(seen, ['Grüße 😀', 'three']);
+});
+
+test('heartbeats keep a stream, and silence ends it', async () => {
+  const { browser, stream } = await watch();
+  for (let beat = 0; beat < 3; beat++) {
+    await stream.emit(':\n\n');
+    await browser.assertSilent(14_000);
+  }
+  await browser.advance(1_000 + FIRST_PAUSE_MS);
+  assert.equal(browser.take().url.href, `${HOSTS[1]}/events?cursor=1`);
+});
+
+test('a page behind the Back button has no stream, and resumes at the same host', async () => {
+  const { browser, tab, stream } = await watch();
+  await stream.emit(event(2, 'two'));
+  await tab.fire('pagehide');
+  assert.ok(stream.signal.aborted);
+  await browser.assertSilent();
+  await tab.fire('pageshow');
+  assert.equal(browser.take().url.href, `${HOSTS[0]}/events?cursor=2`);
+});
+
+test('an unknown cursor is reported once', async () => {
+  const { browser, seen, stream } = await watch();
+  await stream.answer({}, 400);
+  await browser.assertSilent();
+  assert.deepEqual(seen, ['lost']);
+});
+
+test('a stopped stream delivers nothing more, and does not reconnect', async () => {
+  const { browser, seen, stop, stream } = await watch();
+  await stream.emit(event(2, 'two'));
+  stream.emit(event(3, 'three'));
+  stop();
+  await browser.assertSilent();
+  assert.deepEqual(seen, ['two']);
+});
