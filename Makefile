@@ -15,7 +15,8 @@ unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
 export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
 
 .DEFAULT_GOAL := build
-.PHONY: build run test operations evaluation chaos simulate bench replay faults fuzz crash dist packages clean help
+.NOTPARALLEL:
+.PHONY: build run test system operations evaluation chaos simulate bench replay faults fuzz crash dist packages clean help
 
 build: ## Build a runnable Parley in target/parley (the default)
 	@scripts/install_tools.sh
@@ -30,14 +31,22 @@ build: ## Build a runnable Parley in target/parley (the default)
 run: build ## Run three hosts on this machine until Ctrl-C; EMPTY=yes leaves out the users who talk there
 	scripts/run_local.sh $(if $(EMPTY),--empty)
 
-test: ## Run all checks and tests, but those of make operations
+test: ## Run the linters, the deterministic tests and one smoke test on three hosts
 	@scripts/install_tools.sh test
-	$(MVN) verify
+	frontend/check_page.sh
+	$(MVN) -T 2 verify
 
-operations: ## Try on real hosts what design/operations.md says: backups, restoring, recovery, lost hosts, repairs, full disks, upgrades, more machines, certificates, a closed community, phones that ring; apps made by others; and the laboratory itself
-	@scripts/install_tools.sh test
-	$(MVN) verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Dit.test=AppsIT,CertificatesIT,CommunityIT,PushIT,OperationsIT,ObserverIT,UpgradeIT,FullDiskIT,LabIT,LaboratoryIT -Dfailsafe.failIfNoSpecifiedTests=false
+# In `make test system`, the second target reuses the classes of the first.
+TESTED = $(filter test,$(MAKECMDGOALS))
+VERIFY = $(MVN) verify $(if $(TESTED),-Pcompiled)
+
+system: $(TESTED) ## Run the tests with real sockets, processes and time: whole clusters, ZooKeeper, browsers, packages, upgrades
+	@scripts/install_tools.sh system
+	$(VERIFY) -Dtest.tags=system
+
+operations: $(TESTED) ## Try on real hosts what design/operations.md says: backups, restoring, recovery, lost hosts, repairs, full disks, more machines, certificates, a closed community, phones that ring; apps made by others; fresh seeds; and the laboratory itself
+	@scripts/install_tools.sh operations
+	$(VERIFY) -Dtest.tags=operations
 
 evaluation: build ## Measure speed, faults and growth for design/evaluation.md in half an hour; EXPERIMENTS=latency,kills POSTS=1000000 for less, EXPERIMENTS=faults CELLS=kill-*,stop-primary REPETITIONS=3 for what each fault costs
 	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \

@@ -29,9 +29,9 @@
 
     <!-- Tests are many short programs: compiling them well takes longer than running them. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
-    <test.processes>3</test.processes>
-    <!-- Classes that run at a time with whole hosts: some of them compute while others wait. -->
-    <test.clusters>2</test.clusters>
+    <test.processes>2</test.processes>
+    <!-- The tests of make test. The other targets set system or operations: design/testing.md. -->
+    <test.tags>!system &amp; !operations</test.tags>
     <!-- By which the longest classes are among the first, so that no process works alone in the end. -->
     <test.order>reversealphabetical</test.order>
 
@@ -407,7 +407,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- Many tests wait more than they compute. -->
+            <groups>${test.tags}</groups>
             <forkCount>${test.processes}</forkCount>
             <runOrder>${test.order}</runOrder>
             <argLine>${test.jvm}</argLine>
@@ -421,22 +421,10 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- What make operations runs: this takes too long for each build. -->
-            <excludes>
-              <exclude>**/AppsIT.java</exclude>
-              <exclude>**/CertificatesIT.java</exclude>
-              <exclude>**/CommunityIT.java</exclude>
-              <exclude>**/PushIT.java</exclude>
-              <exclude>**/OperationsIT.java</exclude>
-              <exclude>**/ObserverIT.java</exclude>
-              <exclude>**/UpgradeIT.java</exclude>
-              <exclude>**/FullDiskIT.java</exclude>
-              <exclude>**/LabIT.java</exclude>
-              <exclude>**/LaboratoryIT.java</exclude>
-            </excludes>
-            <forkCount>${test.clusters}</forkCount>
+            <groups>${test.tags}</groups>
+            <!-- One cluster at a time: a second one starves the first. -->
+            <forkCount>1</forkCount>
             <argLine>${test.jvm}</argLine>
-            <!-- By which no process works long alone in the end. -->
             <runOrder>alphabetical</runOrder>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
@@ -609,6 +597,49 @@
                   <version>${errorProne.version}</version>
                 </path>
               </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A test that is named with -Dtest or -Dit.test runs whatever its tag is. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>any() | none()</test.tags>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>any() | none()</test.tags>
+      </properties>
+    </profile>
+    <!-- Reuses the classes that the previous target of the same make command compiled and checked. -->
+    <profile>
+      <id>compiled</id>
+      <properties>
+        <protobuf.skip>true</protobuf.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skipMain>true</skipMain>
+              <skip>true</skip>
             </configuration>
           </plugin>
         </plugins>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Checks that this machine has the tools to build Parley. With the argument test, also checks the tools of some tests. These
-# cut networks, set clocks, or use browsers and apps made by others. For root it installs missing packages, and says so. It
-# tells other users what to type. `make` calls this.
+# Checks that this machine has the tools to build Parley. With the argument test, system or operations, also checks the tools of
+# that make target. For root it installs missing packages, and says so. It tells other users what to type. Tests that lack a tool
+# are skipped, but with CI=true this script fails. `make` calls this.
 set -euo pipefail
 
 say() {
@@ -26,19 +26,39 @@ need "${JAVA_HOME:+$JAVA_HOME/bin/}javac" default-jdk-headless
 mvn=${MVN:-mvn}
 need "${mvn%% *}" maven
 indispensable=${#missing[@]}
-if [[ ${1:-} == test && $(id -u) == 0 ]]; then
+target=${1:-build}
+ci=false
+[[ ${CI:-} != true ]] || ci=true
+# Ubuntu lacks some packages, and one unknown name would keep all others from being installed.
+need_on_debian() {
+  if $ci || [[ $(. /etc/os-release 2>/dev/null && echo "$ID") == debian ]]; then
+    need "$@"
+  fi
+}
+
+if [[ $target == test || $target == operations ]]; then
+  need node nodejs
+  need npm npm
+fi
+if [[ $target == system || $target == operations ]] && { $ci || [[ $(id -u) == 0 ]]; }; then
   need ip iproute2
   need iptables iptables
   compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null || missing+=(libfaketime)
-  need toot toot
-  [[ -d /usr/lib/python3/dist-packages/mastodon ]] || missing+=(python3-mastodon)
-  # Ubuntu lacks some of these packages, and one unknown name would keep all others from being installed.
-  if [[ $(. /etc/os-release 2>/dev/null && echo "$ID") == debian ]]; then
-    need chromium chromium
-    need chromedriver chromium-driver
-    need pebble-challtestsrv pebble
+  need_on_debian /usr/bin/chromium chromium
+  need_on_debian /usr/bin/chromedriver chromium-driver
+  if [[ $target == system ]]; then
+    need git git
+    need_on_debian dpkg-deb dpkg
+    need_on_debian deb-systemd-helper init-system-helpers
+    # This package also starts a server, which does not belong on a developer's machine.
+    ! $ci || need promtool prometheus
+  else
+    need toot toot
+    [[ -d /usr/lib/python3/dist-packages/mastodon ]] || missing+=(python3-mastodon)
+    need_on_debian pebble-challtestsrv pebble
   fi
 fi
+! $ci || indispensable=${#missing[@]}
 ((${#missing[@]} > 0)) || exit 0
 
 install="apt-get update && apt-get install -y --no-install-recommends ${missing[*]}"
@@ -53,5 +73,4 @@ else
   ! command -v sudo >/dev/null || become='sudo sh -c'
   say "missing here: ${missing[*]}; type: $become '$install'"
 fi
-# Tests that lack a tool are left out, and say so.
 exit $((indispensable > 0))

@@ -7,9 +7,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import parley.testing.Determinism;
 
 /** The laboratory sees hosts only from outside, and its checks see only a history. */
 @AnalyzeClasses(packages = "parley.acceptance")
@@ -49,4 +51,17 @@ class PackageRulesTest {
   @ArchTest
   static final ArchRule NO_CYCLES =
       slices().matching("parley.acceptance.(*)..").should().beFreeOfCycles();
+
+  @ArchTest
+  static void untaggedTestsAreDeterministic(JavaClasses unused) {
+    new Determinism()
+        .forbid(
+            "ParleyClient.connect",
+            "LocalCluster.create",
+            "CommandRun.start",
+            "CommandRun.output",
+            "ProgressWait.await")
+        .allow("SmokeIT", "shows that the build runs on three real hosts")
+        .checkModuleOf(PackageRulesTest.class);
+  }
 }

@@ -11,9 +11,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Channels connect to frontends directly. */
+@Tag("system")
 class ChannelsTest {
 
   private final ProxySelector before = ProxySelector.getDefault();

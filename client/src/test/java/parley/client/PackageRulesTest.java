@@ -4,11 +4,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
+import parley.testing.Determinism;
 
 /** The library depends neither on the command line nor on its optional jars. */
 @AnalyzeClasses(packages = "parley.client", importOptions = DoNotIncludeTests.class)
@@ -122,4 +124,12 @@ class PackageRulesTest {
           .orShould()
           .callMethod(Instant.class, "now")
           .because("clocks may be wrong: measure with System.nanoTime()");
+
+  @ArchTest
+  static void untaggedTestsAreDeterministic(JavaClasses unused) {
+    new Determinism()
+        .forbid("ParleyClient.connect", "Channels.open", "ClusterProbe", "HealthProbe")
+        .allow("CommandRun.exitCode", "never waits unless CommandRun.start, a hazard, was called")
+        .checkModuleOf(PackageRulesTest.class);
+  }
 }

@@ -18,11 +18,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.client.base.DaemonThreads;
 
 /** The client tells people what answers at a port where they expect a frontend. */
+@Tag("system")
 class WrongPortTest {
 
   @TempDir private static Path folder;

@@ -3,6 +3,7 @@ package parley.coordinator;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -10,6 +11,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Date;
+import parley.testing.Determinism;
 
 /** The house rules of this module; each says what to do instead. */
 @AnalyzeClasses(packages = "parley.coordinator", importOptions = DoNotIncludeTests.class)
@@ -84,4 +86,16 @@ class ArchitectureTest {
           .orShould()
           .callMethod(Thread.class, "sleep", long.class, int.class)
           .because("wait on the condition itself, or schedule the next look");
+
+  @ArchTest
+  static void untaggedTestsAreDeterministic(JavaClasses unused) {
+    new Determinism()
+        .forbid(
+            "LivenessServer.open",
+            "LivenessProbe",
+            "ClassArchive.make",
+            "ZooKeeperClient.<init>",
+            "EnsemblePeer.start")
+        .checkModuleOf(ArchitectureTest.class);
+  }
 }

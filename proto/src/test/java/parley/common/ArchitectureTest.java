@@ -4,11 +4,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
+import parley.testing.Determinism;
 
 /** Keeps the shared packages free of libraries that only some modules need. */
 @AnalyzeClasses(packages = "parley.common", importOptions = DoNotIncludeTests.class)
@@ -50,4 +52,9 @@ class ArchitectureTest {
           .orShould()
           .callMethod(Instant.class, "now")
           .because("clocks may be wrong: measure with System.nanoTime()");
+
+  @ArchTest
+  static void untaggedTestsAreDeterministic(JavaClasses unused) {
+    new Determinism().checkModuleOf(ArchitectureTest.class);
+  }
 }

@@ -62,8 +62,10 @@ class InvitationCodeTest {
   }
 
   @Test
-  void aNewCodeHasAChecksum() {
-    String code = InvitationCode.generate(new SecureRandom());
+  void aNewCodeHasAChecksum() throws Exception {
+    SecureRandom random = SecureRandom.getInstance("SHA1PRNG");
+    random.setSeed(1);
+    String code = InvitationCode.generate(random);
     assertThat(code).matches("[0-9a-f]{32}");
     assertThat(InvitationCode.looksMistyped(code)).as(code).isFalse();
   }

@@ -1,18 +1,16 @@
 package parley.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** A timer goes on with a task that throws. */
 class RepeatedTaskTest {
 
   @Test
-  void taskIsRepeatedAfterExceptionsAndErrors() throws Exception {
+  void taskIsRepeatedAfterExceptionsAndErrors() {
     CountDownLatch runs = new CountDownLatch(3);
     Runnable failing =
         () -> {
@@ -22,13 +20,11 @@ class RepeatedTaskTest {
           }
           throw new StackOverflowError("later");
         };
-    ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    try {
-      timer.scheduleWithFixedDelay(
-          new RepeatedTask("testing", failing), 0, 1, TimeUnit.MILLISECONDS);
-      assertThat(runs.await(60, TimeUnit.SECONDS)).isTrue();
-    } finally {
-      timer.shutdownNow();
+    RepeatedTask task = new RepeatedTask("testing", failing);
+    // A timer drops a task only if it throws.
+    for (int i = 0; i < 3; i++) {
+      assertThatCode(task::run).doesNotThrowAnyException();
     }
+    assertThat(runs.getCount()).isZero();
   }
 }

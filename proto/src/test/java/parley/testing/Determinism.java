@@ -33,12 +33,12 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * <p>Each module's architecture test applies it:
  *
  * <pre>
- * &#64;Test
- * void untaggedTestsAreDeterministic() {
+ * &#64;ArchTest
+ * static void untaggedTestsAreDeterministic(JavaClasses unused) {
  *   new Determinism()
  *       .forbid("WebServer.start")
  *       .allow("TestCertificate.make", "waits for keytool without a timeout")
- *       .checkModuleOf(getClass());
+ *       .checkModuleOf(ArchitectureTest.class);
  * }
  * </pre>
  *

@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 enum Hazard {
   SLEEP("java.lang.Thread.sleep.*", ".*TimeUnit.sleep.*", ".*sleepUninterruptibly.*"),
   TIMED_WAIT(
-      "org.awaitility.*",
+      "org.awaitility.Awaitility.*",
       "(java|com.google|io.grpc).*\\.(get|await|poll|offer|try|join)\\w*\\(.*(TimeUnit|Duration)\\)",
       "java.lang.(Object.wait|Thread.join)\\(long.*",
       ".*LockSupport.park(Nanos|Until).*",
-      "io.grpc.*withDeadlineAfter.*",
+      ".*withDeadlineAfter.*",
       "org.assertj.*(succeeds|fails)Within.*",
       "org.junit.*(assertTimeout.*|\\.Timeout)"),
   CLOCK(
@@ -51,6 +51,6 @@ enum Hazard {
 
   /** Takes a full signature, such as {@code java.lang.Thread.sleep(long)}, or an annotation. */
   boolean matches(String signature) {
-    return !signature.startsWith("parley.") && signatures.matcher(signature).matches();
+    return signatures.matcher(signature).matches();
   }
 }

@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.Timer;
 import java.util.UUID;
 import java.util.WeakHashMap;
+import parley.testing.Determinism;
 
 /** The house rules of this module; each says what to do instead. */
 @AnalyzeClasses(packages = "parley.timelineservice", importOptions = DoNotIncludeTests.class)
@@ -270,5 +272,13 @@ class ArchitectureTest {
   /** No class may depend on classes that..., but for those of some packages. */
   private static ClassesThat<ClassesShouldConjunction> noClassOutside(String... packages) {
     return noClasses().that().resideOutsideOfPackages(packages).should().dependOnClassesThat();
+  }
+
+  @ArchTest
+  static void untaggedTestsAreDeterministic(JavaClasses unused) {
+    new Determinism()
+        .forbid("RpcServer.start", "PeerChannel", "ReplicaLoop")
+        .allow("TestReplica.eventually", "the storage flushes and erases on its own threads")
+        .checkModuleOf(ArchitectureTest.class);
   }
 }

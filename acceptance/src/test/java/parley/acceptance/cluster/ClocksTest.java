@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands of a host read the clock that the laboratory gives this host. */
@@ -27,6 +28,7 @@ class ClocksTest {
   }
 
   @Test
+  @Tag("system")
   void commandOfAHostReadsItsOwnClock() throws Exception {
     Clocks clocks = new Clocks(folder, Optional.empty());
     assumeThat(clocks.obstacle()).isEmpty();

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.Fault.Kind;
 
@@ -18,6 +19,7 @@ import parley.acceptance.cluster.Fault.Kind;
  * it is healed. No process of a host runs.
  */
 @InLaboratory
+@Tag("operations")
 class LabIT {
   private static final int CLIENTS = 0;
   private static final int MANY = 200;

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** However an experiment ends, its laboratory leaves nothing on the machine. */
+@Tag("operations")
 class LaboratoryIT {
   private static final int KILLED = 128 + 9;
   private static final ProgressWait PATIENCE =

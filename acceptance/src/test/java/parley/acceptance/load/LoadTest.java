@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import parley.client.v1.Post;
  * The load and the judgement of its history together, against hosts that do right, and against
  * hosts that do one single thing wrong.
  */
+@Tag("system")
 class LoadTest {
   private static final String READER = "r20";
   private static final String LIBRARY_USER = "l2";

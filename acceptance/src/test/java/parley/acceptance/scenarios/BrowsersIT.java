@@ -1,5 +1,8 @@
 package parley.acceptance.scenarios;
 
+import org.junit.jupiter.api.Tag;
+
 /** People use the page, also while hosts break. */
+@Tag("system")
 class BrowsersIT extends SharedHosts
     implements Browsers, Communities, Corrections, Messages, Ringing {}

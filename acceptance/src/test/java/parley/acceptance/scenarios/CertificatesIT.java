@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.Equipment;
@@ -27,6 +28,7 @@ import parley.acceptance.cluster.RealHosts;
  * authority asks, and whatever is down meanwhile.
  */
 @InLaboratory
+@Tag("operations")
 class CertificatesIT {
   private static final ProgressWait PATIENCE =
       new ProgressWait(Duration.ofSeconds(90)).lookingEvery(Duration.ofMillis(200));

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ import parley.proto.v1.WatchHomeTimelineResponse;
 
 /** A closed community stays closed, and counts its links, whatever happens to its hosts. */
 @InLaboratory
+@Tag("operations")
 class CommunityIT extends SharedHosts {
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(120);
   private static final String PASSWORD = "correct horse";

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
@@ -18,6 +19,7 @@ import parley.acceptance.cluster.RealHosts;
  * files, and changes copies of them that vanish with it. A stand-in for {@code systemctl} writes
  * down what it is told, and can start nothing.
  */
+@Tag("system")
 class DebianPackageIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(120);
 

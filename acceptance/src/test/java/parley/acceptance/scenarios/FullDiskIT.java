@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.ActiveFault;
 import parley.acceptance.cluster.CommandRun;
@@ -24,6 +25,7 @@ import parley.common.config.ProcessKind;
  * again and again in vain serves as soon as there is room.
  */
 @InLaboratory
+@Tag("operations")
 class FullDiskIT {
   private static final int DISK_MEBIBYTES = 64;
   private static final Duration LONGER_THAN_SOME_RESTARTS = Duration.ofSeconds(8);

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.StoredPost;
@@ -36,6 +37,7 @@ import parley.proto.v1.CreatePostRequest;
  * <p>In the story that all tests look at, ann posts from one program, bob watches from another, and
  * processes are killed meanwhile.
  */
+@Tag("system")
 class LibraryIT extends ExistingClients implements Basics, PlainStubs, ReleasedInterfaces {
   private static final int POSTS = 5_000;
   private static final int EARLY_POSTS = 200;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.acceptance.cluster.HostProbe;
 import parley.acceptance.cluster.LocalCluster;
@@ -20,6 +21,7 @@ import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 
 /** A fourth host that only follows the others serves its users as they do, and may be gone. */
+@Tag("operations")
 class ObserverIT {
   private static final int OBSERVER = LocalCluster.COUNT + 1;
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(3);

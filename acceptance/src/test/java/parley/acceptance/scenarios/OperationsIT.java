@@ -1,10 +1,12 @@
 package parley.acceptance.scenarios;
 
+import org.junit.jupiter.api.Tag;
 import parley.acceptance.cluster.InLaboratory;
 
 /**
  * Operators can do what design/operations.md says, and hosts heal by themselves, whoever else does.
  */
 @InLaboratory
+@Tag("operations")
 class OperationsIT extends SharedHosts
     implements CommandLine, Operators, OwnNames, Recoveries, Supervision, LostHosts {}

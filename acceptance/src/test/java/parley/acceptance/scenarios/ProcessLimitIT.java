@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
@@ -23,6 +24,7 @@ import parley.acceptance.cluster.StartedProcess;
 import parley.common.config.ProcessKind;
 
 /** A cluster never has more than ten processes, counted ten times a second. */
+@Tag("system")
 class ProcessLimitIT {
   private static final Duration COUNT_EVERY = Duration.ofMillis(100);
 

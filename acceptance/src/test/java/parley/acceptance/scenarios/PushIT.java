@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
@@ -36,6 +37,7 @@ import parley.proto.v1.SignInRequest;
 import parley.proto.v1.TalkMessage;
 
 /** Phones behind a stand-in for the push service ring, whichever process of the hosts dies. */
+@Tag("operations")
 class PushIT {
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(120);
   private static final String PASSWORD = "correct horse";

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
@@ -23,6 +24,7 @@ import parley.acceptance.cluster.ServiceProcess;
 import parley.common.config.ProcessKind;
 
 /** The start and stop scripts do what they say, and say in one line what is wrong. */
+@Tag("system")
 class ScriptsIT {
   private static final String START = "start_zk_and_services.sh";
   private static final String STOP = "stop_zk_and_services.sh";

@@ -8,7 +8,6 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -22,7 +21,7 @@ import parley.acceptance.fuzz.FuzzRun;
 interface Strangers extends Scenario {
   @Test
   default void whateverStrangersSendNothingEndsAndOthersAreServed() throws Exception {
-    int seed = Integer.getInteger("seed", new Random().nextInt(1_000_000));
+    int seed = Integer.getInteger("seed", 1);
     System.out.println("strangers: seed " + seed);
     assertThat(new FuzzRun(hosts(), seed).run(Duration.ofSeconds(4))).isEmpty();
     PATIENCE.await("all hosts serve", hosts()::serving);

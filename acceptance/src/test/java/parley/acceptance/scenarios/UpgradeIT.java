@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
@@ -48,6 +49,7 @@ import parley.log.EntryCodec;
 /**
  * Hosts get another release one after the other, and users go on, as design/operations.md has it.
  */
+@Tag("system")
 class UpgradeIT {
   /** The first release whose data and clients every later one has to serve. */
   private static final String FIRST = "99462df";

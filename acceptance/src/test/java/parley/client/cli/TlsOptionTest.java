@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.client.FrontendProxy;
@@ -17,6 +18,7 @@ import parley.client.TestCluster;
 import parley.client.cli.shared.ExitCode;
 
 /** Every kind of command speaks TLS with a frontend that serves nothing else. */
+@Tag("system")
 class TlsOptionTest {
   @TempDir private static Path folder;
   private static String authority;

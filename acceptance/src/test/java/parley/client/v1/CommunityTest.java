@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import parley.client.FrontendProxy;
@@ -36,6 +37,7 @@ import parley.proto.v1.ParleyGrpc;
 
 /** Programs run a community, and no lost answer makes a link, a report or a member twice. */
 @Timeout(120)
+@Tag("system")
 class CommunityTest {
   private static final PageRequest ALL = PageRequest.first(0);
   private static final Applicant DORA = new Applicant("dora", "Dora", "From next door");

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import parley.client.FrontendProxy;
@@ -27,6 +28,7 @@ import parley.log.EntryCodec;
 
 /** Replies have all promises of an outbox, and people see the whole conversation around a post. */
 @Timeout(60)
+@Tag("system")
 class ConversationsTest {
   private static final PageRequest ALL = PageRequest.first(0);
   private static final int MORE_THAN_A_PAGE = 1_025;

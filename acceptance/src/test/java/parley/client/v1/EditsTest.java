@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import parley.client.FrontendProxy;
@@ -21,6 +22,7 @@ import parley.proto.v1.ParleyGrpc;
 
 /** An edit changes a post in its place, whatever breaks, and listeners learn of it. */
 @Timeout(120)
+@Tag("system")
 class EditsTest {
   @AutoClose private final ThreeFrontends frontends = new ThreeFrontends();
   private final TestCluster cluster = frontends.cluster();

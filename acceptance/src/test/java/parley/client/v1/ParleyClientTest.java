@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import parley.proto.v1.ParleyGrpc;
 
 /** Calls, outboxes and subscriptions keep their promises while frontends die or hang. */
 @Timeout(60)
+@Tag("system")
 class ParleyClientTest {
 
   private static final ClientOptions OPTIONS = ClientOptions.DEFAULT;

@@ -24,6 +24,7 @@ import javax.imageio.ImageIO;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import parley.proto.v1.ParleyGrpc;
 
 /** A picture is uploaded once, whatever breaks, or the user learns why not. */
 @Timeout(60)
+@Tag("system")
 class PicturesTest {
   private static final int SMALL = 2_000;
   private static final int SIDE = 200;

@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import parley.client.FrontendProxy;
@@ -20,6 +21,7 @@ import parley.common.Backoff;
 
 /** Clients continue soon after a frontend is gone, and do not all come to another one at once. */
 @Timeout(120)
+@Tag("system")
 class ReconnectionTest {
 
   private static final Duration WELL_UNDER_A_SECOND = Duration.ofMillis(800);

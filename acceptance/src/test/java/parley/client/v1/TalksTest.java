@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import parley.client.FrontendProxy;
@@ -26,6 +27,7 @@ import parley.proto.v1.ParleyGrpc;
 
 /** Messages reach their people exactly once, whatever breaks, and reach nobody else. */
 @Timeout(120)
+@Tag("system")
 class TalksTest {
   private static final PageRequest ALL = PageRequest.first(0);
 

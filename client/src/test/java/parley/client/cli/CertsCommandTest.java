@@ -15,19 +15,19 @@ class CertsCommandTest {
   @Test
   void makesAKeyOnceAndSaysWhereItIs() throws Exception {
     Files.writeString(conf.resolve("zoo.cfg"), "server.1=192.0.2.1:2888:3888\n");
-    CommandRun first = CommandRun.of("certs", "--conf", conf.toString());
+    CommandRun first = CommandRun.offline("certs", "--conf", conf.toString());
     assertThat(first.exitCode()).isZero();
     assertThat(first.out().strip()).isEqualTo(conf.resolve("cluster.p12").toString());
     assertThat(ClusterKey.of(conf)).isPresent();
 
-    CommandRun second = CommandRun.of("certs", "--conf", conf.toString());
+    CommandRun second = CommandRun.offline("certs", "--conf", conf.toString());
     assertThat(second.exitCode()).isEqualTo(1);
     assertThat(second.complaint()).contains("already exists").hasLineCount(1);
   }
 
   @Test
   void aFolderWithoutHostsGetsNone() {
-    CommandRun run = CommandRun.of("certs", "--conf", conf.toString());
+    CommandRun run = CommandRun.offline("certs", "--conf", conf.toString());
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.complaint()).contains("has no zoo.cfg").hasLineCount(1);
     assertThat(conf).isEmptyDirectory();

@@ -23,14 +23,15 @@ public final class CommandRun {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
+  private final Runnable command;
   private final Thread thread;
 
   private CommandRun(String... arguments) {
     CommandLine commandLine = Parley.commandLine(arguments);
     commandLine.setOut(new PrintWriter(out, true));
     commandLine.setErr(new PrintWriter(err, true));
-    thread =
-        new Thread(() -> exitCode.complete(commandLine.execute(arguments)), "command-under-test");
+    command = () -> exitCode.complete(commandLine.execute(arguments));
+    thread = new Thread(command, "command-under-test");
   }
 
   /** Waits for a condition, long enough for a slow machine. */
@@ -43,6 +44,13 @@ public final class CommandRun {
     CommandRun run = new CommandRun(arguments);
     run.thread.setDaemon(true);
     run.thread.start();
+    return run;
+  }
+
+  /** Runs a command that needs neither a server nor input, on the calling thread. */
+  static CommandRun offline(String... arguments) {
+    CommandRun run = new CommandRun(arguments);
+    run.command.run();
     return run;
   }
 

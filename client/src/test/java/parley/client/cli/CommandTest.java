@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import parley.client.FrontendProxy;
 
 /** Runs commands against two proxies with no frontend behind them. Each test has its own. */
+@Tag("system")
 abstract class CommandTest {
   @TempDir Path folder;
   final FrontendProxy frontend = new FrontendProxy();

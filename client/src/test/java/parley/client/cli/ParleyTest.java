@@ -5,23 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine.Model.CommandSpec;
 
-/** All commands answer mistakes, silence and calls for help in the same way. */
+/** All commands answer mistakes and silence in the same way. */
 class ParleyTest extends CommandTest {
-
-  static String[] commands() {
-    return Parley.commandLine("help").getSubcommands().keySet().stream()
-        .filter(name -> !name.equals("help"))
-        .toArray(String[]::new);
-  }
 
   @ParameterizedTest
   @ValueSource(
@@ -143,31 +133,6 @@ class ParleyTest extends CommandTest {
   }
 
   @ParameterizedTest
-  @MethodSource("commands")
-  void everyCommandHelpsWithAnExample(String command) {
-    assertThat(run(command + " --help").out()).contains("Example", "parley " + command);
-  }
-
-  /** Only {@code certs} connects to no cluster. */
-  static Stream<String> connectingCommands() {
-    return Stream.of(commands()).filter(name -> !name.equals("certs"));
-  }
-
-  @ParameterizedTest
-  @MethodSource("connectingCommands")
-  void everyCommandNamesAClusterWithTheSameOptions(String command) {
-    assertThat(clusterOptions(command)).isEqualTo(clusterOptions("member"));
-  }
-
-  private static List<String> clusterOptions(String command) {
-    CommandSpec spec = Parley.commandLine(command).getSubcommands().get(command).getCommandSpec();
-    return Stream.of("--server", "--conf", "--data", "--tls", "--tls-ca")
-        .map(name -> Objects.requireNonNull(spec.findOption(name), name))
-        .map(option -> option.paramLabel() + List.of(option.description()))
-        .toList();
-  }
-
-  @ParameterizedTest
   @CsvSource({"users, 2", "post ann hello, 2", "status, 1", "wait, 1", "check, 3"})
   void missingConfigurationIsNamed(String typed, int status) {
     List<String> words = new ArrayList<>(List.of(typed.split(" ")));
@@ -175,16 +140,6 @@ class ParleyTest extends CommandTest {
     CommandRun run = CommandRun.of(words.toArray(String[]::new));
     assertThat(run.exitCode()).isEqualTo(status);
     assertThat(run.out() + run.err()).contains("missing: no such folder");
-  }
-
-  @Test
-  void helpExplainsAllCommandsAndExitStatuses() {
-    String help = run("--help").out();
-    assertThat(help)
-        .contains("0 done", "1 failed", "2 wrong usage", "4 no answer", "130")
-        .doesNotContain("\u001b");
-    assertThat(Parley.HOST_COMMANDS).allMatch(command -> help.contains("\n  " + command + " "));
-    assertThat(commands()).allMatch(command -> help.matches("(?s).*\n  " + command + " +\\w.*"));
   }
 
   @ParameterizedTest

@@ -11,11 +11,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.client.ServerAddress;
 
 /** Reads a registry whose ZooKeeper is away. The test moves the clock. */
+@Tag("system")
 class RegistryConnectionTest {
 
   private static final ServerAddress FRONTEND = new ServerAddress("10.0.0.1", 3055);

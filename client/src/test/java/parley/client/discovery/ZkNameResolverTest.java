@@ -28,12 +28,14 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.client.FrontendProxy;
 import parley.client.ServerAddress;
 
 /** Plain gRPC channels that know a target and nothing else. */
+@Tag("system")
 class ZkNameResolverTest {
   private static final int CALL_S = 20;
   private static final Pattern CLIENT_THREAD =

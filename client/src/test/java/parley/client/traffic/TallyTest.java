@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A tally waits for its count, and gives up when nothing is counted. */
@@ -13,6 +14,7 @@ class TallyTest {
   private final Tally tally = new Tally();
 
   @Test
+  @Tag("system")
   void waitsUntilItIsSoMany() throws Exception {
     CompletableFuture<Void> counting =
         CompletableFuture.runAsync(

@@ -11,12 +11,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import parley.client.FrontendProxy;
 
 /** A client's one connection while frontends lose and find their primary. */
 @Timeout(60)
+@Tag("system")
 class ConnectorTest {
 
   private static final long SOON = 50;

@@ -13,6 +13,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import parley.client.FrontendProxy;
@@ -20,6 +21,7 @@ import parley.client.ServerAddress;
 
 /** A search among frontends of which some do not serve yet. */
 @Timeout(60)
+@Tag("system")
 class FrontendRaceTest {
 
   private static final long SOON = 50;

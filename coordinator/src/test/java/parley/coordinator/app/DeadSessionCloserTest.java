@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.HostFolder;
@@ -18,6 +19,7 @@ import parley.coordinator.zookeeper.ZooKeeperClient;
 
 /** A service's death ends its own ZooKeeper session, and no other. */
 @SuppressWarnings("try") // A client only has to be there.
+@Tag("system")
 class DeadSessionCloserTest {
   /** Longer than the test: no session ends by itself. */
   private static final int SESSION_MS = 60_000;

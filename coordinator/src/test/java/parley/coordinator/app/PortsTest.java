@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ClusterConfig;
@@ -24,6 +25,7 @@ import parley.common.terminal.PortProblem;
 import parley.coordinator.supervision.StartFailure;
 
 /** A start checks the configured ports, and names each port or address that it cannot use. */
+@Tag("system")
 class PortsTest {
   private static final int STARTS = 4;
 

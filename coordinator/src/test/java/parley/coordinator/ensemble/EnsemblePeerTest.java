@@ -32,6 +32,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
 import org.apache.zookeeper.util.ServiceUtils;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ConfigException;
@@ -43,6 +44,7 @@ import parley.coordinator.testing.TestEnsemble;
  * Embedded ZooKeeper peers form a majority again after lost, old or unreadable data, or a stuck
  * election.
  */
+@Tag("system")
 class EnsemblePeerTest {
   private static final Duration SOON = Duration.ofSeconds(20);
   private static final int UNTIL_IT_ENDS = 0;

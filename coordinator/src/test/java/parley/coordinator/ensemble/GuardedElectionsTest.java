@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.flexible.QuorumMaj;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.tls.HostAddresses;
 import parley.coordinator.testing.TestEnsemble;
 
 /** The port for elections does not close unnoticed. */
+@Tag("system")
 class GuardedElectionsTest {
   private final Error limit = new OutOfMemoryError("unable to create native thread");
 

@@ -18,11 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 
 /** A first run leads to an archive of its classes, which later runs use and none waits for. */
+@Tag("system")
 class ClassArchiveTest {
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
   private static final String A_SERVICES_CLASS = Logger.class.getName();

@@ -14,6 +14,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import parley.common.HostNameResolver;
@@ -54,6 +55,7 @@ class GrpcLogHandlerTest {
   }
 
   @Test
+  @Tag("system")
   void aChannelThatCannotStartAThreadTellsTheHandlerOfUncaughtErrors() throws Exception {
     Error limit = new OutOfMemoryError("unable to create native thread");
     ManagedChannel channel =

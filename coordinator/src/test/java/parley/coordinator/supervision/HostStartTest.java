@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -15,6 +16,7 @@ import parley.coordinator.supervision.HostUnderTest.Report;
 
 /** What a person's start of a host says, and what runs afterwards. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("system")
 class HostStartTest {
   private static final Map<ProcessKind, String> NO_OBSTACLES = Map.of();
 

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ProcessKind;
@@ -61,6 +62,7 @@ class LivenessServerTest {
   }
 
   @Test
+  @Tag("system")
   void probeIsAnsweredOnlyWhenTheLoopTurns() throws IOException {
     Loop loop = new Loop();
     Path info = folder.resolve("info");
@@ -82,6 +84,7 @@ class LivenessServerTest {
   }
 
   @Test
+  @Tag("system")
   void endOfTheProcessEndsARestAtOnce() throws Exception {
     Path info = folder.resolve("info");
     LivenessServer liveness = LivenessServer.open(info, new Loop(), () -> {});
@@ -99,6 +102,7 @@ class LivenessServerTest {
   }
 
   @Test
+  @Tag("system")
   void watcherThatWasNotRunningIsUnsure() throws IOException {
     AtomicLong clock = new AtomicLong();
     try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -111,6 +115,7 @@ class LivenessServerTest {
   }
 
   @Test
+  @Tag("system")
   void informationThatCannotBeWrittenIsTriedAgain() throws IOException {
     Path info = folder.resolve("not-yet-there").resolve("info");
     try (LivenessServer liveness = LivenessServer.open(info, new Loop(), () -> {})) {
@@ -145,6 +150,7 @@ class LivenessServerTest {
   }
 
   @Test
+  @Tag("system")
   void strangersKeepNoWatcherOut() throws IOException {
     Path info = folder.resolve("info");
     List<Socket> strangers = new ArrayList<>();
@@ -179,6 +185,7 @@ class LivenessServerTest {
   }
 
   @Test
+  @Tag("system")
   void stateIsALineForPeople() throws IOException {
     Path info = folder.resolve("info");
     try (LivenessServer liveness = LivenessServer.open(info, new Loop(), () -> {});

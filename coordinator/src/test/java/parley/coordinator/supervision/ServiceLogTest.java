@@ -24,6 +24,7 @@ import org.apache.zookeeper.server.ZooKeeperCriticalThread;
 import org.apache.zookeeper.server.ZooKeeperThread;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,16 +119,19 @@ class ServiceLogTest {
   }
 
   @Test
+  @Tag("system")
   void anErrorInAThreadOfZooKeeperReachesTheHandlerOfTheProcess() throws Exception {
     assertHandled(FailingThread.class);
   }
 
   @Test
+  @Tag("system")
   void anErrorInACriticalThreadOfZooKeeperReachesTheHandlerOfTheProcess() throws Exception {
     assertHandled(FailingCriticalThread.class);
   }
 
   @Test
+  @Tag("system")
   void anExceptionInACriticalThreadIsLoggedAndLeftToZooKeeper() throws Exception {
     String printed = run(FailingCriticalThread.class, "exception");
 
@@ -136,6 +140,7 @@ class ServiceLogTest {
   }
 
   @Test
+  @Tag("system")
   void anErrorThatEndsALoopOfNettyReachesTheHandlerOfTheProcess() throws Exception {
     assertHandled(FailingLoop.class);
   }

@@ -25,12 +25,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ProcessKind;
 import parley.coordinator.supervision.Launcher.LaunchResult;
 
 /** The promises of supervision, kept by real processes. */
+@Tag("system")
 class SupervisionTest {
   @TempDir private static Path sharedFolder;
 

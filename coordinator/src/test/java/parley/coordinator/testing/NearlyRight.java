@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 
 /** Files and znodes as a typing error, a broken disk or a stranger may leave them. */
 public final class NearlyRight {
-  private static final int SEED = new Random().nextInt(1_000_000);
   private static final String[] PIECES = {
     "\0",
     "\n",
@@ -27,10 +26,15 @@ public final class NearlyRight {
 
   private NearlyRight() {}
 
-  /** So many variants of a text; the seed is printed, and may be given as {@code -Dseed=N}. */
-  public static Stream<byte[]> of(String text, int variants) {
-    int seed = Integer.getInteger("seed", SEED);
+  /** Draws a seed and prints it; {@code -Dseed=N} repeats one. */
+  public static int freshSeed() {
+    int seed = Integer.getInteger("seed", new Random().nextInt(1_000_000));
     System.out.println("nearly right: seed " + seed);
+    return seed;
+  }
+
+  /** Returns so many variants of a text. */
+  public static Stream<byte[]> of(String text, int variants, int seed) {
     Random random = new Random(seed);
     return IntStream.range(0, variants)
         .mapToObj(i -> changed(text.getBytes(StandardCharsets.UTF_8), random));

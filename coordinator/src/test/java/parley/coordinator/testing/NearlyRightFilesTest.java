@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,13 +22,14 @@ class NearlyRightFilesTest {
   private static final int VARIANTS = 1_500;
 
   @TempDir private Path folder;
+  private int seed = 1;
 
   @ParameterizedTest
   @ValueSource(strings = {"zoo.cfg", "parley.conf"})
   void settingsAreReadOrRefusedInOneLine(String victim) throws IOException {
     Path shipped = Path.of("../zk-conf");
     for (String file : new String[] {"zoo.cfg", "parley.conf"}) {
-      Files.copy(shipped.resolve(file), folder.resolve(file));
+      Files.copy(shipped.resolve(file), folder.resolve(file), StandardCopyOption.REPLACE_EXISTING);
     }
     // Without comments: most changes would hit them.
     String settings =
@@ -35,7 +38,7 @@ class NearlyRightFilesTest {
             Files.readAllLines(shipped.resolve(victim)).stream()
                 .filter(line -> !line.startsWith("#") && !line.isBlank())
                 .toList());
-    NearlyRight.of(settings, VARIANTS)
+    NearlyRight.of(settings, VARIANTS, seed)
         .forEach(
             variant -> {
               try {
@@ -59,7 +62,7 @@ class NearlyRightFilesTest {
       file = files.filter(Files::isRegularFile).findFirst().orElseThrow();
     }
     String right = Files.readString(file);
-    NearlyRight.of(right, VARIANTS)
+    NearlyRight.of(right, VARIANTS, seed)
         .forEach(
             variant -> {
               try {
@@ -69,5 +72,14 @@ class NearlyRightFilesTest {
                 assertThat(refused.getMessage()).isNotBlank();
               }
             });
+  }
+
+  @Test
+  @Tag("operations")
+  void damageFromAFreshSeedIsHandledToo() throws Exception {
+    seed = NearlyRight.freshSeed();
+    aDamagedOperatorsKeyIsNobodys();
+    settingsAreReadOrRefusedInOneLine("zoo.cfg");
+    settingsAreReadOrRefusedInOneLine("parley.conf");
   }
 }

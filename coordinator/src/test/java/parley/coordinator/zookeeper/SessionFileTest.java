@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.HostFolder;
@@ -16,6 +17,7 @@ import parley.coordinator.testing.NearlyRight;
 /** The file gives the last session to its owner alone, and counts as missing if it is damaged. */
 class SessionFileTest {
   @TempDir private Path data;
+  private int seed = 1;
   private SessionFile file;
 
   @BeforeEach
@@ -65,10 +67,17 @@ class SessionFileTest {
   void nearlyRightFileIsReadOrCountsAsNone() throws Exception {
     file.write(SessionCredentials.of(0x1000_0000_0001L, new byte[16]));
     String right = Files.readString(file.path());
-    for (byte[] variant : NearlyRight.of(right, 1_000).toList()) {
+    for (byte[] variant : NearlyRight.of(right, 1_000, seed).toList()) {
       Files.write(file.path(), variant);
       file.read()
           .ifPresent(sessionCredentials -> assertThat(sessionCredentials.password()).isNotNull());
     }
+  }
+
+  @Test
+  @Tag("operations")
+  void damageFromAFreshSeedIsHandledToo() throws Exception {
+    seed = NearlyRight.freshSeed();
+    nearlyRightFileIsReadOrCountsAsNone();
   }
 }

@@ -7,12 +7,14 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.coordinator.supervision.ClusterLock;
 import parley.coordinator.testing.TestEnsemble;
 
 /** One host at a time may run the tenth process. */
+@Tag("system")
 class ZooKeeperLockTest {
   private static final int SESSION_MS = 40_000;
   private static final Duration PATIENCE = Duration.ofSeconds(60);

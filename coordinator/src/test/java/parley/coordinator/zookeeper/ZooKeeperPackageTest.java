@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.Host;
@@ -28,6 +29,7 @@ import parley.coordinator.testing.TestEnsemble;
  * Election, epoch and registry on a healthy ensemble. Sessions last so long that nothing here can
  * happen because one expired.
  */
+@Tag("system")
 class ZooKeeperPackageTest {
   private static final int SESSION_MS = 40_000;
   @TempDir private static Path folder;

@@ -16,6 +16,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,6 +26,7 @@ import parley.coordinator.testing.TestEnsemble;
 
 /** What happens while ZooKeeper is away, emptied or confused. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("system")
 class ZooKeeperTroubleTest {
   /**
    * For tests that wait until the client has counted sessions. ZooKeeper drops a connection that is

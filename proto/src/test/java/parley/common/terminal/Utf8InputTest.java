@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,11 +66,20 @@ class Utf8InputTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE"})
-  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void aLineIsThereBeforeTheNextOneIsWritten(Charset encoding) throws IOException {
     String mark = encoding.equals(StandardCharsets.UTF_8) ? "" : "\uFEFF";
-    try (PipedOutputStream writer = new PipedOutputStream();
-        BufferedReader reader = Utf8Input.reader(new PipedInputStream(writer))) {
+    PipedInputStream pipe =
+        new PipedInputStream() {
+          @Override
+          public synchronized int read() throws IOException {
+            assertThat(available())
+                .as("bytes in the pipe, without which a read blocks")
+                .isPositive();
+            return super.read();
+          }
+        };
+    try (PipedOutputStream writer = new PipedOutputStream(pipe);
+        BufferedReader reader = Utf8Input.reader(pipe)) {
       for (String line : List.of(mark + "\n", "a\n", "大\n")) {
         writer.write(line.getBytes(encoding));
         writer.flush();

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.ConfigException;
@@ -25,6 +26,7 @@ class ClusterKeyTest {
   @TempDir Path conf;
 
   @Test
+  @Tag("system")
   void hostsWithTheSameKeyKnowEachOtherWhateverTheirClocksShow() throws Exception {
     ClusterKey.make(conf);
     HostCertificate one = ClusterKey.of(conf).orElseThrow().sign("host1");
@@ -38,6 +40,7 @@ class ClusterKeyTest {
   }
 
   @Test
+  @Tag("system")
   void aHostOfAnotherClusterIsRefused(@TempDir Path other) throws Exception {
     ClusterKey.make(conf);
     ClusterKey.make(other);

@@ -8,12 +8,12 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import parley.common.config.Host;
 
 /** Hosts are recognised by their present addresses, and nobody waits for a name service. */
-@Timeout(60)
 class HostAddressesTest {
 
   @Test
@@ -29,6 +29,8 @@ class HostAddressesTest {
   }
 
   @Test
+  @Tag("system")
+  @Timeout(60)
   void aHostThatHasMovedIsKnownByItsPresentAddressesAndNoLongerByTheFormerOnes() throws Exception {
     AtomicReference<String[]> now = new AtomicReference<>(new String[] {"192.0.2.1", "192.0.2.2"});
     try (HostAddresses hosts = of(name -> addresses(now.get()))) {
@@ -40,6 +42,8 @@ class HostAddressesTest {
   }
 
   @Test
+  @Tag("system")
+  @Timeout(60)
   void nobodyWaitsForANameServiceThatHangs() throws Exception {
     CountDownLatch answers = new CountDownLatch(1);
     try (HostAddresses hosts =
@@ -59,6 +63,8 @@ class HostAddressesTest {
   }
 
   @Test
+  @Tag("system")
+  @Timeout(60)
   void withoutANameServiceTheLastAddressesHold() throws Exception {
     AtomicReference<CountDownLatch> failures = new AtomicReference<>();
     try (HostAddresses hosts =

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
@@ -26,6 +27,7 @@ import parley.proto.store.Picture;
 import parley.timelineservice.replica.ReplicaStatus;
 
 /** Replicas that were away, or lost their disk, come back while posts go on (R16). */
+@Tag("system")
 class CatchUpTest {
 
   /** Several chunks of copied slots. */

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.timelineservice.store.files.StorageFailure;
@@ -19,6 +20,7 @@ import parley.timelineservice.store.files.StorageFailure;
  * A replica whose file system is full says so and ends, and has acknowledged nothing that it does
  * not hold; the others go on, and once there is space it takes part again.
  */
+@Tag("system")
 class FullDiskTest {
 
   private static final int HOST = 1;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.timelineservice.store.files.StorageFailure;
@@ -19,6 +20,7 @@ import parley.timelineservice.store.files.StorageFailure;
  * Whatever operators do to data folders, replicas with different histories never serve together,
  * and none differs silently (R17).
  */
+@Tag("system")
 class OneHistoryTest {
 
   @TempDir Path folder;

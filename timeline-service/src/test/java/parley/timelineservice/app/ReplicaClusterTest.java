@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
@@ -12,6 +13,7 @@ import parley.proto.store.Outcome;
 import parley.proto.store.Submitted;
 
 /** Three real replicas with real files and sockets, in one JVM. */
+@Tag("system")
 class ReplicaClusterTest {
 
   @TempDir Path folder;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
@@ -15,6 +16,7 @@ import parley.proto.store.Outcome;
 import parley.timelineservice.replica.PeerCheck;
 
 /** Hosts get a new release one after the other, and may go back until all have it. */
+@Tag("system")
 class RollingUpgradeTest {
 
   private static final int NEW = EntryCodec.FORMAT;

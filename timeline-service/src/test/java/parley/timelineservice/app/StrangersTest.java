@@ -14,6 +14,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
@@ -25,6 +26,7 @@ import parley.proto.store.StoreGrpc;
 import parley.timelineservice.testing.OwnAddress;
 
 /** What strangers say to the timeline services costs them their calls, and nobody else anything. */
+@Tag("system")
 class StrangersTest {
 
   private static final int POSTS = 40;

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
@@ -193,6 +194,7 @@ class BackupMainTest {
   }
 
   @Test
+  @Tag("system")
   void backupsAreReadFromStandardInputAndPipes() throws Exception {
     survivor();
     onHost(1, "recover", file.toString());
@@ -223,6 +225,7 @@ class BackupMainTest {
   }
 
   @Test
+  @Tag("system")
   void standardOutputGetsNothingButTheBackup() throws Exception {
     survivor();
     Process process =
@@ -248,6 +251,7 @@ class BackupMainTest {
   }
 
   @Test
+  @Tag("system")
   void neitherPipesNorLinksAreReplacedByABackup() throws Exception {
     survivor();
     assertThat(throughPipe("recover").err()).contains("Nothing was changed");
@@ -339,6 +343,7 @@ class BackupMainTest {
   }
 
   @Test
+  @Tag("system")
   void runningServiceIsBackedUpForWhoOperatesItsHost() throws Exception {
     Server server = TestLog.serve("127.30.0.1", new Store());
     try {

@@ -3,7 +3,7 @@ package parley.timelineservice.pictures;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static parley.timelineservice.testing.Patience.soon;
+import static parley.timelineservice.store.TestReplica.eventually;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
@@ -206,7 +206,7 @@ class PictureKeeperTest {
     assertThatThrownBy(keeper::turn).as("looking").isInstanceOf(NotDirectoryException.class);
     keeper.turn();
 
-    soon().until(() -> !isThere(CAT));
+    eventually().until(() -> !isThere(CAT));
   }
 
   @Test
@@ -222,7 +222,7 @@ class PictureKeeperTest {
     assertThat(isThere(CAT)).isTrue();
 
     pass(1);
-    soon().until(() -> !isThere(CAT));
+    eventually().until(() -> !isThere(CAT));
     assertThat(PictureUse.of(replica.reads, name(CAT)).isRemoved()).isTrue();
 
     pass(1_000);
@@ -243,7 +243,7 @@ class PictureKeeperTest {
     assertThat(isThere(CAT)).isTrue();
 
     pass(1);
-    soon().until(() -> !isThere(CAT));
+    eventually().until(() -> !isThere(CAT));
   }
 
   @Test
@@ -256,7 +256,7 @@ class PictureKeeperTest {
     commit(new Command.RemovePost("ann", post));
 
     PictureStore.Usage left = new PictureStore.Usage(1, SAME_CAT.length);
-    soon().until(() -> store.usage().equals(left));
+    eventually().until(() -> store.usage().equals(left));
     assertThat(isThere(CAT)).isFalse();
     pass(1_000);
     assertThat(isThere(SAME_CAT)).isTrue();

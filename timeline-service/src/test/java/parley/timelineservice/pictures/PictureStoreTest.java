@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
 import parley.timelineservice.app.SmallFileSystem;
 
 /** Pictures never take the disk space that is kept for posts. */
+@Tag("system")
 class PictureStoreTest {
 
   private static final int MB = 1_000_000;

@@ -2,12 +2,12 @@ package parley.timelineservice.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Batch;
@@ -69,8 +69,8 @@ class DiskThreadTest {
             (why, cause) -> halted.complete(cause));
     thread.start();
     thread.write(new Effect.Persist(1, new Write.Promised(EPOCH)));
-    assertThat(halted).succeedsWithin(Duration.ofSeconds(20)).isSameAs(error);
     thread.close();
+    assertThat(halted).isCompletedWithValue(error);
   }
 
   @Test
@@ -87,6 +87,7 @@ class DiskThreadTest {
   }
 
   @Test
+  @Tag("system")
   void peopleLearnOfADiskThatHangsUntilItGoesOn() {
     ReplicaMetrics metrics = new ReplicaMetrics();
     DiskThread thread = new DiskThread(disk, writeNumber -> {}, metrics, (why, cause) -> {});

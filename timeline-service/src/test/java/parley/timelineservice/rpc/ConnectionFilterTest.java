@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ import parley.proto.store.StatusRequest;
 import parley.timelineservice.testing.Patience;
 
 /** Who gets into a timeline service. */
+@Tag("system")
 class ConnectionFilterTest {
 
   private static final String ADDRESS = "127.0.0.1";

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.timelineservice.testing.Patience;
@@ -54,6 +55,7 @@ class LargeMessageCheckTest {
   }
 
   @Test
+  @Tag("system")
   void onlyAHostThatAcceptsConnectionsAndAnswersNothingLosesLargeMessages(@TempDir Path data)
       throws IOException {
     try (FakeHost host = new FakeHost(2, data);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
@@ -23,6 +24,7 @@ import parley.timelineservice.paxos.Message;
 import parley.timelineservice.testing.OwnAddress;
 
 /** Links between replicas carry messages in order, bound what waits, and reconnect. */
+@Tag("system")
 class PeerLinksTest {
 
   private static final int MAX_MESSAGE = 1 << 20;

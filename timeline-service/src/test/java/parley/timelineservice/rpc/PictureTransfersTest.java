@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
@@ -28,6 +29,7 @@ import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.testing.OwnAddress;
 
 /** Files of pictures between frontends and hosts, over the network. */
+@Tag("system")
 class PictureTransfersTest {
 
   @TempDir private Path data;

@@ -26,6 +26,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
@@ -52,6 +53,7 @@ import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.testing.Patience;
 
 /** Streams and calls over the network, to two hosts with fakes behind them. */
+@Tag("system")
 class StoreServiceTest {
 
   /** What a client says first, and an empty SETTINGS frame: RFC 9113, 3.4. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.timelineservice.traces.BrokenCore;
 
@@ -29,6 +30,7 @@ class BrokenVariantsTest {
           "core");
 
   @Test
+  @Tag("system")
   void eachIsCaughtWithinItsRuns() {
     List<String> missed =
         Variant.all().parallelStream()

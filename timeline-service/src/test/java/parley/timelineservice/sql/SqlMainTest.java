@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -209,6 +210,7 @@ class SqlMainTest {
   }
 
   @Test
+  @Tag("system")
   void runningServiceIsCopiedByItsLog() throws Exception {
     HostFolder host = HostFolder.of(other, 1);
     host.create();

@@ -1,7 +1,7 @@
 package parley.timelineservice.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static parley.timelineservice.testing.Patience.soon;
+import static parley.timelineservice.store.TestReplica.eventually;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,7 +117,8 @@ class EditedPostsTest {
     for (TestReplica host : List.of(replica, copy)) {
       ShownTexts.assertEqual(host.reads, model.reads());
       host.write();
-      soon().untilAsserted(() -> assertThat(RandomTexts.marks(host.files())).isEqualTo(shown));
+      eventually()
+          .untilAsserted(() -> assertThat(RandomTexts.marks(host.files())).isEqualTo(shown));
     }
     copy.close();
     TestReplica.deletePostingIndex(copyFolder);
@@ -167,7 +169,7 @@ class EditedPostsTest {
         restartCopy();
       }
     }
-    soon().untilAsserted(() -> assertThat(copy.files()).containsOnlyOnce("third"));
+    eventually().untilAsserted(() -> assertThat(copy.files()).containsOnlyOnce("third"));
   }
 
   /** The host has copied the first text. The post is edited and removed before it goes on. */
@@ -225,6 +227,7 @@ class EditedPostsTest {
   }
 
   @Test
+  @Tag("system")
   void readersAndCopiesAlwaysFindATextWhileEditsAreStored() {
     long post = replica.commitProven(post("user0", "text")).lastIndex();
     AtomicBoolean isEditing = new AtomicBoolean(true);
@@ -257,7 +260,7 @@ class EditedPostsTest {
     replica.commitProven(edit("user1", kept, "#tea"));
     replica.commitProven(Collections.nCopies(POSTINGS, post("user1", "")).toArray(Command[]::new));
     replica.store();
-    soon().until(() -> postings(PostingKind.tag("coffee")) == 0);
+    eventually().until(() -> postings(PostingKind.tag("coffee")) == 0);
     assertThat(postings(PostingKind.edits(TEA))).isEqualTo(2);
 
     replica.commitProven(
@@ -267,7 +270,7 @@ class EditedPostsTest {
           default -> new Command.RemoveUser("user0");
         });
     restart();
-    soon().until(() -> postings(PostingKind.edits(TEA)) == 1);
+    eventually().until(() -> postings(PostingKind.edits(TEA)) == 1);
     assertThat(list(replica.reads, TEA)).containsExactly(kept);
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.timelineservice.paxos.Epoch;
@@ -39,6 +40,7 @@ class FailingDiskTest {
   }
 
   @Test
+  @Tag("system")
   void failureIsToldThoughNothingIsWrittenAnyMore() {
     CompletableFuture<Throwable> told = new CompletableFuture<>();
     try (LossyDisk disk = mount("idle", Map.of())) {

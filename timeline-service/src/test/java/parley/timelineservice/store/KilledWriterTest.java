@@ -3,7 +3,7 @@ package parley.timelineservice.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a process told is durable survives kill -9 at any moment; {@link Crash} does the same many
  * times.
  */
+@Tag("system")
 class KilledWriterTest {
 
   private static final int KILLS = 5;
@@ -20,7 +21,7 @@ class KilledWriterTest {
 
   @Test
   void nothingToldToBeDurableIsLostWhenTheWriterIsKilled() throws Exception {
-    Crash writers = new Crash(folder, new Random().nextLong());
+    Crash writers = new Crash(folder, Long.getLong("seed", 1));
     // A process may be killed before it has checked anything, on a busy machine more often.
     while ((writers.kills() < KILLS || writers.checked() <= KILLS / 4)
         && writers.kills() < KILLS_MAX) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import parley.timelineservice.store.tables.DatabaseFile;
  * and the settings and layers that this rests on are needed, since without each of them a cut soon
  * finds something lost.
  */
+@Tag("system")
 class PowerLossTest {
 
   /**

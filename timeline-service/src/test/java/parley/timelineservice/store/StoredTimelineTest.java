@@ -2,7 +2,7 @@ package parley.timelineservice.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static parley.timelineservice.testing.Patience.soon;
+import static parley.timelineservice.store.TestReplica.eventually;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -199,7 +199,7 @@ class StoredTimelineTest {
       replica.commit(new Command.CreateUser("ann"), new Command.CreateUser("ann"));
       replica.commit(List.of());
       // Until the last one is stored they may come from two places, and in two parts.
-      soon().until(() -> replica.reads.slots(1, 1000).size() == 3);
+      eventually().until(() -> replica.reads.slots(1, 1000).size() == 3);
       List<Slot> slots = replica.reads.slots(1, 1000);
       assertThat(slots).extracting(Slot::slot).containsExactly(1L, 2L, 3L);
       assertThat(slots).extracting(Slot::epoch).containsOnly("1@1");

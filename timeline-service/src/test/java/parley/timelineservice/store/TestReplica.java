@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
@@ -64,6 +65,14 @@ public final class TestReplica implements AutoCloseable {
     reads = storage.reads();
     lastSlot = storage.durableState().committedSlot();
     written = storage.fingerprint().appliedIndex();
+  }
+
+  /**
+   * Waits for the storage's threads. Use it only for a state that lasts once it is reached, so that
+   * their speed cannot change the result.
+   */
+  public static ConditionFactory eventually() {
+    return soon();
   }
 
   static Batch batch(List<Entry> entries) {
@@ -136,7 +145,7 @@ public final class TestReplica implements AutoCloseable {
   /** Writes all effects, and waits until these texts have left all files, also those of the WAL. */
   public void awaitNoFileHas(String... texts) {
     write();
-    soon().until(() -> Stream.of(texts).filter(files()::contains).toList(), List::isEmpty);
+    eventually().until(() -> Stream.of(texts).filter(files()::contains).toList(), List::isEmpty);
   }
 
   /** Deletes the files of a closed replica's posting index. */
@@ -160,7 +169,7 @@ public final class TestReplica implements AutoCloseable {
   /** Writes all effects, and waits until the tables hold them. */
   public void store() {
     write();
-    soon().until(() -> storage.fingerprint().appliedIndex() == written);
+    eventually().until(() -> storage.fingerprint().appliedIndex() == written);
   }
 
   private AppliedSlot apply(long slot, Batch batch) {

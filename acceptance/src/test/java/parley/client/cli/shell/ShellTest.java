@@ -12,6 +12,7 @@ import java.util.List;
 import org.jline.reader.impl.completer.NullCompleter;
 import org.jline.terminal.impl.ExternalTerminal;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.client.FrontendProxy;
 import parley.client.TestCluster;
@@ -20,6 +21,7 @@ import parley.client.cli.shared.Style;
 import parley.client.v1.ParleyClient;
 
 /** The shell as a person sees it. */
+@Tag("system")
 class ShellTest {
 
   private final FrontendProxy frontend = new FrontendProxy();

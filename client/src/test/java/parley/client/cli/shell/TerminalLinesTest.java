@@ -19,10 +19,12 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.ExternalTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.client.cli.CommandRun;
 
 /** People type and paste lines at a terminal while posts arrive. */
+@Tag("system")
 class TerminalLinesTest {
 
   private static final String CTRL_C = "\u0003";

@@ -1,7 +1,7 @@
 package parley.timelineservice.store.postings;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static parley.timelineservice.testing.Patience.soon;
+import static parley.timelineservice.store.TestReplica.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,7 +106,7 @@ public class PostingIndexTest {
 
   /** Asks again while the index is being made anew. */
   public static <T> T whenComplete(Callable<T> question) {
-    return soon()
+    return eventually()
         .ignoreExceptionsMatching(TimelineReads.Incomplete.class::isInstance)
         .until(question, answer -> true);
   }
@@ -163,7 +163,7 @@ public class PostingIndexTest {
       List<Long> posts = new ArrayList<>(all(PostingKind.POSTS.key(id)));
       posts.removeAll(removed);
       posts.removeAll(removedWithAuthor);
-      soon().until(() -> replica.reads.graph().posts(id) == posts.size());
+      eventually().until(() -> replica.reads.graph().posts(id) == posts.size());
     }
   }
 
@@ -260,7 +260,7 @@ public class PostingIndexTest {
     commit(Collections.nCopies(POSTINGS, new Command.Post("user0", "a text", 1, 0, true)));
     replica.write();
     long upTo = replica.reads.appliedIndex();
-    soon().until(() -> replica.reads.lengths(new long[] {tag}, upTo)[0] == kept);
+    eventually().until(() -> replica.reads.lengths(new long[] {tag}, upTo)[0] == kept);
     replica.close();
   }
 }

@@ -1,7 +1,7 @@
 package parley.timelineservice.store.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static parley.timelineservice.testing.Patience.soon;
+import static parley.timelineservice.store.TestReplica.eventually;
 
 import com.google.protobuf.ByteString;
 import java.io.File;
@@ -140,7 +140,7 @@ class RemovalTest {
     assertThat(texts(Optional.empty())).containsExactly("first", "second", "last");
     replica.store();
     assertThat(log()).doesNotContain("secret").contains("first", "second", "last");
-    soon().until(() -> !isAnywhereOnDisk("secret"));
+    eventually().until(() -> !isAnywhereOnDisk("secret"));
     assertThat(isAnywhereOnDisk("second")).isTrue();
     restart();
     assertThat(shown("ann")).containsExactly("first", "second", "last");
@@ -157,7 +157,7 @@ class RemovalTest {
         new Command.AddToken("cy", token),
         new Command.SetProfile("cy", PROFILE));
     replica.store();
-    soon().until(() -> !isAnywhereOnDisk("old ") && !isAnywhereOnDisk("unproven"));
+    eventually().until(() -> !isAnywhereOnDisk("old ") && !isAnywhereOnDisk("unproven"));
     restart();
     Account account = replica.reads.graph().account(2);
     assertThat(account.profile()).isEqualTo(PROFILE);
@@ -168,7 +168,7 @@ class RemovalTest {
     replica.commitProven(new Command.RemoveUser("cy"));
     replica.write();
     for (String text : List.of("new name", "new text", "new hash", "my phone")) {
-      soon().until(() -> !isAnywhereOnDisk(text));
+      eventually().until(() -> !isAnywhereOnDisk(text));
     }
   }
 
@@ -216,15 +216,15 @@ class RemovalTest {
     assertThat(gone).isEmpty();
     replica.commit(new Command.RemovePost("ann", 7));
     replica.write();
-    soon().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
+    eventually().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
     assertThat(isRemoved(3)).isTrue();
     assertThat(isRemoved(5)).isTrue();
     assertThat(isRemoved(4)).isFalse();
-    soon().until(() -> !isAnywhereOnDisk("a cat") && !isAnywhereOnDisk("our cat"));
+    eventually().until(() -> !isAnywhereOnDisk("a cat") && !isAnywhereOnDisk("our cat"));
 
     replica.commit(new Command.SetProfile("ann", PROFILE));
     replica.write();
-    soon().untilAsserted(() -> assertThat(gone).containsOnly(cat.name(), dog.name()));
+    eventually().untilAsserted(() -> assertThat(gone).containsOnly(cat.name(), dog.name()));
     // Whoever has not deleted the files before a crash finds out now.
     restart();
     assertThat(use(cat).isRemoved()).isTrue();
@@ -252,9 +252,9 @@ class RemovalTest {
         ClosedCommunity.HOST,
         end.equals("closed") ? new Command.CloseReport(5) : new Command.RemoveUser(end));
     replica.write();
-    soon().untilAsserted(() -> assertThat(goneLater).containsExactly(cat.name()));
+    eventually().untilAsserted(() -> assertThat(goneLater).containsExactly(cat.name()));
     for (String text : List.of("rude", "please look", "a cat")) {
-      soon().until(() -> !isAnywhereOnDisk(text));
+      eventually().until(() -> !isAnywhereOnDisk(text));
     }
     assertThat(use(cat).isRemoved()).isTrue();
   }
@@ -282,7 +282,7 @@ class RemovalTest {
     Set<String> goneLater = heardOfPictures();
     replica.commit(ClosedCommunity.HOST, new Command.CloseReport(5));
     replica.awaitNoFileHas("rude", "please look", "a cat");
-    soon().untilAsserted(() -> assertThat(goneLater).containsExactly(cat.name()));
+    eventually().untilAsserted(() -> assertThat(goneLater).containsExactly(cat.name()));
   }
 
   @Test
@@ -297,7 +297,7 @@ class RemovalTest {
     assertThat(gone).isEmpty();
     assertThat(use(cat)).isEqualTo(new PictureUse(false, false, 0));
     replica.storage.removePictures(List.of(dog.name(), cat.name()));
-    soon().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
+    eventually().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
     assertThat(isRemoved(3)).isTrue();
     assertThat(isRemoved(4)).isFalse();
   }
@@ -315,8 +315,9 @@ class RemovalTest {
         new Command.AddPicture("ann", picture(100, "secret"), 0), new Command.RemoveUser("ann"));
     assertThat(use(picture(100, "")).isRemoved()).isTrue();
     replica.write();
-    soon().untilAsserted(() -> assertThat(gone).hasSize(31).contains(picture(100, "").name()));
-    soon().until(() -> !isAnywhereOnDisk("secret"));
+    eventually()
+        .untilAsserted(() -> assertThat(gone).hasSize(31).contains(picture(100, "").name()));
+    eventually().until(() -> !isAnywhereOnDisk("secret"));
     assertThat(isAnywhereOnDisk("open")).isTrue();
   }
 
@@ -363,19 +364,19 @@ class RemovalTest {
         new Command.EditPost("ann", 6, "", warning("", owl)),
         new Command.EditPost("ann", 6, "", warning("", dog, owl)));
     replica.awaitNoFileHas("a cat");
-    soon().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
+    eventually().untilAsserted(() -> assertThat(gone).containsExactly(cat.name()));
     assertThat(use(cat).isRemoved()).isTrue();
     assertThat(use(owl).isShown()).isTrue();
 
     replica.commit(new Command.EditPost("ann", 6, "", warning("", owl)));
     assertThat(use(dog).isShown()).isFalse();
     replica.awaitNoFileHas("a dog");
-    soon().untilAsserted(() -> assertThat(gone).containsOnly(cat.name(), dog.name()));
+    eventually().untilAsserted(() -> assertThat(gone).containsOnly(cat.name(), dog.name()));
 
     replica.commit(new Command.RemovePost("ann", 6));
     assertThat(use(owl).isShown()).isFalse();
     replica.awaitNoFileHas("an owl");
-    soon().untilAsserted(() -> assertThat(gone).contains(owl.name()));
+    eventually().untilAsserted(() -> assertThat(gone).contains(owl.name()));
   }
 
   private static Command message(String author, long talk, String other, String text, More more) {
@@ -394,10 +395,10 @@ class RemovalTest {
     // This copy is not authenticated, and has no effect.
     replica.commit(secret);
     replica.store();
-    soon().untilAsserted(() -> assertThat(log()).containsOnlyOnce("secret warning"));
+    eventually().untilAsserted(() -> assertThat(log()).containsOnlyOnce("secret warning"));
     String unused = picture(2, "").name();
     replica.storage.removePictures(List.of(cat.name(), unused));
-    soon().untilAsserted(() -> assertThat(gone).containsExactly(unused));
+    eventually().untilAsserted(() -> assertThat(gone).containsExactly(unused));
     assertThat(use(cat).isShown()).isTrue();
 
     replica.commitProven(
@@ -407,7 +408,7 @@ class RemovalTest {
     assertThat(run()).doesNotContain("secret warning").contains("answer");
     assertThat(replica.reads.commands(new TreeSet<>(Set.of(6L)))).isEmpty();
     replica.awaitNoFileHas("secret");
-    soon().untilAsserted(() -> assertThat(gone).containsOnly(unused, cat.name()));
+    eventually().untilAsserted(() -> assertThat(gone).containsOnly(unused, cat.name()));
     assertThat(isAnywhereOnDisk("answer")).isTrue();
     restart();
     assertThat(replica.reads.graph().talks().of(1)).containsExactly(6L);
@@ -485,7 +486,7 @@ class RemovalTest {
       }
     }
     replica = new TestReplica(folder, new PostingIndex.Sizes(400, lost ? 0 : POSTS, 100));
-    soon().until(() -> !isAnywhereOnDisk("secret"));
+    eventually().until(() -> !isAnywhereOnDisk("secret"));
     assertThat(shown("ann")).isEmpty();
     assertThat(shown("bob")).containsExactly("open", "open", "open");
     assertThat(texts(Optional.empty())).containsExactly("open", "open", "open");
