@@ -11,12 +11,11 @@ VERSION = $(shell sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
 export PATH := $(PATH):/usr/sbin:/sbin
 # Made for other programs, they keep some JVMs from starting, and print lines into the output of others.
 unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
-# Maven lives too briefly for the second compiler to pay.
-export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
+# Maven lives too briefly for the second compiler to pay. A larger heap and code cache save collections.
+export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=160m
 
 .DEFAULT_GOAL := build
-.NOTPARALLEL:
-.PHONY: build run test system operations evaluation chaos simulate bench replay faults fuzz crash dist packages clean help
+.PHONY: build run test lint verify system operations evaluation chaos simulate bench replay faults fuzz crash dist packages clean help
 
 build: ## Build a runnable Parley in target/parley (the default)
 	@scripts/install_tools.sh
@@ -33,8 +32,15 @@ run: build ## Run three hosts on this machine until Ctrl-C; EMPTY=yes leaves out
 
 test: ## Run the linters, the deterministic tests and one smoke test on three hosts
 	@scripts/install_tools.sh test
+	@$(MAKE) --no-print-directory -j 2 lint verify
+
+# The two halves of make test: the compiler leaves one core idle. Concurrent downloads must not share partial files.
+CONCURRENT_MVN = $(MVN) -Daether.connector.resumeDownloads=false
+lint:
+	$(CONCURRENT_MVN) -q spotless:check
 	frontend/check_page.sh
-	$(MVN) -T 2 verify
+verify:
+	$(CONCURRENT_MVN) -T 2 verify -Dspotless.check.skip
 
 # In `make test system`, the second target reuses the classes of the first.
 TESTED = $(filter test,$(MAKECMDGOALS))

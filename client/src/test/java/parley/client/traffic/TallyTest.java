@@ -29,6 +29,7 @@ class TallyTest {
   }
 
   @Test
+  @Tag("system")
   void givesUpWhenNothingIsCounted() throws Exception {
     tally.add();
     assertThat(tally.awaitAtLeast(2, Duration.ofMillis(20))).isFalse();

@@ -66,6 +66,7 @@ class Utf8InputTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+  @SuppressWarnings("InputStreamSlowMultibyteRead") // A pipe calls read() for the first byte only.
   void aLineIsThereBeforeTheNextOneIsWritten(Charset encoding) throws IOException {
     String mark = encoding.equals(StandardCharsets.UTF_8) ? "" : "\uFEFF";
     PipedInputStream pipe =
