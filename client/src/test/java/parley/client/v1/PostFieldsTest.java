@@ -60,7 +60,8 @@ class PostFieldsTest {
 
   @Test
   void newPostCanFillTheWholeContentOfAnEditAndOfAMessage() {
-    assertThat(unset(FULL.edit(List.of(CAT)).build())).containsExactlyInAnyOrder("author", "index");
+    assertThat(unset(FULL.edit(List.of(CAT)).build()))
+        .containsExactlyInAnyOrder("author", "index", "replaces");
     assertThat(unset(FULL.message(List.of(CAT)).build()))
         .containsExactlyInAnyOrder("author", "people", "talk", "request_id");
   }
