@@ -89,7 +89,7 @@ public final class ClusterProbe implements AutoCloseable {
             hosts.add(
                 answer.status().isOk()
                     ? ofItself(frontend, answer.message(), views.get(0))
-                    : ofOthers(frontend, words(frontend, answer.status(), within), views)));
+                    : ofOthers(frontend, words(frontend, answer, within), views)));
     return new ClusterStatus(
         hosts,
         views.stream().mapToLong(Cluster::getUsers).max().orElse(0),
@@ -110,7 +110,7 @@ public final class ClusterProbe implements AutoCloseable {
         .forEach(
             (frontend, answer) -> {
               boolean committed = answer.status().getCode() == Status.Code.NOT_FOUND;
-              String failure = committed ? "" : words(frontend, answer.status(), within);
+              String failure = committed ? "" : words(frontend, answer, within);
               writes.add(new Write(frontend, answer.nanos(), failure));
             });
     return writes;
@@ -149,7 +149,8 @@ public final class ClusterProbe implements AutoCloseable {
     }
   }
 
-  private String words(ServerAddress frontend, Status status, Duration within) {
+  private String words(ServerAddress frontend, Answer<?> answer, Duration within) {
+    Status status = answer.status();
     // A refused connection needs no further question, and a question to a machine that is gone
     // takes a second.
     if (status.getCause() instanceof ConnectException) {
@@ -158,7 +159,9 @@ public final class ClusterProbe implements AutoCloseable {
     return switch (status.getCode()) {
       case DEADLINE_EXCEEDED -> "no answer within %.1f s".formatted(within.toMillis() / 1_000.0);
       case UNIMPLEMENTED -> WrongPort.UNKNOWN_CALL;
-      default -> WrongPort.explain(frontend, trust).orElseGet(() -> StatusWords.of(status));
+      default ->
+          WrongPort.explain(frontend, trust, within.minusNanos(answer.nanos()))
+              .orElseGet(() -> StatusWords.of(status));
     };
   }
 

@@ -1,5 +1,6 @@
 package parley.client;
 
+import com.google.common.primitives.Ints;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -84,18 +86,25 @@ public final class WrongPort {
    *     later
    */
   public static Optional<String> explain(ServerAddress address, Trust trust) {
+    return explain(address, trust, Duration.ZERO);
+  }
+
+  /** Does the same, but waits up to {@code timeout} for each answer, and at least a second. */
+  static Optional<String> explain(ServerAddress address, Trust trust, Duration timeout) {
+    int timeoutMs = Math.max(ANSWER_TIMEOUT_MS, Ints.saturatedCast(timeout.toMillis()));
     int usual = trust.defaultPort();
     String advice = address.port() == usual ? "" : "; frontends usually use port " + usual;
     try {
-      return mistake(address, trust)
+      return mistake(address, trust, timeoutMs)
           .map(mistake -> "port " + address.port() + " " + mistake + advice);
     } catch (IOException notReachable) {
       return Optional.empty();
     }
   }
 
-  private static Optional<String> mistake(ServerAddress address, Trust trust) throws IOException {
-    byte[] answer = ask(address, HTTP_2_PREFACE);
+  private static Optional<String> mistake(ServerAddress address, Trust trust, int timeoutMs)
+      throws IOException {
+    byte[] answer = ask(address, HTTP_2_PREFACE, timeoutMs);
     // Some web servers take the question for a very old version of HTTP, and answer without a
     // header.
     if (text(answer).startsWith("HTTP/") || text(answer).startsWith("<")) {
@@ -105,7 +114,7 @@ public final class WrongPort {
       return trust.hasTls() ? Optional.of("does not speak TLS") : Optional.empty();
     }
     Handshake handshake = new Handshake(trust);
-    if (handshake.isAnswered(address)) {
+    if (handshake.isAnswered(address, timeoutMs)) {
       return handshake.mistake();
     }
     if (isZooKeeper(address)) {
@@ -118,7 +127,8 @@ public final class WrongPort {
 
   private static boolean isZooKeeper(ServerAddress address) throws IOException {
     try {
-      return ZOOKEEPER_ANSWERS.contains(text(ask(address, ZOOKEEPER_QUESTION)));
+      // Most other servers stay silent, so this wait is always short.
+      return ZOOKEEPER_ANSWERS.contains(text(ask(address, ZOOKEEPER_QUESTION, ANSWER_TIMEOUT_MS)));
     } catch (SocketTimeoutException waitsForMore) {
       return false;
     }
@@ -133,8 +143,9 @@ public final class WrongPort {
    *
    * @throws SocketTimeoutException if the server is silent; it may be a frontend that hangs
    */
-  private static byte[] ask(ServerAddress address, byte[] question) throws IOException {
-    try (Socket socket = connect(address)) {
+  private static byte[] ask(ServerAddress address, byte[] question, int timeoutMs)
+      throws IOException {
+    try (Socket socket = connect(address, timeoutMs)) {
       try {
         socket.getOutputStream().write(question);
         return socket.getInputStream().readNBytes(ANSWER_BYTES);
@@ -144,12 +155,12 @@ public final class WrongPort {
     }
   }
 
-  private static Socket connect(ServerAddress address) throws IOException {
+  private static Socket connect(ServerAddress address, int timeoutMs) throws IOException {
     // Without a proxy, like all channels.
     Socket socket = new Socket(Proxy.NO_PROXY);
     try {
       socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_TIMEOUT_MS);
-      socket.setSoTimeout(ANSWER_TIMEOUT_MS);
+      socket.setSoTimeout(timeoutMs);
       return socket;
     } catch (IOException e) {
       socket.close();
@@ -174,8 +185,8 @@ public final class WrongPort {
     }
 
     /** Tells whether the server speaks TLS. */
-    boolean isAnswered(ServerAddress address) {
-      try (Socket plain = connect(address)) {
+    boolean isAnswered(ServerAddress address, int timeoutMs) {
+      try (Socket plain = connect(address, timeoutMs)) {
         socket =
             (SSLSocket)
                 context()

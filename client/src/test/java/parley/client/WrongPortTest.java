@@ -39,10 +39,6 @@ class WrongPortTest {
     certificate = TestCertificate.in(folder);
     authority = Trust.in(certificate.pem());
     withTls = new FrontendProxy(TestCertificate.ADDRESS, certificate.forServer());
-    // The first handshake loads much code, and the server has only a second for each answer.
-    try (HealthProbe probe = new HealthProbe(withTls.address(), authority)) {
-      probe.serving(Duration.ofSeconds(30)).join();
-    }
   }
 
   @AfterAll
@@ -56,7 +52,7 @@ class WrongPortTest {
   }
 
   private static Optional<String> explain(int port, Trust trust) {
-    return WrongPort.explain(new ServerAddress("127.0.0.1", port), trust);
+    return WrongPort.explain(new ServerAddress("127.0.0.1", port), trust, Duration.ofSeconds(60));
   }
 
   private static FrontendProxy plaintext() {

@@ -55,10 +55,10 @@ class TlsOptionTest {
 
   @Test
   void nobodyElseIsBelievedAndPlaintextIsNoAnswer() {
-    assertThat(run("check", "--tls").out())
+    assertThat(run("check", "--tls", "--timeout", "30").out())
         .startsWith("PARLEY CRITICAL - 0 of 1 hosts accept posts; 127.0.0.1: port ")
         .contains("a certificate that is not trusted here");
-    assertThat(run("check").out())
+    assertThat(run("check", "--timeout", "30").out())
         .startsWith("PARLEY CRITICAL - 0 of 1 hosts accept posts; 127.0.0.1: port ")
         .contains(" speaks TLS: add --tls or --tls-ca; frontends usually use port 3055");
   }
