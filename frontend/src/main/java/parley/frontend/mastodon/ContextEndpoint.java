@@ -1,16 +1,20 @@
 package parley.frontend.mastodon;
 
 import com.google.gson.JsonArray;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.proto.v1.GetThreadRequest;
 import parley.proto.v1.GetThreadResponse;
 import parley.proto.v1.ListMessagesResponse;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.TalkMessage;
 
@@ -52,8 +56,26 @@ final class ContextEndpoint {
             entities ->
                 new ContextPart(
                     entities.statuses(page.getAncestorsList()),
-                    entities.statuses(page.getRepliesList()),
+                    entities.statuses(repliesAcrossGaps(page)),
                     next.isEmpty() ? Optional.empty() : Optional.of(() -> thread(request, next))));
+  }
+
+  /**
+   * Attaches each reply to a deleted post to the nearest remaining post above it, because Phanpy
+   * hides a descendant whose parent is missing. The reply still names the account that it answered.
+   */
+  private static List<Post> repliesAcrossGaps(GetThreadResponse page) {
+    Map<Long, Long> remainingAbove = new HashMap<>();
+    LongUnaryOperator remaining = index -> remainingAbove.getOrDefault(index, index);
+    // Gaps come by ascending index, so a gap's parent is resolved before the gap.
+    for (GetThreadResponse.Gap gap : page.getGapsList()) {
+      remainingAbove.put(gap.getIndex(), remaining.applyAsLong(gap.getReplyTo()));
+    }
+    return page.getRepliesList().stream()
+        .map(
+            reply ->
+                reply.toBuilder().setReplyTo(remaining.applyAsLong(reply.getReplyTo())).build())
+        .toList();
   }
 
   /** Reads the first part of a talk. The post that the message refers to comes first. */
