@@ -2,6 +2,7 @@ package parley.frontend.mastodon;
 
 import static parley.frontend.mastodon.Json.object;
 
+import com.google.common.hash.Hashing;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.protobuf.Timestamp;
@@ -521,7 +522,7 @@ record Entities(String origin, Map<String, User> users) {
   /**
    * Converts posts into Announcements, and leaves out those whose authors are unknown.
    *
-   * @param readIndex the user has read those up to this index
+   * @param dismissed the indexes of those that the user has read
    */
   JsonArray announcements(List<Post> posts, List<Long> dismissed) {
     return Json.array(
@@ -634,10 +635,15 @@ record Entities(String origin, Map<String, User> users) {
     return entity;
   }
 
-  /** Returns a user, or a placeholder with the id 0, which no user has. */
+  /**
+   * Returns a user, or a placeholder with a negative id, which no user has. The id depends on the
+   * name, because apps and grouped notifications keep one account for each id.
+   */
   private User orDeleted(String name) {
+    long id = Hashing.farmHashFingerprint64().hashUnencodedChars(name).asLong() | Long.MIN_VALUE;
     return users.getOrDefault(
-        name, User.newBuilder().setName(name).setDisplayName(name + " (deleted)").build());
+        name,
+        User.newBuilder().setId(id).setName(name).setDisplayName(name + " (deleted)").build());
   }
 
   /** Returns Mastodon's name for a kind of notifications. */
