@@ -219,7 +219,11 @@ public final class Frontend implements AutoCloseable {
             settings.historyPosts());
     PushSettings pushSettings =
         PushSettings.of(
-            settings.push(), settings.pushLocal(), settings.pushContact(), settings.httpsName());
+            settings.push(),
+            settings.pushLocal(),
+            settings.pushContact(),
+            settings.httpsName(),
+            settings.webAddress());
     pushSender = new PushSender(loop, services, replicas, pushSettings);
     ClusterWatch cluster =
         new ClusterWatch(loop, replicas, timeline::posts, ownHost, nowMs -> warning(tls, nowMs));

@@ -15,16 +15,24 @@ import org.slf4j.LoggerFactory;
 public record PushSettings(boolean isOn, Set<String> local, Optional<String> contact) {
   private static final Logger LOG = LoggerFactory.getLogger(PushSettings.class);
 
-  /** Takes the contact from {@code push.contact}, or else from {@code https.name}. */
+  /**
+   * Takes the contact from {@code push.contact}, {@code https.name} or {@code web.address}, in this
+   * order.
+   */
   public static PushSettings of(
-      boolean isOn, Set<String> local, String pushContact, String httpsName) {
+      boolean isOn, Set<String> local, String pushContact, String httpsName, String webAddress) {
     Optional<String> named = PushContact.of(pushContact);
     if (named.isEmpty() && !pushContact.isEmpty()) {
       LOG.warn(
           "push.contact={} is ignored: give an e-mail address or a URL with a public domain name",
           pushContact);
     }
-    return new PushSettings(isOn, local, named.or(() -> PushContact.of("https://" + httpsName)));
+    return new PushSettings(
+        isOn,
+        local,
+        named
+            .or(() -> PushContact.of("https://" + httpsName))
+            .or(() -> PushContact.of(webAddress)));
   }
 
   /**

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PushSettingsTest {
 
   private static PushSettings settings(String pushContact, String httpsName) {
-    return PushSettings.of(true, Set.of(), pushContact, httpsName);
+    return PushSettings.of(true, Set.of(), pushContact, httpsName, "");
   }
 
   @ParameterizedTest
@@ -32,6 +32,16 @@ class PushSettingsTest {
       String pushContact, String httpsName, String community, String chosen) {
     assertThat(settings(pushContact, httpsName).contact(community, "http://c.example.org:8055"))
         .hasValue(chosen);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://talk.example.org, https://talk.example.org",
+    "https://talk.school.lan, mailto:b@example.org"
+  })
+  void addressOfAProxyCountsIfItIsPublic(String webAddress, String chosen) {
+    PushSettings settings = PushSettings.of(true, Set.of(), "", "", webAddress);
+    assertThat(settings.contact("b@example.org", "http://localhost:8055")).hasValue(chosen);
   }
 
   @ParameterizedTest
