@@ -88,7 +88,9 @@ public final class ParleyService {
     Pages pages = new Pages(services, readings, details);
     Passwords passwords = new Passwords(loop);
     UploadedPictures uploadedPictures = new UploadedPictures(services, readings);
-    PictureMethods pictureMethods = new PictureMethods(services, readings, uploadedPictures);
+    TalkReader talks = new TalkReader(services, readings);
+    PictureMethods pictureMethods =
+        new PictureMethods(services, readings, uploadedPictures, talks::readIfProven);
     Profiles profiles = new Profiles(services, readings);
     Relations relations = new Relations(services, readings);
     CommunityReader community = new CommunityReader(services);
@@ -104,7 +106,6 @@ public final class ParleyService {
         new PostMethods(services, readings, uploadedPictures, resentPostLookup, postSender);
     EditMethod edits = new EditMethod(services, readings, uploadedPictures, details, postSender);
     AnnouncementsMethod announcements = new AnnouncementsMethod(services, readings, details);
-    TalkReader talks = new TalkReader(services, readings);
     TalkNews talkNews = new TalkNews(talks);
     TimelineMethods timelineMethods = new TimelineMethods(services, readings, pages, talks);
     SearchMethods searchMethods = new SearchMethods(services, pages);

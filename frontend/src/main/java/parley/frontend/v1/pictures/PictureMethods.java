@@ -2,6 +2,7 @@ package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
@@ -9,11 +10,15 @@ import parley.common.PictureFolder;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
+import parley.log.PostingKind;
 import parley.proto.v1.DeletePictureRequest;
 import parley.proto.v1.DeletePictureResponse;
 import parley.proto.v1.GetPictureRequest;
@@ -31,15 +36,42 @@ public final class PictureMethods {
       Status.FAILED_PRECONDITION.withDescription(
           "This picture is already posted. Edit the post to change its description.");
 
+  private static final Status SENT =
+      Status.FAILED_PRECONDITION.withDescription(
+          "This picture is already in a message, and messages can't be edited. Delete the message,"
+              + " and send it again.");
+
+  /** How many of a picture's newest uses are searched for a message. */
+  private static final int SEARCHED_USES = 64;
+
+  /** Reads direct messages for their user. Called on the loop. */
+  @FunctionalInterface
+  public interface MessageReader {
+    /**
+     * Continues with the selected messages that the user may read; none without the user's token.
+     */
+    void read(
+        PendingCall call,
+        NamedUser user,
+        PrivateAccount account,
+        Lookup lookup,
+        Consumer<Collection<Command.TalkMessage>> then);
+  }
+
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final UploadedPictures pictures;
+  private final MessageReader messages;
 
   public PictureMethods(
-      FrontendServices services, ReadBarrier readings, UploadedPictures pictures) {
+      FrontendServices services,
+      ReadBarrier readings,
+      UploadedPictures pictures,
+      MessageReader messages) {
     this.services = services;
     this.readings = readings;
     this.pictures = pictures;
+    this.messages = messages;
   }
 
   /** Answers GetPicture. */
@@ -67,7 +99,8 @@ public final class PictureMethods {
         found -> {
           parley.log.Picture picture = found.get(0).withAbout(request.getDescription());
           if (request.getUnlessPosted()) {
-            describeUnlessPosted(call, user, picture);
+            readings.whenAdmitted(
+                call, user, account -> describeUnlessPosted(call, user, account, picture));
           } else {
             describe(call, user, picture);
           }
@@ -75,19 +108,41 @@ public final class PictureMethods {
   }
 
   private void describeUnlessPosted(
-      UnaryCall<?, Picture> call, NamedUser user, parley.log.Picture picture) {
+      UnaryCall<?, Picture> call,
+      NamedUser user,
+      PrivateAccount account,
+      parley.log.Picture picture) {
     Consumer<Boolean> decide =
         isPosted -> {
           if (isPosted) {
             call.fail(POSTED);
           } else {
+            describeUnlessSent(call, user, account, picture);
+          }
+        };
+    pictures.findWhetherPosted(call, account.id(), picture.file(), decide);
+  }
+
+  private void describeUnlessSent(
+      UnaryCall<?, Picture> call,
+      NamedUser user,
+      PrivateAccount account,
+      parley.log.Picture picture) {
+    long asOf = services.timeline().appliedIndex();
+    Lookup uses =
+        new Lookup(asOf)
+            .list(PostingKind.picture(picture.file()))
+            .part(0, asOf, false, SEARCHED_USES);
+    Consumer<Collection<Command.TalkMessage>> decide =
+        found -> {
+          if (found.stream()
+              .anyMatch(message -> UploadedPictures.isPostWith(message.asPost(), picture.file()))) {
+            call.fail(SENT);
+          } else {
             describe(call, user, picture);
           }
         };
-    readings.whenAdmitted(
-        call,
-        user,
-        account -> pictures.findWhetherPosted(call, account.id(), picture.file(), decide));
+    messages.read(call, user, account, uses, decide);
   }
 
   private void describe(UnaryCall<?, Picture> call, NamedUser user, parley.log.Picture picture) {

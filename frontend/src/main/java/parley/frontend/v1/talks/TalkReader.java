@@ -3,6 +3,7 @@ package parley.frontend.v1.talks;
 import com.google.common.collect.Maps;
 import io.grpc.Status;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -111,6 +112,27 @@ public final class TalkReader {
                     only(Command.TalkMessage.class, found.commands()),
                     message -> message.others().contains(user.name())));
     ask(Reader.HOST.withMessages(), lookup, call.callback(answer));
+  }
+
+  /**
+   * Reads the selected messages that a user may read. A caller without a token of this user gets
+   * none, and no error.
+   *
+   * @param account as in {@link #ifProven}
+   */
+  public void readIfProven(
+      PendingCall call,
+      NamedUser user,
+      PrivateAccount account,
+      Lookup lookup,
+      Consumer<Collection<Command.TalkMessage>> then) {
+    if (!isProven(call, user, account)) {
+      then.accept(List.of());
+      return;
+    }
+    Consumer<FoundTalks> answer =
+        found -> then.accept(only(Command.TalkMessage.class, found.commands()).values());
+    ask(withMessages(call.readerAs(user.name())), lookup, call.callback(answer));
   }
 
   /** Reads those messages at some indexes that the reader may read. */
