@@ -19,16 +19,28 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.acceptance.ReleasedLibraryTest;
 import parley.acceptance.cluster.RawBytes;
 import parley.client.ServerAddress;
+import parley.released.ReleasedApiTest;
+import parley.testing.Release;
 
-/** Programs, pages and monitors that were made for the first release go on with this one. */
+/** Programs, pages and monitors that were made for an earlier release go on with this one. */
 interface ReleasedInterfaces extends Scenario {
+  private static Set<String> released(String list) throws IOException {
+    Set<String> lines = new TreeSet<>();
+    for (Release release : Release.all()) {
+      lines.addAll(release.lines(list));
+    }
+    lines.remove(ReleasedApiTest.REFUSING_ROUTE);
+    return lines;
+  }
+
   @Test
   default void programWithTheWholeLibraryRuns() throws Exception {
     PATIENCE.await("all hosts serve", hosts()::serving);
@@ -48,7 +60,7 @@ interface ReleasedInterfaces extends Scenario {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(frontend.host(), frontend.port()).usePlaintext().build();
     try {
-      for (String line : ReleasedLibraryTest.released("messages.txt")) {
+      for (String line : released("grpc.txt")) {
         String call = line.replaceFirst("\\.(\\w+)\\(.*", "/$1");
         if (call.contains("/")) {
           assertThat(answerToNothing(channel, call)).as(call).isNotEqualTo(Code.UNIMPLEMENTED);
@@ -84,20 +96,24 @@ interface ReleasedInterfaces extends Scenario {
 
   @Test
   default void allPathsAreThere() throws Exception {
-    for (String route : ReleasedLibraryTest.released("http.txt")) {
+    HttpClient http = HttpClient.newHttpClient();
+    for (String route : released("http.txt")) {
       String[] words = route.split(" ");
-      assertThat(methodsAt(words[1].replaceAll("\\{\\w+}", "1"))).as(route).contains(words[0]);
+      assertThat(methodsAt(http, words[1].replaceAll("\\{\\w*}", "1")))
+          .as(route)
+          .contains(words[0]);
     }
-    assertThat(methodsAt("/no/such/path")).isEmpty();
+    assertThat(methodsAt(http, "/no/such/path")).isEmpty();
   }
 
-  private List<String> methodsAt(String path) throws IOException, InterruptedException {
+  private List<String> methodsAt(HttpClient http, String path)
+      throws IOException, InterruptedException {
     URI address = URI.create("http://" + hosts().web(1) + path);
     HttpRequest question =
         HttpRequest.newBuilder(address)
             .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
             .build();
-    return HttpClient.newHttpClient()
+    return http
         .send(question, HttpResponse.BodyHandlers.discarding())
         .headers()
         .allValues("allow")
@@ -109,7 +125,7 @@ interface ReleasedInterfaces extends Scenario {
   @Test
   default void allMetricsAreThere() throws Exception {
     String metrics = Monitoring.wholeMetrics(hosts(), 1);
-    for (String name : ReleasedLibraryTest.released("metrics.txt")) {
+    for (String name : released("metrics.txt")) {
       assertThat(metrics).contains("# TYPE " + name + " ");
     }
   }

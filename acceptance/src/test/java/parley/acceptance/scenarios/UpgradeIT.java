@@ -45,17 +45,17 @@ import parley.common.config.ProcessKind;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
 import parley.log.EntryCodec;
+import parley.testing.Release;
 
 /**
  * Hosts get another release one after the other, and users go on, as design/operations.md has it.
  */
-@Tag("system")
 class UpgradeIT {
   /** The first release whose data and clients every later one has to serve. */
-  private static final String FIRST = "99462df";
+  private static final String FIRST = "0.1";
 
   /** The last release whose log has no format for them. */
-  private static final String WITHOUT_UNLISTED_POSTS = "b098dc79";
+  private static final String WITHOUT_UNLISTED_POSTS = "0.2";
 
   /** Keeps the log such that {@link #FIRST} knows all that is in it. */
   private static final String REVERSIBLE = "format.max=1\n";
@@ -85,17 +85,15 @@ class UpgradeIT {
   }
 
   @Test
+  @Tag("operations")
   void hostsAreUpgradedAndPutBackWhileUsersPostAndThenTheyAnswerEachOther() throws Exception {
-    try (EarlierRelease first = EarlierRelease.build(FIRST);
-        LocalCluster cluster = LocalCluster.create(first.home())) {
+    old = EarlierRelease.build(FIRST);
+    try (LocalCluster cluster = LocalCluster.create(old)) {
       hosts = cluster;
-      old = first.home();
-      commonSettings =
-          Files.readString(hosts.conf().resolve("parley.conf"))
-              .replaceAll("(?m)^format\\.max=.*\\R", "");
+      commonSettings = settingsWithoutFormat();
       hosts.start();
       penfriends = Penfriends.of(hosts);
-      upgradeAndPutBack();
+      whileAnnPosts(this::upgradeAndPutBack);
       answerEachOther();
       commandsOfTheOldReleaseGoOn();
       refusesToBePutBack(2);
@@ -106,9 +104,9 @@ class UpgradeIT {
   }
 
   @Test
+  @Tag("operations")
   void newFeaturesComeAsSoonAsAllHostsKnowThemWhileUsersPost() throws Exception {
-    try (EarlierRelease before = EarlierRelease.build(WITHOUT_UNLISTED_POSTS);
-        LocalCluster cluster = LocalCluster.create(before.home())) {
+    try (LocalCluster cluster = LocalCluster.create(EarlierRelease.build(WITHOUT_UNLISTED_POSTS))) {
       hosts = cluster;
       commonSettings = Files.readString(hosts.conf().resolve("parley.conf"));
       hosts.start();
@@ -166,6 +164,43 @@ class UpgradeIT {
     }
   }
 
+  @Test
+  @Tag("system")
+  void hostsOfTheLastReleaseAreUpgradedAndPutBackWhileUsersPost() throws Exception {
+    Release last = Release.last();
+    old = EarlierRelease.build(last.number());
+    try (LocalCluster cluster = LocalCluster.create(old)) {
+      hosts = cluster;
+      commonSettings = settingsWithoutFormat();
+      hosts.start();
+      penfriends = Penfriends.of(hosts);
+      penfriends.awaitPushKey();
+      whileAnnPosts(
+          () -> {
+            upgrade(1);
+            answerEachOther();
+            install(1, old, "");
+            upgrade(2);
+            upgrade(3);
+            answerEachOther();
+            if (last.format() < EntryCodec.FORMAT) {
+              assertThat(log(3)).doesNotContain(RAISED);
+            }
+            upgrade(1);
+            PATIENCE.await("the log has the newest format", () -> log(3).contains(RAISED));
+          });
+      answerEachOther();
+      commandsOfTheOldReleaseGoOn();
+      everybodyHasSeenWhatEveryHostHolds();
+      editWriteAndAnnounce();
+    }
+  }
+
+  private String settingsWithoutFormat() throws IOException {
+    return Files.readString(hosts.conf().resolve("parley.conf"))
+        .replaceAll("(?m)^format\\.max=.*\\R", "");
+  }
+
   /** Uses the accounts, the tokens and the post that the old release has stored. */
   private void editWriteAndAnnounce() throws Exception {
     penfriends.awaitPushKey();
@@ -208,6 +243,35 @@ class UpgradeIT {
   }
 
   private void upgradeAndPutBack() throws Exception {
+    upgrade(1);
+    upgrade(2);
+    long question = visitors.get(0).post("who still has the old release?");
+    visitors.get(1).requireOnlyPosts(question);
+    visitors.get(2).post("I have");
+    penfriends.requireNotYet(2, phone);
+    penfriends.requireNotYet(3, phone);
+
+    install(3, RealHosts.home(), REVERSIBLE);
+    install(1, old, "");
+    visitors.get(2).requireOnlyPosts(question);
+    visitors.get(0).post("and I again");
+    for (String user : List.of("ann", "guest1", "guest2", "guest3")) {
+      Post[] elsewhere = visitors.get(1).posts(user).toArray(Post[]::new);
+      // Ann has gone on meanwhile.
+      assertThat(visitors.get(0).posts(user)).as(user).endsWith(elsewhere);
+    }
+    assertThat(log(3)).doesNotContain(RAISED);
+
+    upgrade(1);
+    upgrade(3);
+    PATIENCE.await("the log is told", () -> log(3).contains(RAISED));
+  }
+
+  private interface Steps {
+    void run() throws Exception;
+  }
+
+  private void whileAnnPosts(Steps steps) throws Exception {
     AtomicBoolean done = new AtomicBoolean();
     try (ParleyClient client = ParleyClient.connect(hosts.frontends())) {
       ParleyClient.await(client.createUser("ann"));
@@ -217,28 +281,7 @@ class UpgradeIT {
       CompletableFuture<Void> posting =
           CompletableFuture.runAsync(() -> postUntil(done, client.outbox("ann")));
 
-      upgrade(1);
-      upgrade(2);
-      long question = visitors.get(0).post("who still has the old release?");
-      visitors.get(1).requireOnlyPosts(question);
-      visitors.get(2).post("I have");
-      penfriends.requireNotYet(2, phone);
-      penfriends.requireNotYet(3, phone);
-
-      install(3, RealHosts.home(), REVERSIBLE);
-      install(1, old, "");
-      visitors.get(2).requireOnlyPosts(question);
-      visitors.get(0).post("and I again");
-      for (String user : List.of("ann", "guest1", "guest2", "guest3")) {
-        Post[] elsewhere = visitors.get(1).posts(user).toArray(Post[]::new);
-        // Ann has gone on meanwhile.
-        assertThat(visitors.get(0).posts(user)).as(user).endsWith(elsewhere);
-      }
-      assertThat(log(3)).doesNotContain(RAISED);
-
-      upgrade(1);
-      upgrade(3);
-      PATIENCE.await("the log is told", () -> log(3).contains(RAISED));
+      steps.run();
       done.set(true);
       posting.join();
     }

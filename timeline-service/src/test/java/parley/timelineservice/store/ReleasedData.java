@@ -1,14 +1,21 @@
 package parley.timelineservice.store;
 
+import com.google.common.io.Resources;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
 import java.io.IOException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -25,7 +32,7 @@ import parley.timelineservice.store.wal.RollbackGuard;
 
 /**
  * Writes the data folders that are kept from a release, for {@link ReleasedDataTest}: {@code
- * ReleasedData FOLDER} with the code of that release. The file README.md beside them says how.
+ * ReleasedData FOLDER} with the code of that release. acceptance/freeze_release.sh runs it.
  */
 final class ReleasedData {
 
@@ -48,6 +55,9 @@ final class ReleasedData {
       "$2a$04$abcdefghijklmnopqrstuuEPEVAJzSHjDkoZkbWKw8MwnXmqzMgIy";
   private static final Epoch EPOCH = new Epoch(1, 1, 11);
   private static final Map<Integer, Long> FOUNDERS = Map.of(1, 11L, 2, 22L, 3, 33L);
+
+  private static final Pattern LISTED_ENTRY = Pattern.compile("(?m)^(\\d+) (?:(\\w+) = )?(.*)");
+  private static final Pattern VARIABLE = Pattern.compile("\\$(\\w+)");
 
   private final Path folder;
   private long number = 1;
@@ -74,6 +84,15 @@ final class ReleasedData {
     Runtime.getRuntime().halt(0);
   }
 
+  /** Writes the folder of one host, and returns its log. */
+  static List<AcceptedBatch> writeLog(Path folder) throws IOException {
+    ReleasedData data = new ReleasedData(folder);
+    try (ReplicaStorage founder = data.open(1, SMALL)) {
+      data.found(founder);
+      return founder.committed(1, Integer.MAX_VALUE);
+    }
+  }
+
   private Path host(int host) throws IOException {
     return Files.createDirectories(folder.resolve("host" + host)).resolve("timeline");
   }
@@ -88,7 +107,7 @@ final class ReleasedData {
     return ReplicaStorage.open(file, () -> 11L * host, sizes);
   }
 
-  private void found(ReplicaStorage storage) {
+  private void found(ReplicaStorage storage) throws IOException {
     storage.write(List.of(new Write.Formed(FOUNDERS), new Write.Promised(EPOCH)), List.of());
     storage.heard(FOUNDERS.get(2), 1);
     List<Entry> first =
@@ -111,6 +130,36 @@ final class ReleasedData {
     conversations(storage);
     removals(storage);
     pictures(storage);
+    listedEntries(storage);
+  }
+
+  /** Commits entries.txt. As text, it can hold commands whose classes an older release lacks. */
+  private void listedEntries(ReplicaStorage storage) throws IOException {
+    Map<String, Object> values =
+        new HashMap<>(
+            Map.of("now", CREATED_MS, "later", CREATED_MS + 90_000, "password", PASSWORD));
+    URL file = ReleasedData.class.getResource("/released/entries.txt");
+    Matcher line = LISTED_ENTRY.matcher(Resources.toString(file, StandardCharsets.UTF_8));
+    while (line.find()) {
+      if (Integer.parseInt(line.group(1)) > EntryCodec.FORMAT) {
+        continue;
+      }
+      String text =
+          VARIABLE
+              .matcher(line.group(3))
+              .replaceAll(
+                  name -> Matcher.quoteReplacement(String.valueOf(values.get(name.group(1)))));
+      var entry = parley.proto.store.Entry.newBuilder();
+      entry.setProducerId(FRONTEND).setSequence(number++).setAuthenticated(true);
+      TextFormat.merge(text, entry);
+      AppliedSlot applied = commit(storage, next(List.of(EntryCodec.entry(entry.build()))));
+      if (applied.count() != 1) {
+        throw new IllegalStateException(text + " had no effect: " + applied.results());
+      }
+      if (line.group(2) != null) {
+        values.put(line.group(2), applied.lastIndex());
+      }
+    }
   }
 
   private void conversations(ReplicaStorage storage) {
@@ -216,10 +265,10 @@ final class ReleasedData {
     commit(storage, next(commands));
   }
 
-  private static void commit(ReplicaStorage storage, AcceptedBatch row) {
+  private static AppliedSlot commit(ReplicaStorage storage, AcceptedBatch row) {
     accept(storage, row);
     storage.write(List.of(new Write.Committed(row.slot())), List.of());
-    apply(storage, row.slot(), row.batch());
+    return apply(storage, row.slot(), row.batch());
   }
 
   /** Commands of the frontend whose users have all shown that they are themselves. */
@@ -236,10 +285,11 @@ final class ReleasedData {
     return new AcceptedBatch(++slot, EPOCH, batch);
   }
 
-  private static void apply(ReplicaStorage storage, long slot, Batch batch) {
+  private static AppliedSlot apply(ReplicaStorage storage, long slot, Batch batch) {
     AppliedSlot applied = storage.timeline().apply(slot, EntryCodec.decode(batch.bytes()));
     storage.reads().applied(applied, batch);
     storage.write(List.of(), List.of(applied));
+    return applied;
   }
 
   /** A host with a new disk has copied all, and votes. */

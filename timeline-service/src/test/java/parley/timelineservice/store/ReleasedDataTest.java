@@ -3,7 +3,6 @@ package parley.timelineservice.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -11,33 +10,32 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
+import parley.testing.Release;
+import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Result;
 
 /**
  * Data of a released version opens whole: the data folders of three hosts, and a backup, as that
- * release left them. {@code released/README.md} says how they are made.
+ * release left them. acceptance/freeze_release.sh makes them.
  */
 public class ReleasedDataTest {
-
-  private static final String RELEASE = "/released/99462df/";
 
   @TempDir Path folder;
 
   /** Unpacks what the release has written. */
-  public static void unpack(Path folder) throws IOException {
-    Path archive = Files.createTempFile(folder, "data", ".zip");
-    Files.write(archive, resource("data.zip"));
+  public static void unpack(Release release, Path folder) throws IOException {
+    Path archive = release.copy("data.zip", folder);
     try (FileSystem files = FileSystems.newFileSystem(archive);
         Stream<Path> paths = Files.walk(files.getPath("/"))) {
       for (Path path : paths.filter(Files::isRegularFile).toList()) {
@@ -48,20 +46,12 @@ public class ReleasedDataTest {
     }
   }
 
-  /** The lines in which the release described its own data; see {@link StoreDescription}. */
-  public static List<String> expected(String part) throws IOException {
-    return new String(resource(part + ".txt"), StandardCharsets.UTF_8).lines().toList();
-  }
-
-  private static byte[] resource(String name) throws IOException {
-    try (var file = ReleasedDataTest.class.getResourceAsStream(RELEASE + name)) {
-      return file.readAllBytes();
-    }
-  }
-
-  @BeforeEach
-  void unpack() throws IOException {
-    unpack(folder);
+  /** Returns what the release showed in SQL, but for one cell on which releases disagree. */
+  public static List<String> expectedSql(Release release) throws IOException {
+    // For a reply, 0.2 shows the answered author in the column "other", and 0.3 shows null.
+    return release.lines("sql.txt").stream()
+        .map(row -> row.replace("|post|bob|ann|", "|post|bob|null|"))
+        .toList();
   }
 
   private Path timeline(int host) {
@@ -79,9 +69,62 @@ public class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, false, 0, true, 1", "2, true, 0, true, 0", "3, false, 177, false, 0"})
-  void everythingIsThere(int host, boolean lostData, long backup, boolean voter, int underWay)
+  @MethodSource(Release.ALL)
+  void everyKindOfCommandIsFrozen(Release release) throws IOException {
+    assertThat(release.lines("kinds.txt")).isNotEmpty().noneMatch(kind -> kind.endsWith(" 0"));
+  }
+
+  @Test
+  void theNextReleaseWillFreezeEveryKindOfCommand() throws Exception {
+    assertThat(replay(ReleasedData.writeLog(folder)).kinds())
+        .filteredOn(kind -> kind.endsWith(" 0"))
+        .as("commands that need a line in released/entries.txt")
+        .isEmpty();
+  }
+
+  private static ReleasedLog replay(List<AcceptedBatch> rows) throws ReflectiveOperationException {
+    ReleasedLog log = new ReleasedLog();
+    for (AcceptedBatch row : rows) {
+      log.apply(row.slot(), row.batch().bytes());
+    }
+    return log;
+  }
+
+  @ParameterizedTest
+  @MethodSource(Release.ALL)
+  void theLogReplaysWithTheSameOutcomesAndHashes(Release release) throws Exception {
+    unpack(release, folder);
+    List<String> then = release.lines("outcomes.txt");
+    List<String> now = replayBackup();
+    assertThat(now).hasSameSizeAs(then);
+    for (int i = 0; i < then.size(); i++) {
+      // 0.1 has another formula for the state hash. Unlike the digest, no host stores or sends it.
+      String expected =
+          release.number().equals("0.1") ? then.get(i).replaceFirst("\\w+$", "") : then.get(i);
+      assertThat(now.get(i)).as("the log of %s", release).startsWith(expected);
+    }
+  }
+
+  private List<String> replayBackup() throws IOException, ReflectiveOperationException {
+    return ReleasedLog.ofBackup(folder.resolve("backup")).outcomes();
+  }
+
+  static Stream<Arguments> hosts() throws IOException {
+    return Release.all().stream()
+        .flatMap(
+            release ->
+                Stream.of(
+                    Arguments.of(release, 1, false, 0, true, 1),
+                    Arguments.of(release, 2, true, 0, true, 0),
+                    Arguments.of(release, 3, false, 177, false, 0)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("hosts")
+  void everythingIsThere(
+      Release release, int host, boolean lostData, long backup, boolean voter, int underWay)
       throws Exception {
+    unpack(release, folder);
     try (ReplicaStorage storage = open(host)) {
       DurableState state = storage.durableState();
       assertThat(state.incarnation()).isEqualTo(11L * host);
@@ -90,14 +133,19 @@ public class ReleasedDataTest {
       assertThat(state.voter()).isEqualTo(voter);
       assertThat(state.founders()).hasSize(voter ? 3 : 0);
       assertThat(state.acceptedAlone()).hasSize(underWay);
-      assertThat(StoreDescription.ofTimeline(storage)).isEqualTo(expected("timeline"));
+      assertThat(StoreDescription.ofTimeline(storage)).isEqualTo(release.lines("timeline.txt"));
+      assertThat(replayBackup().get((int) state.committedSlot() - 1))
+          .as("the hash of the state in the tables")
+          .endsWith("state %x".formatted(storage.timeline().stateHash()));
     }
-    assertThat(StoreDescription.ofSql(timeline(host))).isEqualTo(expected("sql"));
+    assertThat(StoreDescription.ofSql(timeline(host))).isEqualTo(expectedSql(release));
   }
 
   /** A frontend that got no answer before the upgrade sends the same again after it. */
-  @Test
-  void theTimelineGoesOnWhereItWas() {
+  @ParameterizedTest
+  @MethodSource(Release.ALL)
+  void theTimelineGoesOnWhereItWas(Release release) throws IOException {
+    unpack(release, folder);
     List<Entry> entries = new ArrayList<>();
     long number;
     try (TestReplica replica = new TestReplica(timeline(2), 25)) {
@@ -128,12 +176,14 @@ public class ReleasedDataTest {
   }
 
   /** When all hosts have been upgraded, users react to what was posted before. */
-  @Test
-  void oldPostsAreLikedInTheNewFormat() {
+  @ParameterizedTest
+  @MethodSource(Release.ALL)
+  void oldPostsAreLikedInTheNewFormat(Release release) throws IOException {
+    unpack(release, folder);
     Command like = new Command.React("cy", "ann", 27, Command.React.Kind.LIKE, 0, 5, 1);
     long hash;
     try (TestReplica replica = new TestReplica(timeline(2), 25)) {
-      assertThat(replica.timeline.format()).isEqualTo(1);
+      assertThat(replica.timeline.format()).isEqualTo(release.format());
       replica.commit(List.of(new Entry(0, 0, new Command.RaiseFormat(EntryCodec.FORMAT))));
       long number = replica.timeline.nextSequence(ReleasedData.FRONTEND);
       AppliedSlot applied =

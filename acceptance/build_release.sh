@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# Builds a release from the Git history into target/releases/NUMBER, unless it is there already.
+# Prints that folder. Exits with status 3 if the history lacks the release's commit.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+number=${1:?usage: build_release.sh NUMBER}
+commit=$(awk -F '[|` ]+' -v number="$number" \
+  '$2 == number "" && $3 ~ /^[0-9a-f]+$/ && length($3) >= 7 { print $3 }' design/operations.md)
+if [ -z "$commit" ]; then
+  echo "Release $number is not in the table of releases. Add it to design/operations.md." >&2
+  exit 2
+fi
+
+home=$PWD/target/releases/$number
+if [ ! -e "$home/built-$commit" ]; then
+  if ! git cat-file -e "$commit^{commit}" 2>/dev/null; then
+    echo "Release $number ($commit) is not in the Git history of $PWD. Clone the whole repository." >&2
+    exit 3
+  fi
+  rm -rf "$home"
+  mkdir -p "$home"
+  git archive "$commit" | tar -x -C "$home"
+  # skipTests turns Error Prone off, and maven.test.skip the compilation of tests.
+  (cd "$home" && MAVEN_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' \
+    mvn -B -q package -DskipTests -Dmaven.test.skip -Dspotless.check.skip -pl '!acceptance' >&2)
+  touch "$home/built-$commit"
+fi
+echo "$home"

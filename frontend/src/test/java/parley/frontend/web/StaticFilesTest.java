@@ -1,0 +1,36 @@
+package parley.frontend.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.Attributes;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpRequest;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpMethod;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class StaticFilesTest {
+  private static final Path PAGE = Path.of("src/main/resources/parley/frontend/web");
+
+  @Test
+  void everyFileOfThePageIsServedAlsoFromSubfolders() throws IOException {
+    HttpCaller reader = new HttpCaller(Attributes.EMPTY, Runnable::run, "http", "", false, false);
+    HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
+    Request request = new Request(head, reader, Unpooled.EMPTY_BUFFER, null, null);
+    StaticFiles files = new StaticFiles(new WebSettings(false, Set.of(), 64, 4_096));
+    try (Stream<Path> all = Files.walk(PAGE)) {
+      List<String> names =
+          all.filter(Files::isRegularFile).map(file -> PAGE.relativize(file).toString()).toList();
+      assertThat(names)
+          .anyMatch(name -> name.contains("/"))
+          .allMatch(name -> files.find(name, request).isPresent());
+    }
+  }
+}
