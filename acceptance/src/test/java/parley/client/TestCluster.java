@@ -6,9 +6,11 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.Loopback;
 import parley.log.EntryCodec;
 import parley.proto.v1.ListAnnouncementsRequest;
 import parley.proto.v1.ListFolloweesRequest;
@@ -32,7 +34,7 @@ public final class TestCluster implements AutoCloseable {
   private static final int DEADLINE_S = 40;
 
   /** Without the page, because no test here needs it, and it takes time to start. */
-  private final FakeCluster cluster = FakeCluster.with("webPort", 0);
+  private final FakeCluster cluster = Loopback.cluster(Map.of("webPort", 0));
 
   private final List<FrontendProxy> proxies;
   private final List<Channel> channels = new ArrayList<>();

@@ -1,4 +1,5 @@
 package parley.frontend;
+import com.tngtech.archunit.core.domain.JavaClasses;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -15,7 +16,10 @@ import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
+import parley.frontend.loop.Platform;
 import parley.frontend.replicas.Reader;
+import parley.testing.Determinism;
 
 /** The packages of the frontend depend only on those that they may know. */
 @AnalyzeClasses(packages = "parley.frontend", importOptions = DoNotIncludeTests.class)
@@ -208,7 +212,31 @@ class ArchitectureTest {
           .orShould()
           .dependOnClassesThat()
           .areAssignableTo(Clock.class)
-          .because("clocks may be wrong by hours: use System.nanoTime()");
+          .because("clocks may be wrong by hours: use Platform.nanoTime()");
+
+  @ArchTest
+  static final ArchRule oneClock =
+      noClasses()
+          .that()
+          .doNotHaveSimpleName("SystemPlatform")
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "System.nanoTime is used",
+                  access ->
+                      access.getTargetOwner().isEquivalentTo(System.class)
+                          && access.getName().equals("nanoTime")))
+          .because("tests control the time through Platform");
+
+  @ArchTest
+  static final ArchRule onlySocketCodeChoosesTheRealPlatform =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(
+              "..frontend.app", "..frontend.https", "..frontend.push", "..frontend.loop")
+          .should()
+          .accessField(Platform.class, "SYSTEM")
+          .because("all other code must run on the platform of a test");
 
   @ArchTest
   static final ArchRule noSleep =
@@ -216,4 +244,10 @@ class ArchitectureTest {
           .should()
           .callMethod(Thread.class, "sleep", long.class)
           .because("the loop has timers: FrontendLoop.after");
+
+  @ArchTest static void untaggedTestsAreDeterministic(JavaClasses unused) {
+    new Determinism()
+        .forbid("PushClient.<init>", "PublicServer.<init>", "HostView.<init>", "Platform.SYSTEM")
+        .checkModuleOf(ArchitectureTest.class);
+  }
 }

@@ -11,6 +11,7 @@ import parley.acceptance.history.HostLog;
 import parley.client.ServerAddress;
 import parley.client.v1.ParleyClient;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.Loopback;
 import parley.log.Command;
 
 /** Three real frontends over a store in memory, with a {@link Sabotage} in front of each user. */
@@ -18,7 +19,7 @@ public final class FakeHosts {
   private static final int PORT = 3055;
 
   private final Sabotage sabotage;
-  private final FakeCluster cluster = new FakeCluster();
+  private final FakeCluster cluster = Loopback.cluster();
   private final Map<Integer, SabotagedMessenger> messengers = new HashMap<>();
 
   /**

@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import parley.frontend.call.Connections;
+import parley.frontend.loop.Platform;
 
 /**
  * Counts the memory that this process holds because of one client's connection.
@@ -81,12 +82,12 @@ final class ClientConnection extends ChannelDuplexHandler {
    * Returns how long ago the client sent its last bytes; {@code Long.MAX_VALUE} if it sent none.
    */
   long silentNanos() {
-    return heard ? System.nanoTime() - heardNanos : Long.MAX_VALUE;
+    return heard ? Platform.SYSTEM.nanoTime() - heardNanos : Long.MAX_VALUE;
   }
 
   @Override
   public void channelRead(ChannelHandlerContext from, Object bytes) {
-    heardNanos = System.nanoTime();
+    heardNanos = Platform.SYSTEM.nanoTime();
     heard = true;
     from.fireChannelRead(bytes);
   }

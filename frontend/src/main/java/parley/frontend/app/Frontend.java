@@ -3,7 +3,10 @@ package parley.frontend.app;
 import com.google.common.collect.Maps;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
+import io.grpc.Server;
+import io.grpc.ServerBuilder;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,10 +38,12 @@ import parley.frontend.https.PublicCertificate;
 import parley.frontend.hw2.MessengerService;
 import parley.frontend.hw2.OutgoingMessages;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.loop.Platform;
 import parley.frontend.mastodon.MastodonApi;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.presence.LocalPresence;
+import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.ClusterWatch;
@@ -89,12 +94,13 @@ public final class Frontend implements AutoCloseable {
   private final CommandProducer producer;
   private final PrimaryLink primaryLink;
   private final PushSender pushSender;
-  private final PublicServer server;
+  private final GrpcServices grpc;
+  private final ClientMemory clients = ClientMemory.ofThisProcess();
   private final ClusterTime clusterTime;
   private final Listener listener;
 
-  private final PictureTranscoder transcoder = new PictureTranscoder();
-  private final HostPictures pictures;
+  /** Null if the frontend has no ports. */
+  private PublicServer server;
 
   /** Null if the settings want no HTTP. */
   private Web web;
@@ -125,7 +131,7 @@ public final class Frontend implements AutoCloseable {
   }
 
   /**
-   * Starts the frontend.
+   * Starts a frontend on this machine's network.
    *
    * @param host this host's id
    * @param stores addresses of the timeline services by host id
@@ -149,11 +155,49 @@ public final class Frontend implements AutoCloseable {
       OwnHost ownHost,
       Listener listener)
       throws IOException {
+    this(
+        new Environment(
+            Platform.SYSTEM,
+            new ReplicaChannels(stores, tls.stores(), tls.hostName()),
+            PushClient::new),
+        host,
+        stores,
+        settings,
+        ownPictures,
+        operatorKey,
+        tls,
+        ownHost,
+        listener);
+    try {
+      listen(listen, listenForHttp, settings, tls);
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+    start();
+  }
+
+  /**
+   * Creates a frontend without ports. Clients reach it through {@link #grpcServer} and {@link
+   * #serveHttp}, after {@link #start}.
+   */
+  public Frontend(
+      Environment environment,
+      int host,
+      Map<Integer, InetSocketAddress> stores,
+      Settings settings,
+      PictureFolder ownPictures,
+      String operatorKey,
+      Tls tls,
+      OwnHost ownHost,
+      Listener listener) {
     this.listener = listener;
-    loop = new FrontendLoop(MAILBOX_TASKS, listener::onBroken);
-    channels = new ReplicaChannels(stores, tls.stores(), tls.hostName());
-    pictures =
+    Platform platform = environment.platform();
+    loop = new FrontendLoop(platform, MAILBOX_TASKS, listener::onBroken);
+    channels = environment.replicas();
+    HostPictures pictures =
         new HostPictures(
+            platform,
             ownPictures,
             List.copyOf(Maps.filterKeys(channels.byHost(), id -> id != host).values()));
     long producerId = newProducerId();
@@ -171,14 +215,13 @@ public final class Frontend implements AutoCloseable {
     timeline
         .fanout()
         .fetchBoostedPostsFrom(new OlderPosts(reader, decoder, timeline::appliedIndex));
-    ClientMemory clients = ClientMemory.ofThisProcess();
     OpenCalls openCalls = new OpenCalls(settings.callWaitMs(), clients::hasRoom);
     FairRateLimit fairRateLimit =
         new FairRateLimit(
             settings.sharePosts(),
             settings.shareCalls(),
             settings.sharesPerAddress(),
-            System::nanoTime);
+            loop::nanoTime);
     timeline.onPosted(fairRateLimit::onPost);
     primaryLink =
         new PrimaryLink(
@@ -196,6 +239,7 @@ public final class Frontend implements AutoCloseable {
             settings.ownNamesOnly());
     FrontendServices services =
         new FrontendServices(
+            platform,
             timeline,
             presence,
             producer,
@@ -219,12 +263,17 @@ public final class Frontend implements AutoCloseable {
             settings.historyPosts());
     PushSettings pushSettings =
         PushSettings.of(
+
             settings.push(),
             settings.pushLocal(),
             settings.pushContact(),
             settings.httpsName(),
             settings.webAddress());
-    pushSender = new PushSender(loop, services, replicas, pushSettings);
+    
+    pushSender =
+        new PushSender(
+            loop, services, replicas, pushSettings, environment.push().apply(pushSettings));
+
     ClusterWatch cluster =
         new ClusterWatch(loop, replicas, timeline::posts, ownHost, nowMs -> warning(tls, nowMs));
     Map<Integer, String> addresses = new TreeMap<>();
@@ -242,7 +291,7 @@ public final class Frontend implements AutoCloseable {
             new PictureUploads(
                 loop,
                 services,
-                transcoder,
+                new PictureTranscoder(platform),
                 new PictureSender(loop, replicas),
                 (long) settings.picturesDayMb() << 20),
             pushSettings,
@@ -250,53 +299,30 @@ public final class Frontend implements AutoCloseable {
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());
-    server = new PublicServer(host, settings.clientAnswerMs(), clients, connections, definitions);
-    try {
-      server.listen(listen, InsecureServerCredentials.create());
-      if (tls.clients().isPresent()) {
-        int port = listen.getPort() == 0 ? 0 : settings.tlsPort();
-        // A client of gRPC uses the certificate's name, which leads to the address of HTTPS.
-        InetAddress address = tls.ports().map(HttpsPorts::https).orElse(listen).getAddress();
-        server.listen(new InetSocketAddress(address, port), tls.clients().get().forGrpc());
-      }
-      if (!pages.isEmpty()) {
-        WebSettings webSettings =
-            new WebSettings(
-                settings.webPlaintext(),
-                settings.webProxies(),
-                settings.nameBytesMax(),
-                settings.textBytesMax());
-        web =
-            new Web(
-                connections,
-                definitions,
-                new TreeSet<>(pages.values()),
-                pictures,
-                webSettings,
-                clusterTime::nowMs);
-        new HostMetrics(
-                loop,
-                cluster,
-                access,
-                clients,
-                presence,
-                producer,
-                timeline.fanout(),
-                tls.clients())
-            .addTo(web.router());
-        MastodonApi.addTo(web.router(), clusterTime::nowMs, webSettings);
-        Optional<SslContext> shown = tls.clients().map(PublicCertificate::forHttp);
-        if (settings.webPort() != 0) {
-          server.listenForHttp(
-              listenForHttp, tls.ports().isPresent() ? Optional.empty() : shown, web::serve);
-        }
-        tls.ports().ifPresent(ports -> ports.open(server, shown, web::serve));
-      }
-    } catch (IOException e) {
-      server.close();
-      channels.close();
-      throw e;
+    grpc = new GrpcServices(host, connections, definitions);
+
+    if (!pages.isEmpty()) {
+      WebSettings webSettings =
+          new WebSettings(
+              settings.webPlaintext(),
+              settings.webProxies(),
+              settings.nameBytesMax(),
+              settings.textBytesMax());
+      web =
+          new Web(
+              platform,
+              connections,
+              definitions,
+              new TreeSet<>(pages.values()),
+              pictures,
+              webSettings,
+              clusterTime::nowMs);
+      new HostMetrics(
+              loop, cluster, access, clients, presence, producer, timeline.fanout(), tls.clients())
+          .addTo(web.router());
+      MastodonApi.addTo(web.router(), clusterTime::nowMs, webSettings);
     }
+
     replicas.start();
     cluster.start();
     tail.start();
@@ -306,7 +332,7 @@ public final class Frontend implements AutoCloseable {
     loop.every(
         CALLS_MS,
         () -> {
-          openCalls.giveUpExpired();
+          openCalls.giveUpExpired(loop.nanoTime());
           services.gate().dropUnwanted();
           reads.dropUnwanted();
           reader.dropUnwanted();
@@ -317,8 +343,43 @@ public final class Frontend implements AutoCloseable {
     loop.atEndOfEachTurn(this::tellState);
     loop.every(RETRY_MS, channels::retryBroken);
     loop.every(TOKENS_MS, access::endExpired);
+  }
+
+  private void listen(
+      InetSocketAddress listen, InetSocketAddress listenForHttp, Settings settings, Tls tls)
+      throws IOException {
+    server = new PublicServer(settings.clientAnswerMs(), clients, grpc);
+    server.listen(listen, InsecureServerCredentials.create());
+    if (tls.clients().isPresent()) {
+      int port = listen.getPort() == 0 ? 0 : settings.tlsPort();
+      // A client of gRPC uses the certificate's name, which leads to the address of HTTPS.
+      InetAddress address = tls.ports().map(HttpsPorts::https).orElse(listen).getAddress();
+      server.listen(new InetSocketAddress(address, port), tls.clients().get().forGrpc());
+    }
+    if (web != null) {
+      Optional<SslContext> shown = tls.clients().map(PublicCertificate::forHttp);
+      if (settings.webPort() != 0) {
+        server.listenForHttp(
+            listenForHttp, tls.ports().isPresent() ? Optional.empty() : shown, web::serve);
+      }
+      tls.ports().ifPresent(ports -> ports.open(server, shown, web::serve));
+    }
+  }
+
+  /** Starts the loop of a frontend without ports. */
+  public void start() {
     listener.onWaiting("a primary");
     loop.start();
+  }
+
+  /** Builds a server for this frontend on another transport. The caller starts and stops it. */
+  public Server grpcServer(ServerBuilder<?> transport) {
+    return grpc.build(transport);
+  }
+
+  /** Serves HTTP on a connection of another transport. Its memory is not limited. */
+  public void serveHttp(Channel client) {
+    web.serve(client, bytes -> {});
   }
 
   /** Returns what an operator should mend, although the host serves; empty if there is nothing. */
@@ -382,7 +443,7 @@ public final class Frontend implements AutoCloseable {
    * @return completes once nothing is under way; never completes while there is no primary
    */
   public CompletableFuture<Void> drain() {
-    server.close();
+    closePorts();
     CompletableFuture<Void> drained = new CompletableFuture<>();
     loop.execute(() -> awaitIdle(drained));
     return drained;
@@ -403,11 +464,16 @@ public final class Frontend implements AutoCloseable {
     if (web != null) {
       web.close(); // before the server's threads, on which its calls end
     }
-    server.close();
+    closePorts();
     pushSender.close();
-    transcoder.close();
-    pictures.close();
+
     channels.close();
+  }
+
+  private void closePorts() {
+    if (server != null) {
+      server.close();
+    }
   }
 
   private void tellState() {
@@ -423,7 +489,7 @@ public final class Frontend implements AutoCloseable {
 
   private void setServing(boolean serves) {
     serving = serves;
-    server.setServing(serves);
+    grpc.setServing(serves);
     if (web != null) {
       web.setServing(serves);
     }

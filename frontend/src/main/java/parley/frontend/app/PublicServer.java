@@ -1,12 +1,7 @@
 package parley.frontend.app;
 
-import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
-import io.grpc.ServerInterceptors;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.ServerTransportFilter;
-import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -23,8 +18,6 @@ import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
-import io.grpc.protobuf.services.HealthStatusManager;
-import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -33,9 +26,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
-import parley.common.StrictRequests;
 
-/** Listens on the public ports for gRPC and HTTP. It adds gRPC's health and reflection services. */
+/** Listens on the public ports for gRPC and HTTP. */
 final class PublicServer implements AutoCloseable {
   /** After this time and {@link #answerMs}, gRPC notices a client with a pulled cable. */
   private static final int KEEP_ALIVE_S = 10;
@@ -47,9 +39,6 @@ final class PublicServer implements AutoCloseable {
    * A client may send this much before the frontend reads it. Each connection may cost this memory.
    */
   private static final int WINDOW_BYTES = 64 << 10;
-
-  /** Limits requests to the health and reflection services, which contain only names. */
-  private static final int QUESTION_BYTES_MAX = 16 << 10;
 
   private static final boolean EPOLL = Epoll.isAvailable();
 
@@ -63,33 +52,20 @@ final class PublicServer implements AutoCloseable {
           new DefaultThreadFactory("client-io", true),
           EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
 
-  private final int host;
   private final int answerMs;
   private final ClientMemory clients;
-  private final ServerTransportFilter connections;
+
   private final List<Server> servers = new ArrayList<>();
-  private final HealthStatusManager health = new HealthStatusManager();
-  private final List<ServerServiceDefinition> services;
+  private final GrpcServices services;
   private final List<Channel> httpSockets = new ArrayList<>();
 
   /**
-   * Creates a server. Its health service answers "not serving" until {@link #setServing} is called.
-   *
    * @param answerMs how long a client may take to answer a ping
-   * @param services the public interfaces
    */
-  PublicServer(
-      int host,
-      int answerMs,
-      ClientMemory clients,
-      ServerTransportFilter connections,
-      List<ServerServiceDefinition> services) {
-    this.host = host;
+  PublicServer(int answerMs, ClientMemory clients, GrpcServices services) {
     this.answerMs = answerMs;
     this.clients = clients;
-    this.connections = connections;
     this.services = services;
-    setServing(false);
   }
 
   /**
@@ -99,30 +75,20 @@ final class PublicServer implements AutoCloseable {
    * @throws IOException if the address cannot be used
    */
   void listen(InetSocketAddress address, ServerCredentials credentials) throws IOException {
-    Server server =
+    NettyServerBuilder transport =
         NettyServerBuilder.forAddress(address, credentials)
             .bossEventLoopGroup(threads)
             .workerEventLoopGroup(threads)
             .channelFactory(() -> listening(clients))
             .addStreamTracerFactory(clients.tracers())
-            .directExecutor()
             .addTransportFilter(clients.filter())
-            .addTransportFilter(connections)
-            .addServices(services)
-            .addService(
-                ServerInterceptors.intercept(
-                    StrictRequests.of(health.getHealthService(), QUESTION_BYTES_MAX),
-                    new HostName(host)))
-            .addService(
-                StrictRequests.of(ProtoReflectionServiceV1.newInstance(), QUESTION_BYTES_MAX))
-            .addService(StrictRequests.of(earlierReflection(), QUESTION_BYTES_MAX))
             .flowControlWindow(WINDOW_BYTES)
             .handshakeTimeout(HANDSHAKE_S, TimeUnit.SECONDS)
             .keepAliveTime(KEEP_ALIVE_S, TimeUnit.SECONDS)
             .keepAliveTimeout(answerMs, TimeUnit.MILLISECONDS)
             .permitKeepAliveTime(KEEP_ALIVE_S / 2, TimeUnit.SECONDS)
-            .permitKeepAliveWithoutCalls(true)
-            .build();
+            .permitKeepAliveWithoutCalls(true);
+    Server server = services.build(transport);
     servers.add(server);
     try {
       server.start();
@@ -174,19 +140,6 @@ final class PublicServer implements AutoCloseable {
     ServerChannel socket = EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     socket.pipeline().addLast(clients);
     return socket;
-  }
-
-  /** Returns the older version of reflection, which most tools and libraries still use. */
-  @SuppressWarnings("deprecation")
-  private static BindableService earlierReflection() {
-    return io.grpc.protobuf.services.ProtoReflectionService.newInstance();
-  }
-
-  /** Sets the answer of the health service. Any thread may call. */
-  void setServing(boolean serving) {
-    ServingStatus status = serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
-    health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
-    services.forEach(service -> health.setStatus(service.getServiceDescriptor().getName(), status));
   }
 
   /** Returns the ports for gRPC, in the order of the calls of {@link #listen}. */

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.delivery.Followees;
+import parley.frontend.loop.Platform;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.CommandLane;
@@ -31,6 +32,7 @@ import parley.log.Outcome;
  * @param historyPosts the number of posts that a Chat of {@code hw2} shows at first
  */
 public record FrontendServices(
+    Platform platform,
     AppliedTimeline timeline,
     LocalPresence presence,
     CommandProducer producer,

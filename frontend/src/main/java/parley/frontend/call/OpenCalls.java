@@ -75,12 +75,11 @@ public final class OpenCalls {
   }
 
   /** Ends calls that have waited too long. Call it several times a second. */
-  public void giveUpExpired() {
-    long now = System.nanoTime();
+  public void giveUpExpired(long nowNanos) {
     long waitNanos = TimeUnit.MILLISECONDS.toNanos(waitMs);
     while (!calls.isEmpty()) {
       OpenCall call = calls.iterator().next();
-      if (now - call.startedNanos() < waitNanos) {
+      if (nowNanos - call.startedNanos() < waitNanos) {
         return;
       }
       remove(call);

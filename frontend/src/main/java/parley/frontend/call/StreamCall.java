@@ -45,7 +45,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
   private final FrontendLoop loop;
   private final OpenCalls openCalls;
   private final FairRateLimit fairRateLimit;
-  private final long startedNanos = System.nanoTime();
+  private final long startedNanos;
   private final Door door;
   private final Q unreadable;
   private final long connection;
@@ -90,6 +90,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
       Q unreadable) {
     this.call = call;
     this.loop = loop;
+    this.startedNanos = loop.nanoTime();
     this.openCalls = services.openCalls();
     this.fairRateLimit = services.fairRateLimit();
     this.door = door;

@@ -50,7 +50,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   private String client;
 
   private Runnable onGone = NOTHING;
-  private final long startedNanos = System.nanoTime();
+  private final long startedNanos;
 
   private UnaryCall(
       ServerCall<Q, R> call,
@@ -63,6 +63,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     this.call = call;
     this.authorization = headers.get(AccessControl.AUTHORIZATION);
     this.loop = loop;
+    this.startedNanos = loop.nanoTime();
     this.openCalls = services.openCalls();
     this.gate = services.gate();
     this.fairRateLimit = services.fairRateLimit();
@@ -175,7 +176,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     if (done) {
       return;
     }
-    if (openCalls.hasRoom() || System.nanoTime() - startedNanos > PATIENCE_NANOS) {
+    if (openCalls.hasRoom() || loop.nanoTime() - startedNanos > PATIENCE_NANOS) {
       task.run();
     } else {
       loop.after(PAUSE_MS, () -> inTurn(task));

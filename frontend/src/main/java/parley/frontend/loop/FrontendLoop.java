@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /**
  * Runs everything that touches the frontend's state on one thread. So this state needs no locks.
@@ -37,6 +38,8 @@ import java.util.function.Consumer;
 public final class FrontendLoop implements Executor, AutoCloseable {
   private static final int TASKS_PER_TURN = 1_024;
 
+  private final Platform platform;
+  private final RandomGenerator random;
   private final int capacity;
   private final Thread thread;
   private final Consumer<Throwable> onBroken;
@@ -54,14 +57,52 @@ public final class FrontendLoop implements Executor, AutoCloseable {
    * @param capacity {@link #offer} refuses when this many tasks wait
    * @param onBroken receives the exception that ended the loop, on the loop's thread
    */
-  public FrontendLoop(int capacity, Consumer<Throwable> onBroken) {
+  public FrontendLoop(Platform platform, int capacity, Consumer<Throwable> onBroken) {
+    this.platform = platform;
+    this.random = platform.newRandom();
     this.capacity = capacity;
     this.onBroken = onBroken;
     this.thread = new Thread(this::run, "frontend-loop");
   }
 
+  /** Hands the loop to its platform, which runs it from now on. */
   public void start() {
+    execute(() -> {}); // the first turn needs no event
+    platform.drive(this);
+  }
+
+  void startThread() {
     thread.start();
+  }
+
+  /** Returns the monotonic time of the loop's timers. Any thread may call. */
+  public long nanoTime() {
+    return platform.nanoTime();
+  }
+
+  /** Returns the loop's generator for jitter. */
+  public RandomGenerator random() {
+    return random;
+  }
+
+  /**
+   * Turns on the calling thread until nothing is left to do at the current time. Only the platform
+   * that drives this loop may call.
+   *
+   * @return whether a task or a timer was waiting
+   */
+  public boolean runUntilIdle() {
+    boolean wasBusy = !closed && (!mailbox.isEmpty() || nanosToNextTimer() <= 0);
+    try {
+      boolean isBusy = wasBusy;
+      while (isBusy && !closed) {
+        isBusy = turn();
+      }
+    } catch (Throwable e) {
+      closed = true;
+      onBroken.accept(e);
+    }
+    return wasBusy;
   }
 
   /** Ends the loop after its present turn, and waits for that. Drops the waiting tasks. */
@@ -100,7 +141,7 @@ public final class FrontendLoop implements Executor, AutoCloseable {
 
   /** Runs the task once, after at least this time. */
   public void after(long delayMs, Runnable task) {
-    long due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMs);
+    long due = nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMs);
     timers.add(new Timer(due, timersSet++, task));
   }
 
@@ -110,7 +151,7 @@ public final class FrontendLoop implements Executor, AutoCloseable {
    */
   public void every(long periodMs, Runnable task) {
     long period = TimeUnit.MILLISECONDS.toNanos(periodMs);
-    long now = System.nanoTime();
+    long now = nanoTime();
     timers.add(
         new Timer(
             now + period - Math.floorMod(now, period),
@@ -141,16 +182,14 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   }
 
   private void run() {
-    try {
-      while (!closed) {
-        turn();
-      }
-    } catch (Throwable e) {
-      onBroken.accept(e);
+    while (!closed) {
+      runUntilIdle();
+      park();
     }
   }
 
-  private void turn() {
+  /** Returns whether another turn is needed at once. */
+  private boolean turn() {
     boolean more = runTasks();
     runTimers();
     for (BooleanSupplier work : works) {
@@ -162,9 +201,7 @@ public final class FrontendLoop implements Executor, AutoCloseable {
       task.run();
     }
     flushes.forEach(Runnable::run);
-    if (!more) {
-      park();
-    }
+    return more || !mailbox.isEmpty();
   }
 
   private boolean runTasks() {
@@ -180,15 +217,19 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   }
 
   private void runTimers() {
-    long now = System.nanoTime();
+    long now = nanoTime();
     for (Timer next = timers.peek(); next != null && next.due - now <= 0; next = timers.peek()) {
       timers.poll().task.run();
     }
   }
 
-  private void park() {
+  private long nanosToNextTimer() {
     Timer next = timers.peek();
-    long pause = next == null ? Long.MAX_VALUE : next.due - System.nanoTime();
+    return next == null ? Long.MAX_VALUE : next.due - nanoTime();
+  }
+
+  private void park() {
+    long pause = nanosToNextTimer();
     parked = true;
     // A thread that adds a task before it sees `parked` does not wake the loop. So look once more.
     if (mailbox.isEmpty() && !closed && pause > 0) {

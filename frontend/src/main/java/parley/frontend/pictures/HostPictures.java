@@ -9,16 +9,16 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.PictureFolder;
 import parley.common.StatusWords;
+import parley.frontend.loop.Platform;
 import parley.proto.store.GetPictureRequest;
 import parley.proto.store.PicturePiece;
 import parley.proto.store.StoreGrpc;
@@ -27,39 +27,26 @@ import parley.proto.store.StoreGrpc;
  * Reads picture files from this host's disk. If this host has not copied a file yet, another one
  * sends it. Works on a few threads of its own, which may block. Any thread may call.
  */
-public final class HostPictures implements PictureSource, AutoCloseable {
+public final class HostPictures implements PictureSource {
   private static final Logger LOG = LoggerFactory.getLogger(HostPictures.class);
   private static final int THREADS = 4;
   private static final int WAITING_MAX = 256;
-  private static final int IDLE_S = 10;
+
   private static final int DEADLINE_S = 3;
 
   private final PictureFolder folder;
   private final List<ManagedChannel> otherHosts;
 
-  private final ThreadPoolExecutor threads =
-      new ThreadPoolExecutor(
-          THREADS,
-          THREADS,
-          IDLE_S,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(WAITING_MAX),
-          HostPictures::thread);
+  private final Executor threads;
 
   /**
    * @param folder the folder of this host
    * @param otherHosts channels to their timeline services
    */
-  public HostPictures(PictureFolder folder, List<ManagedChannel> otherHosts) {
+  public HostPictures(Platform platform, PictureFolder folder, List<ManagedChannel> otherHosts) {
     this.folder = folder;
     this.otherHosts = otherHosts;
-    threads.allowCoreThreadTimeOut(true);
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "picture-files");
-    thread.setDaemon(true);
-    return thread;
+    threads = platform.newPool("picture-files", THREADS, WAITING_MAX);
   }
 
   @Override
@@ -135,10 +122,5 @@ public final class HostPictures implements PictureSource, AutoCloseable {
       file = file.concat(pieces.next().getBytes());
     }
     return file.toByteArray();
-  }
-
-  @Override
-  public void close() {
-    threads.shutdownNow();
   }
 }

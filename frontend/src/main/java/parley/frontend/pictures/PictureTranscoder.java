@@ -1,35 +1,27 @@
 package parley.frontend.pictures;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
+import parley.frontend.loop.Platform;
 
 /**
  * Draws users' pictures anew. Nothing of a file survives except the visible picture: no place, no
  * camera, no hidden preview. It draws one picture at a time on its own thread, because each one
  * needs much memory and processor time. Any thread may call.
  */
-public final class PictureTranscoder implements AutoCloseable {
-  private static final int IDLE_S = 10;
+public final class PictureTranscoder {
+  /** Far more than the uploads that a frontend reads at once. */
+  private static final int QUEUED_MAX = 64;
 
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          1, 1, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), PictureTranscoder::thread);
+  private final Executor thread;
 
-  public PictureTranscoder() {
-    thread.allowCoreThreadTimeOut(true);
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "pictures");
-    thread.setDaemon(true);
-    return thread;
+  /** Creates a transcoder with a thread of this platform. */
+  public PictureTranscoder(Platform platform) {
+    thread = platform.newPool("pictures", 1, QUEUED_MAX);
   }
 
   /**
-   * Draws a picture after all earlier ones. This queue has no limit. The caller must limit how many
-   * pictures wait.
+   * Draws a picture after all earlier ones. The caller must not let more than 64 pictures wait.
    *
    * @param file the file as the user sent it
    * @return fails with an {@link UnreadablePictureException} if the file is no readable picture
@@ -52,10 +44,5 @@ public final class PictureTranscoder implements AutoCloseable {
     return bareFile.isMoving()
         ? MovingGif.transcode(bareFile)
         : Drawing.transcode(PixelReader.read(bareFile), bareFile.orientation());
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

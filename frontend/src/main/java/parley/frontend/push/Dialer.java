@@ -16,6 +16,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import parley.frontend.https.WebTrust;
+import parley.frontend.loop.Platform;
 
 /**
  * Connects to push services, and never to an address that is not public. It looks a name up once,
@@ -113,7 +114,7 @@ record Dialer(Names names, Function<URI, Proxy> proxies, Tls tls) {
   }
 
   private static int leftMs(long deadlineNanos) throws SocketTimeoutException {
-    long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+    long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - Platform.SYSTEM.nanoTime());
     if (leftMs <= 0) {
       throw new SocketTimeoutException("no connection in time");
     }

@@ -20,13 +20,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.frontend.loop.Platform;
 
 /**
  * Sends messages to push services, on threads of its own. It follows no redirect, and gives each
  * attempt one deadline. It has no thread and no connection while nothing is sent. Any thread may
  * call.
  */
-public final class PushClient implements AutoCloseable {
+public final class PushClient implements PushTransport {
   /** So many messages are under way at once. As many more may wait for a thread. */
   public static final int AT_ONCE = 32;
 
@@ -78,6 +79,7 @@ public final class PushClient implements AutoCloseable {
    * Makes one attempt. Calls {@code then} exactly once, on any thread. If too many messages wait,
    * it answers {@link Answer.Kind#LATER} at once.
    */
+  @Override
   public void send(PushRequest request, Consumer<Answer> then) {
     try {
       threads.execute(() -> then.accept(attempt(request)));
@@ -106,7 +108,7 @@ public final class PushClient implements AutoCloseable {
   }
 
   private ServiceConnection.Response post(Endpoint endpoint, byte[] request) throws IOException {
-    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(deadlineMs);
+    long deadlineNanos = Platform.SYSTEM.nanoTime() + TimeUnit.MILLISECONDS.toNanos(deadlineMs);
     Optional<ServiceConnection> kept = takeIdle(endpoint.origin());
     if (kept.isPresent()) {
       try {
@@ -137,7 +139,7 @@ public final class PushClient implements AutoCloseable {
     try {
       Future<?> end =
           timer.schedule(
-              connection::close, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+              connection::close, deadlineNanos - Platform.SYSTEM.nanoTime(), TimeUnit.NANOSECONDS);
       ServiceConnection.Response response = connection.exchange(request);
       if (end.cancel(false) && connection.isOpen()) {
         keepIdle(connection);
@@ -145,7 +147,7 @@ public final class PushClient implements AutoCloseable {
       return response;
     } catch (IOException | RuntimeException e) {
       connection.close();
-      if (System.nanoTime() - deadlineNanos >= 0) {
+      if (Platform.SYSTEM.nanoTime() - deadlineNanos >= 0) {
         throw new SocketTimeoutException("no answer within %d ms".formatted(deadlineMs));
       }
       throw e;

@@ -15,11 +15,6 @@ public final class ClusterTime {
   /** Add this to {@code nanos}, in milliseconds, to get the cluster's time. */
   private volatile long aheadMs = UNKNOWN;
 
-  /** Creates a clock that does not know the time yet. */
-  public ClusterTime() {
-    this(System::nanoTime);
-  }
-
   ClusterTime(LongSupplier nanos) {
     this.nanos = nanos;
   }

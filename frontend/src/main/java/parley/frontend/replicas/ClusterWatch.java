@@ -163,7 +163,7 @@ public final class ClusterWatch {
    * longer only if {@link OwnHost#look} does.
    */
   public void ask(Consumer<View> asker) {
-    if (last != null && System.nanoTime() - lastNanos < FRESH_NANOS) {
+    if (last != null && loop.nanoTime() - lastNanos < FRESH_NANOS) {
       asker.accept(last);
       return;
     }
@@ -235,7 +235,7 @@ public final class ClusterWatch {
             List.copyOf(events),
             lastChange(),
             own);
-    lastNanos = System.nanoTime();
+    lastNanos = loop.nanoTime();
     replies.clear();
     List<Consumer<View>> waiting = List.copyOf(askers);
     askers.clear();

@@ -4,7 +4,6 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -63,8 +62,7 @@ public final class PrimaryLink {
 
   private boolean registered;
   private ConnectStream connectStream;
-  private final Backoff backoff =
-      new Backoff(FIRST_PAUSE_MS, LONGEST_PAUSE_MS, new SplittableRandom());
+  private final Backoff backoff;
   private int failures;
   private long nextAttemptNanos;
 
@@ -89,6 +87,7 @@ public final class PrimaryLink {
       LocalPresence presence,
       Consumer<String> onFenced) {
     this.loop = loop;
+    this.backoff = new Backoff(FIRST_PAUSE_MS, LONGEST_PAUSE_MS, loop.random());
     this.replicas = replicas;
     this.producerId = producerId;
     this.silentNanos = TimeUnit.MILLISECONDS.toNanos(silentMs);
@@ -100,7 +99,7 @@ public final class PrimaryLink {
 
   /** Begins to look for the primary. */
   public void start() {
-    nextAttemptNanos = System.nanoTime();
+    nextAttemptNanos = loop.nanoTime();
     closedNanos = nextAttemptNanos;
     replicas.onStatus(this::onStatus);
     loop.every(TICK_MS, this::tick);
@@ -113,7 +112,7 @@ public final class PrimaryLink {
 
   /** Returns how long the stream has been broken, or 0 if it is open. */
   public long brokenMs() {
-    return isOpen() ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - closedNanos);
+    return isOpen() ? 0 : TimeUnit.NANOSECONDS.toMillis(loop.nanoTime() - closedNanos);
   }
 
   /**
@@ -147,9 +146,9 @@ public final class PrimaryLink {
   private void tick() {
     if (connectStream == null) {
       maybeOpen();
-    } else if (System.nanoTime() - connectStream.heardNanos > silentNanos) {
+    } else if (loop.nanoTime() - connectStream.heardNanos > silentNanos) {
       breakStream("it is silent");
-    } else if (System.nanoTime() - connectStream.openedNanos > DETOUR_NANOS && isDetour()) {
+    } else if (loop.nanoTime() - connectStream.openedNanos > DETOUR_NANOS && isDetour()) {
       breakStream("the primary can be reached without host " + connectStream.host);
       openNow();
     }
@@ -167,13 +166,13 @@ public final class PrimaryLink {
   }
 
   private void openNow() {
-    nextAttemptNanos = System.nanoTime();
+    nextAttemptNanos = loop.nanoTime();
     failures = 0;
     maybeOpen();
   }
 
   private void maybeOpen() {
-    if (connectStream != null || System.nanoTime() - nextAttemptNanos < 0) {
+    if (connectStream != null || loop.nanoTime() - nextAttemptNanos < 0) {
       return;
     }
     replicas
@@ -222,7 +221,7 @@ public final class PrimaryLink {
     if (isOpen()) {
       LOG.info(
           "The connection to the primary of epoch {} has ended: {}.", connectStream.epoch, why);
-      closedNanos = System.nanoTime();
+      closedNanos = loop.nanoTime();
     } else {
       LOG.debug("no connection to the primary through host {}: {}", connectStream.host, why);
     }
@@ -234,7 +233,7 @@ public final class PrimaryLink {
     connectStream = null;
     failures++;
     long pauseMs = backoff.afterMs(failures);
-    nextAttemptNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
+    nextAttemptNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
     loop.after(pauseMs, this::maybeOpen);
   }
 
@@ -274,7 +273,7 @@ public final class PrimaryLink {
 
     private boolean epochTold;
 
-    final long openedNanos = System.nanoTime();
+    final long openedNanos = loop.nanoTime();
     long heardNanos = openedNanos;
 
     /** Whether the primary has answered. */
@@ -328,7 +327,7 @@ public final class PrimaryLink {
 
     @Override
     void onMessage(PrimaryMessage message) {
-      heardNanos = System.nanoTime();
+      heardNanos = loop.nanoTime();
       failures = 0;
       switch (message.getKindCase()) {
         case STATUS -> onStatus(message.getStatus().getEpoch());

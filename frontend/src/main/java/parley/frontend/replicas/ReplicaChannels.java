@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import com.google.common.collect.Maps;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -30,7 +31,12 @@ public final class ReplicaChannels implements AutoCloseable {
    */
   public ReplicaChannels(
       Map<Integer, InetSocketAddress> addresses, ChannelCredentials credentials, String name) {
-    addresses.forEach((host, address) -> channels.put(host, open(address, credentials, name)));
+    this(Maps.transformValues(addresses, address -> open(address, credentials, name)));
+  }
+
+  /** Takes over channels that are open, by host id. */
+  public ReplicaChannels(Map<Integer, ManagedChannel> open) {
+    channels.putAll(open);
   }
 
   /** Returns the channels by host id. */

@@ -4,7 +4,6 @@ import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -265,7 +264,7 @@ public final class ReplicaReader {
       } else if (!status.isOk() || reply == null) {
         LOG.debug("a question was not answered: {}", status);
         attempt++;
-        loop.after(RETRY_MS + ThreadLocalRandom.current().nextInt(RETRY_MS), this::ask);
+        loop.after(RETRY_MS + loop.random().nextInt(RETRY_MS), this::ask);
       } else if (isWanted()) {
         if (isUnknownUser.test(reply)) {
           callback.onUnknownUser().run();

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.loop.FrontendLoop;
 import parley.proto.store.StatusUpdate;
@@ -32,7 +31,7 @@ public final class Replicas {
   private final long silentNanos;
   private final Map<Integer, Watch> watches = new LinkedHashMap<>();
   private final List<Runnable> listeners = new ArrayList<>();
-  private final ClusterTime time = new ClusterTime();
+  private final ClusterTime time;
   private boolean hasHeardPrimary;
   private int logFormat;
 
@@ -51,6 +50,7 @@ public final class Replicas {
   public Replicas(
       FrontendLoop loop, int ownHost, SortedMap<Integer, ManagedChannel> channels, int silentMs) {
     this.loop = loop;
+    this.time = new ClusterTime(loop::nanoTime);
     this.ownHost = ownHost;
     this.silentNanos = TimeUnit.MILLISECONDS.toNanos(silentMs);
     List<Integer> hosts = new ArrayList<>(channels.keySet());
@@ -180,14 +180,14 @@ public final class Replicas {
     }
 
     void open() {
-      openedNanos = System.nanoTime();
+      openedNanos = loop.nanoTime();
       call =
           new LoopCall<>(loop, LoopCall.AUTOMATIC) {
             @Override
             void onMessage(StatusUpdate message) {
               statusUpdate = message;
               gone = false;
-              heardNanos = System.nanoTime();
+              heardNanos = loop.nanoTime();
               logFormat = Math.max(logFormat, statusUpdate.getFormat());
               hasHeardPrimary |= statusUpdate.getServing();
               // A frontend may reach the primary only through others, and still needs a time.
@@ -207,7 +207,7 @@ public final class Replicas {
     }
 
     void checkSilence() {
-      long now = System.nanoTime();
+      long now = loop.nanoTime();
       if (!call.hasEnded()
           && now - openedNanos > silentNanos
           && (statusUpdate == null || silence() > silentNanos)) {
@@ -217,11 +217,11 @@ public final class Replicas {
     }
 
     long silence() {
-      return System.nanoTime() - heardNanos;
+      return loop.nanoTime() - heardNanos;
     }
 
     private void reopenSoon() {
-      loop.after(RETRY_MS + ThreadLocalRandom.current().nextInt(RETRY_MS), this::open);
+      loop.after(RETRY_MS + loop.random().nextInt(RETRY_MS), this::open);
     }
   }
 }

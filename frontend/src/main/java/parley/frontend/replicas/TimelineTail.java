@@ -130,7 +130,7 @@ public final class TimelineTail {
   private void follow(int host) {
     LOG.info(
         "Reading the timeline of host {} from index {} on.", host, timeline.appliedIndex() + 1);
-    progressNanos = System.nanoTime();
+    progressNanos = loop.nanoTime();
     switchedNanos = progressNanos;
     stream =
         new TailStream(
@@ -145,7 +145,7 @@ public final class TimelineTail {
   }
 
   private void onRun(AppliedRun run) {
-    progressNanos = System.nanoTime();
+    progressNanos = loop.nanoTime();
     avoid = 0;
     timeline.apply(run);
     stream.request(1);
@@ -157,7 +157,7 @@ public final class TimelineTail {
     avoid = host;
     // Switch at once, because posts are late until then. But wait for the next tick if this stream
     // broke at once, too.
-    if (System.nanoTime() - switchedNanos > AT_ONCE_AFTER_NANOS) {
+    if (loop.nanoTime() - switchedNanos > AT_ONCE_AFTER_NANOS) {
       best().stream().filter(other -> other != host).forEach(this::follow);
     }
   }
@@ -177,7 +177,7 @@ public final class TimelineTail {
     } else if (isClearlyAhead(other, host)) {
       leave(other, "host " + other + " is ahead of it");
     } else if (other == replicas.ownHost()
-        && System.nanoTime() - switchedNanos > HOME_AFTER_NANOS
+        && loop.nanoTime() - switchedNanos > HOME_AFTER_NANOS
         && replicas.appliedIndex(other) >= replicas.appliedIndex(host)) {
       leave(other, "this host's own replica is up to date again");
     } else {
@@ -194,8 +194,8 @@ public final class TimelineTail {
       }
     }
     if (newest <= timeline.appliedIndex()) {
-      progressNanos = System.nanoTime();
-    } else if (System.nanoTime() - progressNanos > STALL_NANOS) {
+      progressNanos = loop.nanoTime();
+    } else if (loop.nanoTime() - progressNanos > STALL_NANOS) {
       stream.cancel("stalled");
       onBroken(
           host,

@@ -40,7 +40,7 @@ public record ClusterMethods(
         !access.knowsSettings() && view.hosts().stream().noneMatch(ClusterWatch.Host::answers);
     if (hasNoSecrets || access.mayRead(call.caller())) {
       call.reply(message(view));
-    } else if (access.knowsSettings() || System.nanoTime() - call.startedNanos() > SETTINGS_NANOS) {
+    } else if (access.knowsSettings() || loop.nanoTime() - call.startedNanos() > SETTINGS_NANOS) {
       call.reply(forStrangers(message(view)));
     } else {
       loop.after(LOOK_MS, () -> answer(call, view));

@@ -86,7 +86,7 @@ public final class ParleyService {
     ResentPostLookup resentPostLookup = new ResentPostLookup(services, readings);
     PostDetails details = new PostDetails(services);
     Pages pages = new Pages(services, readings, details);
-    Passwords passwords = new Passwords(loop);
+    Passwords passwords = new Passwords(services.platform(), loop);
     UploadedPictures uploadedPictures = new UploadedPictures(services, readings);
     TalkReader talks = new TalkReader(services, readings);
     PictureMethods pictureMethods =

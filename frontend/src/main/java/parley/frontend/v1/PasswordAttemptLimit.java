@@ -51,7 +51,7 @@ final class PasswordAttemptLimit {
             Math.max(
                 byAccount.waitNanos(account, nowNanos), byAddress.waitNanos(address, nowNanos)));
     if (wait > 0) {
-      return 1 + TimeUnit.NANOSECONDS.toSeconds(wait);
+      return 1 + TimeUnit.NANOSECONDS.toSeconds(wait - 1);
     }
     byBoth.take(key, 1, nowNanos);
     byAccount.take(account, 1, nowNanos);

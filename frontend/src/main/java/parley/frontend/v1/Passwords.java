@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.loop.Platform;
 import parley.log.EntryCodec;
 
 /**
@@ -44,17 +44,12 @@ final class Passwords {
   /**
    * @param loop takes the results
    */
-  Passwords(Executor loop) {
-    Executor workers =
-        Executors.newCachedThreadPool(
-            task -> {
-              Thread thread = new Thread(task, "passwords");
-              thread.setDaemon(true);
-              return thread;
-            });
+  Passwords(Platform platform, Executor loop) {
     // Leave half of the processors to posts.
     int parallelism = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-    this.queue = new PasswordQueue(loop, workers, parallelism);
+    this.queue =
+        new PasswordQueue(
+            loop, platform.newPool("passwords", parallelism, parallelism), parallelism);
   }
 
   /** Refuses a value that cannot be anybody's password. */

@@ -107,7 +107,8 @@ final class SignInMethods {
               () -> beginAttempt(call, target),
               right -> {
                 if (right) {
-                  passwordAttemptLimit.wasRight(target, call.address(), System.nanoTime());
+                  passwordAttemptLimit.wasRight(
+                      target, call.address(), services.platform().nanoTime());
                   then.accept(account);
                 } else {
                   otherwise.run();
@@ -124,7 +125,7 @@ final class SignInMethods {
    * that wait in its queue, or that a busy host refuses, do not count as wrong.
    */
   private boolean beginAttempt(UnaryCall<?, ?> call, PasswordAttemptLimit.Account target) {
-    long waitS = passwordAttemptLimit.begin(target, call.address(), System.nanoTime());
+    long waitS = passwordAttemptLimit.begin(target, call.address(), services.platform().nanoTime());
     if (waitS > 0) {
       StatusRuntimeException refusal = FairRateLimit.refusal("too many wrong passwords", waitS);
       call.fail(refusal.getStatus(), refusal.getTrailers());

@@ -290,7 +290,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private void answer() {
     become(State.ANSWERING);
     HttpCaller client = peer.caller(head.headers());
-    calls = new HttpRequestCalls(client, Request.authorization(head));
+    calls = new HttpRequestCalls(client, Request.authorization(head), context.executor());
     web.answer(new Request(head, client, body, bodyStream, web.parley(calls)))
         .thenAccept(response -> peer.thread().execute(() -> answer(response)));
   }

@@ -13,6 +13,9 @@ import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,7 +29,6 @@ final class HttpRequestCalls implements ClientInterceptor {
   /** Stays below the minute for which browsers and proxies wait. */
   private static final int DEADLINE_S = 30;
 
-  /** Replaces gRPC's own text, which is for programmers. */
   private static final Status LATE =
       Status.DEADLINE_EXCEEDED.withDescription(
           "the hosts have not answered within %d s; look whether your change was made all the same, and try again"
@@ -34,12 +36,15 @@ final class HttpRequestCalls implements ClientInterceptor {
 
   private final HttpCaller httpCaller;
   private final String authorization;
+  private final ScheduledExecutorService timers;
   private final List<ClientCall<?, ?>> calls = new ArrayList<>();
 
   /**
    * @param authorization the header; null if there is none
+   * @param timers runs its tasks on the connection's thread
    */
-  HttpRequestCalls(HttpCaller httpCaller, String authorization) {
+  HttpRequestCalls(HttpCaller httpCaller, String authorization, ScheduledExecutorService timers) {
+    this.timers = timers;
     this.httpCaller = httpCaller;
     this.authorization = authorization;
   }
@@ -47,26 +52,33 @@ final class HttpRequestCalls implements ClientInterceptor {
   @Override
   public <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel parley) {
-    CallOptions own = options.withExecutor(httpCaller.thread());
-    if (method.getType() == MethodDescriptor.MethodType.UNARY) {
-      own = own.withDeadlineAfter(DEADLINE_S, TimeUnit.SECONDS);
-    }
-    ClientCall<Q, R> call = parley.newCall(method, own);
+    ClientCall<Q, R> call = parley.newCall(method, options.withExecutor(httpCaller.thread()));
     calls.add(call);
     return new SimpleForwardingClientCall<>(call) {
+      private Future<?> deadline = CompletableFuture.completedFuture(null);
+      private boolean isLate;
+
+      private void expire() {
+        isLate = true;
+        call.cancel("the deadline has passed", null);
+      }
+
       @Override
       public void start(Listener<R> listener, Metadata headers) {
         headers.put(InProcessServer.CALLER, httpCaller);
         if (authorization != null && !headers.containsKey(AUTHORIZATION)) {
           headers.put(AUTHORIZATION, authorization);
         }
+        if (method.getType() == MethodDescriptor.MethodType.UNARY) {
+          deadline = timers.schedule(this::expire, DEADLINE_S, TimeUnit.SECONDS);
+        }
         super.start(
             new SimpleForwardingClientCallListener<>(listener) {
               @Override
               public void onClose(Status status, Metadata trailers) {
                 calls.remove(call);
-                boolean isLate = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
-                super.onClose(isLate ? LATE : status, trailers);
+                deadline.cancel(false);
+                super.onClose(isLate && !status.isOk() ? LATE : status, trailers);
               }
             },
             headers);

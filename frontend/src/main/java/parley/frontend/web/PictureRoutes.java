@@ -3,7 +3,9 @@ package parley.frontend.web;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
+import parley.frontend.loop.Platform;
 import parley.frontend.pictures.LetterAvatar;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSource;
@@ -22,14 +24,18 @@ final class PictureRoutes {
   /** Forbids a browser to run anything inside a picture. */
   private static final String NOTHING = "default-src 'none'; sandbox";
 
+  /** Each connection waits for one answer at most. */
+  private static final int AVATARS_QUEUED_MAX = 4_096;
+
   private PictureRoutes() {}
 
-  static void addTo(Router router, PictureSource source) {
+  static void addTo(Router router, PictureSource source, Platform platform) {
+    Executor drawing = platform.newPool("avatars", 1, AVATARS_QUEUED_MAX);
     add(router, source, "/media/{name}", PictureFile::large);
     add(router, source, "/media/{name}/small", PictureFile::small);
     add(
         router,
-        name -> CompletableFuture.supplyAsync(() -> LetterAvatar.of(name)),
+        name -> CompletableFuture.supplyAsync(() -> LetterAvatar.of(name), drawing),
         "/avatars/{name}",
         UnaryOperator.identity());
   }

@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import parley.frontend.call.Connections;
+import parley.frontend.loop.Platform;
 import parley.frontend.pictures.PictureSource;
 
 /** Creates the parts of the HTTP interface and connects them. {@code app} opens its ports. */
@@ -77,6 +78,7 @@ public final class Web implements AutoCloseable {
    * @param clusterMs cluster time, in milliseconds since 1970; 0 while it is unknown
    */
   public Web(
+      Platform platform,
       Connections connections,
       List<ServerServiceDefinition> services,
       Collection<String> hosts,
@@ -108,7 +110,7 @@ public final class Web implements AutoCloseable {
     router.add("GET /livez", request -> done(Response.text("text/plain", "ok\n")));
     router.add("GET /readyz", request -> done(readiness()));
     ParleyRoutes.addTo(router);
-    PictureRoutes.addTo(router, pictures);
+    PictureRoutes.addTo(router, pictures, platform);
     PAGES.forEach(page -> router.add("GET " + page, request -> done(page("index", request))));
     router.addRewrite(ALTERED_LINK, "/invite/$1");
     router.add("GET /api", request -> done(page("api", request).with(POLICY, policy(List.of()))));

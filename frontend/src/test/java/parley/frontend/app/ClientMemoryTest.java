@@ -35,12 +35,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import parley.common.config.Settings;
 import parley.frontend.call.EncodedMarshaller;
-import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.RawConnection;
 
 /** A client that makes the frontend hold too much loses its connection. Others notice nothing. */
+@Tag("system")
 class ClientMemoryTest {
   private static final int BYTES_MAX = 2 << 20;
   private static final int CONNECTIONS_MAX = 10;
@@ -89,15 +91,16 @@ class ClientMemoryTest {
         };
     server =
         new PublicServer(
-            1,
-            FakeCluster.CLIENT_ANSWER_MS,
+            Settings.defaults().clientAnswerMs(),
             memory,
-            new ServerTransportFilter() {},
-            List.of(
-                ServerServiceDefinition.builder("test")
-                    .addMethod(ASK, answer)
-                    .addMethod(TALK, take)
-                    .build()));
+            new GrpcServices(
+                1,
+                new ServerTransportFilter() {},
+                List.of(
+                    ServerServiceDefinition.builder("test")
+                        .addMethod(ASK, answer)
+                        .addMethod(TALK, take)
+                        .build())));
     server.listen(new InetSocketAddress("127.0.0.1", 0), InsecureServerCredentials.create());
     other = connect();
     assertThat(isServed(other)).isTrue();

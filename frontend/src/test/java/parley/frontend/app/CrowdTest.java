@@ -11,10 +11,11 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.FrontendProcess;
+import parley.frontend.fake.Loopback;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.frontend.fake.RawConnection;
@@ -22,6 +23,7 @@ import parley.frontend.fake.RawHttp;
 import parley.proto.v1.ParleyGrpc;
 
 /** A frontend outlives crowds of clients, whatever they hold of it, and serves the others. */
+@Tag("system")
 class CrowdTest {
   private static final Duration LONG = Duration.ofSeconds(90);
 
@@ -33,7 +35,7 @@ class CrowdTest {
 
   private final List<RawConnection> greedy = new ArrayList<>();
   private final List<RawHttp> browsers = new ArrayList<>();
-  @AutoClose private final FakeStore store = new FakeStore();
+  @AutoClose private final FakeStore store = Loopback.store();
 
   @BeforeEach
   void post() {
@@ -68,7 +70,7 @@ class CrowdTest {
             "GET /v1/users/reader/home/events HTTP/1.1\n\n");
     try (FrontendProcess roomy =
             new FrontendProcess(store, 1_500, "-Xmx96m", "-Xmn16m", "-XX:MaxDirectMemorySize=48m");
-        ParleyClient served = new ParleyClient(roomy.port())) {
+        ParleyClient served = new ParleyClient(Loopback.channel(roomy.port()))) {
       for (String request : requests) {
         for (int i = 0; i < 1_000; i++) {
           RawHttp browser = new RawHttp(roomy.webPort());
@@ -78,7 +80,7 @@ class CrowdTest {
         assertThat(served.call(ParleyGrpc.getGetUserMethod(), "name: 'author'").getName())
             .as(request.lines().findFirst().orElse("silence"))
             .isEqualTo("author");
-        assertThat(new Browser(roomy.webPort()).get("/v1/users/author").statusCode())
+        assertThat(Loopback.browser(roomy.webPort()).get("/v1/users/author").statusCode())
             .isEqualTo(200);
         assertThat(roomy.isAlive()).isTrue();
         closeBrowsers();
@@ -110,7 +112,7 @@ class CrowdTest {
         new FrontendProcess(store, 4_096, "-Xmx320m", "-Xmn24m", "-XX:MaxDirectMemorySize=128m")) {
       for (int i = 0; i < users; i++) {
         if (i % perConnection == 0) {
-          clients.add(new ParleyClient(full.port()));
+          clients.add(new ParleyClient(Loopback.channel(full.port())));
         }
         watches.add(clients.get(clients.size() - 1).watch("u" + i, ""));
         if (watches.size() % WAVE == 0) {

@@ -3,8 +3,9 @@ package parley.frontend.app;
 import static io.grpc.Metadata.ASCII_STRING_MARSHALLER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import parley.common.PictureFolder;
 import parley.common.config.Settings;
@@ -53,10 +55,10 @@ class FrontendTest {
     assertThat(services).allMatch(service -> health(channel, service) == ServingStatus.NOT_SERVING);
     cluster.store().changePrimary(2);
     for (String service : services) {
-      await().until(() -> health(channel, service) == ServingStatus.SERVING);
+      runUntil(() -> health(channel, service) == ServingStatus.SERVING);
     }
     cluster.store().dethrone();
-    await().until(() -> health(channel, "") == ServingStatus.NOT_SERVING);
+    runUntil(() -> health(channel, "") == ServingStatus.NOT_SERVING);
   }
 
   @Test
@@ -105,6 +107,7 @@ class FrontendTest {
   }
 
   @Test
+  @Tag("system")
   void anAddressThatCannotBeHadIsAnError() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       assertThatThrownBy(
@@ -127,6 +130,6 @@ class FrontendTest {
   @Test
   void theLoopShowsThatItTurns() {
     cluster.store().dethrone();
-    cluster.frontend(1).turn().toCompletableFuture().join();
+    finished(cluster.frontend(1).turn().toCompletableFuture()).join();
   }
 }

@@ -1,7 +1,9 @@
 package parley.frontend.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 
 import io.grpc.Status;
 import java.util.ArrayList;
@@ -28,33 +30,32 @@ class GreedyClientsTest {
       cluster.store().createUsers("modest");
       ParleyClient modest = cluster.parleyClient(1);
       ParleyClient greedy = cluster.parleyClient(1);
-      await()
-          .untilAsserted(
-              () -> {
-                List<Future<User>> answers = new ArrayList<>();
-                for (int i = 0; i < 100; i++) {
-                  answers.add(greedy.begin(ParleyGrpc.getGetUserMethod(), QUESTION));
-                }
-                assertThat(modest.call(ParleyGrpc.getGetUserMethod(), QUESTION).getName())
-                    .isEqualTo("modest");
-                for (int i = 0; i < 100; i++) {
-                  answers.add(greedy.begin(ParleyGrpc.getGetUserMethod(), QUESTION));
-                }
-                assertThat(answers.stream().map(GreedyClientsTest::end))
-                    .anySatisfy(
-                        end -> {
-                          assertThat(end.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
-                          assertThat(end.getDescription())
-                              .startsWith("too many calls: ")
-                              .contains("the limit is 5 per second for a user", "try again in ");
-                        });
-              });
+      runUntilAsserted(
+          () -> {
+            List<Future<User>> answers = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+              answers.add(greedy.begin(ParleyGrpc.getGetUserMethod(), QUESTION));
+            }
+            assertThat(modest.call(ParleyGrpc.getGetUserMethod(), QUESTION).getName())
+                .isEqualTo("modest");
+            for (int i = 0; i < 100; i++) {
+              answers.add(greedy.begin(ParleyGrpc.getGetUserMethod(), QUESTION));
+            }
+            assertThat(answers.stream().map(GreedyClientsTest::end))
+                .anySatisfy(
+                    end -> {
+                      assertThat(end.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+                      assertThat(end.getDescription())
+                          .startsWith("too many calls: ")
+                          .contains("the limit is 5 per second for a user", "try again in ");
+                    });
+          });
     }
   }
 
   private static Status end(Future<?> answer) {
     try {
-      answer.get();
+      finished(answer).get();
       return Status.OK;
     } catch (InterruptedException e) {
       throw new AssertionError(e);
@@ -87,7 +88,7 @@ class GreedyClientsTest {
       cluster.store().follow("reader", "greedy");
       TestClient client = cluster.client(1);
       ChatStream reader = client.chat("reader");
-      await().until(() -> cluster.store().calls("History") > 0);
+      runUntil(() -> cluster.store().calls("History") > 0);
       ChatStream modest = cluster.client(1).chat("modest");
       ChatStream greedy = cluster.client(1).chat("greedy");
       List<String> texts = IntStream.range(0, 600).mapToObj(Integer::toString).toList();
@@ -98,7 +99,7 @@ class GreedyClientsTest {
         }
       }
       greedy.halfClose();
-      await().until(() -> reader.texts().size() == texts.size());
+      runUntil(() -> reader.texts().size() == texts.size());
       assertThat(reader.texts()).isEqualTo(texts);
     }
   }

@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.HostFolder;
 import parley.frontend.replicas.OwnHost;
 
 /** A host reports on the disk that really holds its timeline, also if that disk hangs. */
+@Tag("system")
 class HostViewTest {
   private static final File OTHER_DISK = new File("/dev/shm");
   private static final InetSocketAddress NO_PEER = new InetSocketAddress("127.0.0.1", 1);

@@ -17,19 +17,21 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.common.config.Settings;
 import parley.frontend.fake.AmbiguousRequests;
-import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.RawHttp;
 import parley.frontend.https.Challenges;
 import parley.frontend.https.Port80;
 
 /** Port 80 answers certificate authorities, and sends browsers to HTTPS. */
+@Tag("system")
 class Port80Test {
   private static final String FOLDER = ".well-known/acme-challenge/";
   private static final String TOKEN = "JD4ybeAJaitD42HoLPZ5c2IKBP_eyvvAh6h6EFHotao";
@@ -44,11 +46,9 @@ class Port80Test {
   void start() throws IOException {
     server =
         new PublicServer(
-            1,
-            FakeCluster.CLIENT_ANSWER_MS,
+            Settings.defaults().clientAnswerMs(),
             ClientMemory.ofThisProcess(),
-            new ServerTransportFilter() {},
-            List.of());
+            new GrpcServices(1, new ServerTransportFilter() {}, List.of()));
     two = listen("127.0.0.2", List.of());
     one = listen("127.0.0.1", List.of(two));
   }

@@ -43,6 +43,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,7 @@ import parley.frontend.fake.Browser;
 import parley.frontend.fake.Ends;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.Loopback;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.PemFiles;
 import parley.frontend.https.Challenges;
@@ -62,6 +64,7 @@ import parley.proto.v1.Cluster;
 import parley.proto.v1.ParleyGrpc;
 
 /** Clients see a host's newest certificate, by gRPC and by HTTP. */
+@Tag("system")
 class PublicCertificateTest {
   private static final int PATIENCE_S = 40;
   private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
@@ -80,7 +83,7 @@ class PublicCertificateTest {
     files = PemFiles.write(folder, "first");
     certificate = new PublicCertificate(files.certificate(), files.key());
     certificate.takeIfNew();
-    store = new FakeStore();
+    store = Loopback.store();
     frontend = frontend(Settings.defaults(), Optional.empty());
   }
 
@@ -130,9 +133,13 @@ class PublicCertificateTest {
     Path later = folder.resolve("later.pem");
     certificate = new PublicCertificate(later, files.key());
     HttpsPorts ports = startWithHttps(ANY_PORT);
-    Browser plain = new Browser(frontend.webPort());
+    Browser plain = Loopback.browser(frontend.webPort());
     assertThat(plain.get("/livez").body()).isEqualTo("ok\n");
-    assertThat(new Browser(port(ports.httpOpened())).get("/livez").headers().firstValue("location"))
+    assertThat(
+            Loopback.browser(port(ports.httpOpened()))
+                .get("/livez")
+                .headers()
+                .firstValue("location"))
         .contains("https://127.0.0.1/livez");
     int https = port(ports.httpsOpened());
     assertThatThrownBy(() -> askByHttp(files.certificate(), https, "/livez"))
@@ -184,7 +191,7 @@ class PublicCertificateTest {
   }
 
   private String problem() {
-    try (ParleyClient client = new ParleyClient(frontend.port())) {
+    try (ParleyClient client = new ParleyClient(Loopback.channel(frontend.port()))) {
       return host(client).getProblem();
     }
   }
@@ -272,7 +279,7 @@ class PublicCertificateTest {
   void hostTellsOfItsCertificateWhileNothingWorseIsWrong() {
     // The frontend adds the time that has passed since the last status.
     store.setTime(certificate.expiresMs() - TimeUnit.DAYS.toMillis(1));
-    try (ParleyClient client = new ParleyClient(frontend.port())) {
+    try (ParleyClient client = new ParleyClient(Loopback.channel(frontend.port()))) {
       Cluster.Host warned =
           await()
               .until(

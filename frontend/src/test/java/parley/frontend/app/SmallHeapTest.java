@@ -10,10 +10,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.FrontendProcess;
+import parley.frontend.fake.Loopback;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.frontend.fake.RawConnection;
@@ -21,12 +23,13 @@ import parley.proto.v1.ParleyGrpc;
 
 /** A frontend with little memory outlives clients that want all of it, and serves the others. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 class SmallHeapTest {
   private static final int FILES_MAX = 400;
   private static final Duration LONG = Duration.ofSeconds(90);
 
   private final List<RawConnection> greedy = new ArrayList<>();
-  @AutoClose private final FakeStore store = new FakeStore();
+  @AutoClose private final FakeStore store = Loopback.store();
   @AutoClose private FrontendProcess frontend;
   @AutoClose private ParleyClient other;
   private WatchStream reading;
@@ -37,7 +40,7 @@ class SmallHeapTest {
     store.follow("reader", "author");
     frontend =
         new FrontendProcess(store, FILES_MAX, "-Xmx96m", "-Xmn16m", "-XX:MaxDirectMemorySize=48m");
-    other = new ParleyClient(frontend.port());
+    other = new ParleyClient(Loopback.channel(frontend.port()));
   }
 
   @BeforeEach

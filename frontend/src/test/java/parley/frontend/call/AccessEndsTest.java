@@ -2,8 +2,9 @@ package parley.frontend.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
@@ -11,11 +12,9 @@ import io.grpc.Status;
 import io.grpc.Status.Code;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +28,7 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.PostingStream;
 import parley.frontend.fake.ParleyClient.WatchStream;
+import parley.frontend.fake.StreamedBody;
 import parley.frontend.fake.TestClient;
 import parley.frontend.fake.TestClient.ChatStream;
 import parley.log.Command;
@@ -77,7 +77,7 @@ class AccessEndsTest {
 
   private static WatchStream open(ParleyClient client, String user) {
     WatchStream watch = client.watch(user, "");
-    await().until(() -> !watch.cursor().isEmpty());
+    runUntil(() -> !watch.cursor().isEmpty());
     return watch;
   }
 
@@ -90,7 +90,7 @@ class AccessEndsTest {
   }
 
   private static void awaitPost(WatchStream watch, long index) {
-    await().until(() -> watch.posts().stream().anyMatch(post -> post.getIndex() == index));
+    runUntil(() -> watch.posts().stream().anyMatch(post -> post.getIndex() == index));
   }
 
   private static void assertEndsBefore(long index, WatchStream watch) {
@@ -99,7 +99,7 @@ class AccessEndsTest {
   }
 
   private static Status failure(ListenableFuture<?> call) {
-    await().until(call::isDone);
+    runUntil(call::isDone);
     return Status.fromThrowable(catchThrowable(() -> Futures.getDone(call)));
   }
 
@@ -112,7 +112,7 @@ class AccessEndsTest {
     WatchStream bobs = open(cluster.parleyClient(1, bobsToken), "bob");
     PostingStream posting = carol.posting("carol", 7);
     posting.post(1);
-    await().until(() -> posting.acknowledged().size() == 1);
+    runUntil(() -> posting.acknowledged().size() == 1);
     awaitPost(carols, flood(1));
 
     flood(1_000);
@@ -194,7 +194,7 @@ class AccessEndsTest {
     ChatStream chat = cluster.client(1).chat("nopassword");
     ChatStream silent = cluster.client(1).openChat();
     store.post("ann", "for everybody");
-    await().until(() -> chat.texts().size() == 1);
+    runUntil(() -> chat.texts().size() == 1);
     String nextPage = listUsers(stranger, "").getNextPageToken();
 
     store.stopTails(1, 2, 3);
@@ -215,7 +215,7 @@ class AccessEndsTest {
   }
 
   @Test
-  @Timeout(60)
+  
   void liveAnswersOfThePageAndOfAppsEnd() throws Exception {
     close();
     Browser browser = cluster.browser(1);
@@ -228,7 +228,7 @@ class AccessEndsTest {
               .client()
               .send(
                   browser.request(path).header("authorization", carolsToken).build(),
-                  BodyHandlers.ofInputStream());
+                  StreamedBody.HANDLER);
       assertThat(answer.statusCode()).as(path).isEqualTo(200);
       bodies.add(answer.body());
     }
@@ -292,7 +292,7 @@ class AccessEndsTest {
     ListenableFuture<Post> post = dora.beginPost("dora", "Hello", "1");
     dora.awaitTaken();
     store.resumeTails();
-    assertThat(post.get(40, TimeUnit.SECONDS).getText()).isEqualTo("Hello");
+    assertThat(finished(post).get().getText()).isEqualTo("Hello");
     assertThat(bob.list("bob").getAllRoomsList()).contains("dora");
   }
 
@@ -321,12 +321,12 @@ class AccessEndsTest {
     String withBoosts = "user: 'carol' with_boosts: true";
     ParleyClient carol = cluster.parleyClient(1, carolsToken);
     WatchStream before = carol.watch(withBoosts);
-    await().until(() -> !before.cursor().isEmpty());
+    runUntil(() -> !before.cursor().isEmpty());
     WatchStream anns = open(cluster.operator(1), "ann");
 
     store.commit(new Command.Block("ann", "carol", false));
     WatchStream after = carol.watch(withBoosts);
-    await().until(() -> !after.cursor().isEmpty());
+    runUntil(() -> !after.cursor().isEmpty());
     store.commit(new Command.Mute("carol", "ann", false));
     store.commit(new Command.Mute("carol", "ann", true));
     store.post("ann", "hidden");
@@ -353,7 +353,7 @@ class AccessEndsTest {
     ParleyClient stranger = cluster.parleyClient(1);
     ListenableFuture<?> page = stranger.begin(ParleyGrpc.getListUsersMethod(), "");
     ChatStream chat = cluster.client(1).chat("ann");
-    await().until(() -> store.calls("Community") >= 3);
+    runUntil(() -> store.calls("Community") >= 3);
     assertThat(stranger.call(ParleyGrpc.getGetClusterMethod(), "").getUsers()).isZero();
     assertThat(page.isDone() || chat.hasEnded()).isFalse();
     assertThat(store.calls("Follow") + store.calls("Users") + store.calls("Account")).isZero();

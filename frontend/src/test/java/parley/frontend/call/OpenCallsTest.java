@@ -21,7 +21,7 @@ class OpenCallsTest {
   }
 
   private OpenCall call(String name, Duration age, String address) {
-    long started = System.nanoTime() - age.toNanos();
+    long started = -age.toNanos();
     return new OpenCall() {
       @Override
       public long startedNanos() {
@@ -74,8 +74,8 @@ class OpenCallsTest {
     calls.remove(over);
     calls.add(call("young", Duration.ZERO));
 
-    calls.giveUpExpired();
-    calls.giveUpExpired();
+    calls.giveUpExpired(0);
+    calls.giveUpExpired(0);
 
     assertThat(givenUp).containsExactly("old UNAVAILABLE", "older UNAVAILABLE");
   }

@@ -15,13 +15,6 @@ import java.util.List;
 /** An HTTP client as programs have it. */
 public record Browser(HttpClient client, int port) {
 
-  /** One for all: each has threads of its own. */
-  private static final HttpClient CLIENT = HttpClient.newHttpClient();
-
-  public Browser(int port) {
-    this(CLIENT, port);
-  }
-
   public HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
   }

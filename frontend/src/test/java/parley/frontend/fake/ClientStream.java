@@ -8,11 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /** A client's end of a stream. It remembers all messages, and takes only so many. */
 public class ClientStream<Q, R> implements ClientResponseObserver<Q, R> {
-  private static final int DEADLINE_S = 40;
 
   private final List<R> received = new ArrayList<>();
   private final CompletableFuture<Status> end = new CompletableFuture<>();
@@ -61,7 +59,7 @@ public class ClientStream<Q, R> implements ClientResponseObserver<Q, R> {
   }
 
   public Status end() {
-    return end.orTimeout(DEADLINE_S, TimeUnit.SECONDS).join();
+    return Simulation.finished(end).join();
   }
 
   /** Returns the trailers that came with the end; call {@link #end} before. */

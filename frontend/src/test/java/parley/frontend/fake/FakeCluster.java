@@ -6,9 +6,6 @@ import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
-import java.net.InetSocketAddress;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,30 +13,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntConsumer;
-import org.awaitility.Awaitility;
-import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.app.Frontend;
-import parley.frontend.app.Tls;
 import parley.frontend.call.AccessControl;
-import parley.frontend.replicas.OwnHost;
 
 /**
  * A fake store with real frontends, and clients of theirs. All of it ends with the test, which
  * fails if a frontend had to end before.
+ *
+ * <p>It runs in the {@link Simulation}. {@link Loopback#cluster} creates one on sockets.
  */
 public final class FakeCluster implements AutoCloseable {
-  static {
-    // Nothing here takes a second, unless the machine is busy with something else.
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(40));
-    Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
-  }
-
-  /**
-   * The clients of tests share a few threads, which thousands of calls can keep from a ping for
-   * many seconds. No cable is pulled here, so frontends never take them for gone.
-   */
-  public static final int CLIENT_ANSWER_MS = 3_600_000;
 
   /** The key with which all frontends know an operator. */
   public static final String OPERATOR_KEY = "for-tests";
@@ -47,36 +31,33 @@ public final class FakeCluster implements AutoCloseable {
   /** The authorization of an operator. */
   public static final String OPERATOR = "Operator " + OPERATOR_KEY;
 
-  /**
-   * A busy machine keeps the store silent for seconds. A frontend that left its stream then would
-   * send commands twice, and its names would be free for a moment.
-   */
-  private static final int PRIMARY_SILENT_MS = 60_000;
-
   private static final int CALLS_MEANWHILE = 100;
 
   private final Settings settings;
-  private final FakeStore store = new FakeStore();
+  private final FakeStore store;
+  private final TestNetwork network;
   private final Map<Integer, Frontend> frontends = new ConcurrentHashMap<>();
   private final List<Runnable> connections = new ArrayList<>();
   private final List<String> ends = new CopyOnWriteArrayList<>();
 
   public FakeCluster() {
-    this(settings(Map.of()));
+    this(new MemoryNetwork(), Map.of());
   }
 
-  private FakeCluster(Settings settings) {
-    this.settings = settings;
+  FakeCluster(TestNetwork network, Map<String, Object> settings) {
+    this.network = network;
+    this.settings = settings(settings);
+    this.store = new FakeStore(network);
   }
 
   /** With {@link #settings}. */
   public static FakeCluster with(String setting, Object value) {
-    return new FakeCluster(settings(setting, value));
+    return with(Map.of(setting, value));
   }
 
   /** Does the same for several settings. */
   public static FakeCluster with(Map<String, Object> settings) {
-    return new FakeCluster(settings(settings));
+    return new FakeCluster(new MemoryNetwork(), settings);
   }
 
   /** The default settings but for one, by the name of its component. */
@@ -89,9 +70,8 @@ public final class FakeCluster implements AutoCloseable {
    * test calls a push service by mistake: see {@link FakePushService#cluster}.
    */
   public static Settings settings(Map<String, Object> own) {
-    Map<String, Object> changed =
-        new HashMap<>(Map.of("clientAnswerMs", CLIENT_ANSWER_MS, "push", false));
-    changed.put("primarySilentMs", PRIMARY_SILENT_MS);
+    Map<String, Object> changed = new HashMap<>(Map.of("push", false));
+
     changed.putAll(own);
     RecordComponent[] components = Settings.class.getRecordComponents();
     Class<?>[] types = new Class<?>[components.length];
@@ -120,14 +100,14 @@ public final class FakeCluster implements AutoCloseable {
 
   /** A new client of a host's frontend, which is started if need be. */
   public TestClient client(int host) {
-    TestClient client = new TestClient(living(host).port());
+    TestClient client = new TestClient(network.connect(living(host)));
     connections.add(client::close);
     return client;
   }
 
   /** Connects a client of hw2 that sends a token, as no existing one does. */
   public TestClient client(int host, String authorization) {
-    TestClient client = new TestClient(living(host).port(), sending(authorization));
+    TestClient client = new TestClient(network.connect(living(host), sending(authorization)));
     connections.add(client::close);
     return client;
   }
@@ -158,7 +138,7 @@ public final class FakeCluster implements AutoCloseable {
   }
 
   private ParleyClient connect(int host, ClientInterceptor... interceptors) {
-    ParleyClient client = new ParleyClient(living(host).port(), interceptors);
+    ParleyClient client = new ParleyClient(network.connect(living(host), interceptors));
     connections.add(client::close);
     return client;
   }
@@ -187,7 +167,7 @@ public final class FakeCluster implements AutoCloseable {
 
   /** An HTTP client of a host. */
   public Browser browser(int host) {
-    return new Browser(living(host).webPort());
+    return network.browser(living(host));
   }
 
   public Frontend frontend(int host) {
@@ -196,7 +176,7 @@ public final class FakeCluster implements AutoCloseable {
 
   /** Ends a host's frontend. The next use of this host starts a new one. */
   public void stop(int host) {
-    frontends.remove(host).close();
+    network.stop(frontends.remove(host));
   }
 
   /** Else every call to a frontend that has ended would wait for its deadline. */
@@ -213,17 +193,7 @@ public final class FakeCluster implements AutoCloseable {
 
   private Frontend start(int host) {
     try {
-      return new Frontend(
-          host,
-          store.addresses(),
-          new InetSocketAddress("127.0.0.1", 0),
-          new InetSocketAddress("127.0.0.1", 0),
-          settings,
-          new PictureFolder(Path.of("none")),
-          OPERATOR_KEY,
-          Tls.NONE,
-          OwnHost.UNSEEN,
-          new Ends(ends));
+      return network.startFrontend(host, store.addresses(), settings, new Ends(ends));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -232,7 +202,7 @@ public final class FakeCluster implements AutoCloseable {
   @Override
   public void close() {
     connections.forEach(Runnable::run);
-    frontends.values().forEach(Frontend::close);
+    frontends.values().forEach(network::stop);
     store.close();
     checkThatAllLive();
   }

@@ -1,4 +1,5 @@
 package parley.frontend.fake;
+import java.util.Random;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,14 +74,15 @@ public final class FakePhone {
     }
   }
 
-  record Reply(int status, Map<String, String> headers) {
+  /** The push service's response. */
+  public record Reply(int status, Map<String, String> headers) {
     static final Reply NONE = new Reply(0, Map.of());
   }
 
   FakePhone(String origin, String path) {
     this.origin = origin;
     this.path = path;
-    new SecureRandom().nextBytes(auth);
+    new Random(path.hashCode()).nextBytes(auth);
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -147,6 +149,11 @@ public final class FakePhone {
   /** Waits until the phone has rung at least so often, and returns {@link #rings}. */
   public List<Ring> await(int count) {
     return Awaitility.await().until(this::rings, all -> all.size() >= count);
+  }
+
+  /** Does the same in the {@link Simulation}. */
+  public List<Ring> runUntilRung(int count) {
+    return Simulation.runUntil(this::rings, all -> all.size() >= count);
   }
 
   Reply take(Map<String, String> headers, byte[] body) throws GeneralSecurityException {

@@ -16,15 +16,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A stand-in for a push service at a loopback address, with the phones behind it. It is strict: a
- * request that a real service or phone would refuse fails the test, when the stand-in closes.
+ * A stand-in for a push service, with the phones behind it. It is strict: a request that a real
+ * service or phone would refuse fails the test, when the stand-in closes.
  *
  * <pre>
- * FakePushService service = new FakePushService();
+ * FakePushService service = FakePushService.inMemory();
  * FakeCluster cluster = service.cluster();
  * FakePhone phone = service.phone();
  * bob.call(getSetPushMethod(), phone.request("bob") + " alerts: 'mention'");
- * phone.await(1).get(0).text("title");
+ * phone.runUntilRung(1).get(0).text("title");
  * </pre>
  *
  * <p>Real hosts need {@code push.local=} and the {@link #origin} in their {@code parley.conf}.
@@ -35,9 +35,30 @@ public final class FakePushService implements AutoCloseable {
   private final Map<String, FakePhone> phones = new ConcurrentHashMap<>();
   private final List<String> faults = new CopyOnWriteArrayList<>();
   private final AtomicInteger requests = new AtomicInteger();
-  private final HttpServer server = listen();
-  private final int port = server.getAddress().getPort();
+  private final int port;
+  private final Runnable stop;
   private volatile boolean hasVanished;
+
+  /** Listens at a loopback address, for real hosts. */
+  public FakePushService() {
+    HttpServer server = listen();
+    port = server.getAddress().getPort();
+    stop = () -> server.stop(0);
+  }
+
+  private FakePushService(int port) {
+    this.port = port;
+    stop = () -> {};
+  }
+
+  /** Creates a service that only its own {@link #cluster} reaches. */
+  public static FakePushService inMemory() {
+    return new FakePushService(9_000);
+  }
+
+  public boolean hasVanished() {
+    return hasVanished;
+  }
 
   /** Returns the service as {@code push.local} names it. */
   public String origin() {
@@ -46,7 +67,8 @@ public final class FakePushService implements AutoCloseable {
 
   /** Creates a cluster in which push is on, and may reach this service. */
   public FakeCluster cluster() {
-    return FakeCluster.with(Map.of("push", true, "pushLocal", Set.of(origin())));
+    return new FakeCluster(
+        new MemoryNetwork(this), Map.of("push", true, "pushLocal", Set.of(origin())));
   }
 
   /** Creates a phone with new keys. */
@@ -77,7 +99,7 @@ public final class FakePushService implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    stop.run();
     if (!faults.isEmpty()) {
       throw new AssertionError("the push service got wrong requests: " + faults);
     }
@@ -100,26 +122,35 @@ public final class FakePushService implements AutoCloseable {
       return;
     }
     byte[] body = exchange.getRequestBody().readAllBytes();
-    Map<String, String> headers = new HashMap<>();
-    exchange
-        .getRequestHeaders()
-        .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.get(0)));
-    FakePhone.Reply reply;
-    try {
-      FakePhone phone = phones.get(exchange.getRequestURI().toString());
-      if (phone == null || !exchange.getRequestMethod().equals("POST")) {
-        throw new IllegalArgumentException("no phone takes this");
-      }
-      reply = phone.take(headers, body);
-    } catch (GeneralSecurityException | RuntimeException | AssertionError e) {
-      faults.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + ": " + e);
-      reply = new FakePhone.Reply(400, Map.of());
-    }
-    requests.incrementAndGet();
+    FakePhone.Reply reply =
+        take(
+            exchange.getRequestMethod(),
+            exchange.getRequestURI().toString(),
+            exchange.getRequestHeaders(),
+            body);
     if (reply != FakePhone.Reply.NONE) {
       reply.headers().forEach(exchange.getResponseHeaders()::add);
       exchange.sendResponseHeaders(reply.status(), -1);
       exchange.close();
+    }
+  }
+
+  /** Checks a request, and passes it on to its phone. */
+  public FakePhone.Reply take(
+      String method, String path, Map<String, List<String>> sent, byte[] body) {
+    Map<String, String> headers = new HashMap<>();
+    sent.forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.get(0)));
+    try {
+      FakePhone phone = phones.get(path);
+      if (phone == null || !method.equals("POST")) {
+        throw new IllegalArgumentException("no phone takes this");
+      }
+      return phone.take(headers, body);
+    } catch (GeneralSecurityException | RuntimeException | AssertionError e) {
+      faults.add(method + " " + path + ": " + e);
+      return new FakePhone.Reply(400, Map.of());
+    } finally {
+      requests.incrementAndGet();
     }
   }
 }

@@ -14,14 +14,11 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,9 +28,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import parley.common.PictureFolder;
@@ -73,7 +67,7 @@ import parley.proto.store.StoreGrpc;
 import parley.proto.store.Submit;
 import parley.proto.store.Submitted;
 import parley.proto.store.WatchRequest;
-import parley.timelineservice.rpc.FakeHost;
+import parley.timelineservice.rpc.DirectQueries;
 import parley.timelineservice.rpc.MemoryTimeline;
 import parley.timelineservice.state.Result;
 import parley.timelineservice.state.Script;
@@ -81,8 +75,8 @@ import parley.timelineservice.state.StateMachine;
 import parley.timelineservice.state.TimelineReads;
 
 /**
- * Three timeline services on the loopback address that share one log in memory, and whose failures
- * a test directs: changes of primary, lost replies, void commands, hosts that fall silent.
+ * Three timeline services that share one log in memory, and whose failures a test directs: changes
+ * of primary, lost replies, void commands, hosts that fall silent.
  *
  * <p>It knows no rule of the timeline. The real state machine applies the commands, and the real
  * service answers each call that is not among {@link #PLAYED}.
@@ -114,8 +108,7 @@ public final class FakeStore implements AutoCloseable {
   private final Map<Integer, Host> hosts = new LinkedHashMap<>();
   private final Set<FrontendStream> streams = new LinkedHashSet<>();
   private final SetMultimap<String, FrontendStream> holders = LinkedHashMultimap.create();
-  private final ScheduledExecutorService pump = Executors.newSingleThreadScheduledExecutor();
-  private final Future<?> pumping;
+  private final TestNetwork network;
   private final ArrayDeque<Runnable> held = new ArrayDeque<>();
   private final Multiset<String> calls = HashMultiset.create();
   private long epoch = 1;
@@ -136,12 +129,13 @@ public final class FakeStore implements AutoCloseable {
   private long timeMs;
   private int format = EntryCodec.FORMAT;
 
-  /** Starts all hosts; host 1 is primary. */
-  public FakeStore() {
+  /** Starts all hosts; host 1 is primary. The store closes the network when it closes. */
+  FakeStore(TestNetwork network) {
+    this.network = network;
     for (int host = 1; host <= 3; host++) {
       hosts.put(host, new Host(host));
     }
-    pumping = pump.scheduleWithFixedDelay(this::pump, 0, 5, TimeUnit.MILLISECONDS);
+    network.keepPumping(this::pump);
   }
 
   public Map<Integer, InetSocketAddress> addresses() {
@@ -546,13 +540,8 @@ public final class FakeStore implements AutoCloseable {
 
   @Override
   public void close() {
-    boolean pumpedToTheEnd = !pumping.isDone();
-    pump.shutdownNow();
     hosts.values().forEach(host -> host.server.shutdownNow());
-    hosts.values().forEach(host -> host.real.close());
-    if (!pumpedToTheEnd) {
-      throw new AssertionError("status and timelines stopped before the test's end: " + pumping);
-    }
+    network.close();
   }
 
   /** Lets a stream ignore messages after its client has cancelled it. */
@@ -569,7 +558,7 @@ public final class FakeStore implements AutoCloseable {
 
   private synchronized void pump() {
     hosts.values().forEach(Host::pump);
-    long now = System.nanoTime();
+    long now = network.nanoTime();
     for (FrontendStream stream : streams) {
       if (now - stream.statusNanos > TimeUnit.MILLISECONDS.toNanos(100)) {
         stream.statusNanos = now;
@@ -582,7 +571,7 @@ public final class FakeStore implements AutoCloseable {
   private final class Host extends StoreGrpc.StoreImplBase {
     final int id;
     final TimelineReads reads = timeline.reads(this::applied);
-    final FakeHost real;
+
     final Server server;
     final InetSocketAddress address;
     final List<Tail> tails = new ArrayList<>();
@@ -597,26 +586,21 @@ public final class FakeStore implements AutoCloseable {
 
     Host(int id) {
       this.id = id;
-      real = new FakeHost(id, Path.of("none"), reads);
       try {
-        this.server =
-            NettyServerBuilder.forAddress(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .directExecutor()
-                .addService(service())
-                .build()
-                .start();
+        TestNetwork.Store started = network.startStore(service());
+        server = started.server();
+        address = started.address();
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-      address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort());
     }
 
     private ServerServiceDefinition service() {
       ServerServiceDefinition.Builder service =
           ServerServiceDefinition.builder(StoreGrpc.getServiceDescriptor());
       ServerServiceDefinition played = bindService();
-      for (ServerMethodDefinition<?, ?> method : real.store().bindService().getMethods()) {
+      for (ServerMethodDefinition<?, ?> method :
+          DirectQueries.of(id, reads).bindService().getMethods()) {
         if (PLAYED.contains(method.getMethodDescriptor().getBareMethodName())) {
           service.addMethod(played.getMethod(method.getMethodDescriptor().getFullMethodName()));
         } else {
@@ -648,7 +632,7 @@ public final class FakeStore implements AutoCloseable {
 
     void pump() {
       StatusUpdate now = status();
-      long nanos = System.nanoTime();
+      long nanos = network.nanoTime();
       if (!now.equals(last) || nanos - lastNanos > TimeUnit.MILLISECONDS.toNanos(100)) {
         last = now;
         lastNanos = nanos;

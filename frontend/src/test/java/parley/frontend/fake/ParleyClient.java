@@ -7,16 +7,13 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.grpc.CallOptions;
-import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import parley.proto.v1.AddPictureRequest;
 import parley.proto.v1.CreatePostRequest;
@@ -36,20 +33,11 @@ import parley.proto.v1.WatchHomeTimelineResponse.Inbox;
  * as {@code author: 'ann' page_size: 2}.
  */
 public final class ParleyClient implements AutoCloseable {
-  private static final int DEADLINE_S = 40;
-
-  /** Small, so that a client which takes nothing is soon full. */
-  private static final int WINDOW_BYTES = 65_535;
 
   private final ManagedChannel channel;
 
-  public ParleyClient(int port, ClientInterceptor... interceptors) {
-    channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", port)
-            .usePlaintext()
-            .flowControlWindow(WINDOW_BYTES)
-            .intercept(interceptors)
-            .build();
+  public ParleyClient(ManagedChannel channel) {
+    this.channel = channel;
   }
 
   public ManagedChannel channel() {
@@ -74,17 +62,14 @@ public final class ParleyClient implements AutoCloseable {
   }
 
   public <Q, R> R call(MethodDescriptor<Q, R> method, String request) {
-    return ClientCalls.blockingUnaryCall(channel, method, options(), request(method, request));
+    return ClientCalls.blockingUnaryCall(
+        channel, method, CallOptions.DEFAULT, request(method, request));
   }
 
   /** Makes the same call, and does not wait for its end. */
   public <Q, R> ListenableFuture<R> begin(MethodDescriptor<Q, R> method, String request) {
     return ClientCalls.futureUnaryCall(
-        channel.newCall(method, options()), request(method, request));
-  }
-
-  private static CallOptions options() {
-    return CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_S, TimeUnit.SECONDS);
+        channel.newCall(method, CallOptions.DEFAULT), request(method, request));
   }
 
   public void createUsers(String... names) {

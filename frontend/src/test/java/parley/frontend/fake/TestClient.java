@@ -1,12 +1,9 @@
 package parley.frontend.fake;
 
 import com.google.protobuf.Timestamp;
-import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import parley.proto.hw2.ListReply;
 import parley.proto.hw2.Message;
 import parley.proto.hw2.MessengerServerGrpc;
@@ -14,16 +11,11 @@ import parley.proto.hw2.Request;
 
 /** A client of the messenger interface, with a connection of its own. */
 public final class TestClient implements AutoCloseable {
-  private static final int DEADLINE_S = 40;
 
   private final ManagedChannel channel;
 
-  public TestClient(int port, ClientInterceptor... interceptors) {
-    channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", port)
-            .usePlaintext()
-            .intercept(interceptors)
-            .build();
+  public TestClient(ManagedChannel channel) {
+    this.channel = channel;
   }
 
   public ManagedChannel channel() {
@@ -47,13 +39,11 @@ public final class TestClient implements AutoCloseable {
   }
 
   public MessengerServerGrpc.MessengerServerBlockingStub stub() {
-    return MessengerServerGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(DEADLINE_S, TimeUnit.SECONDS);
+    return MessengerServerGrpc.newBlockingStub(channel);
   }
 
   public MessengerServerGrpc.MessengerServerFutureStub later() {
-    return MessengerServerGrpc.newFutureStub(channel)
-        .withDeadlineAfter(DEADLINE_S, TimeUnit.SECONDS);
+    return MessengerServerGrpc.newFutureStub(channel);
   }
 
   /** Returns when the frontend has taken everything that this client has sent before. */

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.PemFiles;
 
 /** A host gets what an authority has promised, however slow, silent or busy this one is. */
+@Tag("system")
 class AcmeAuthorityTest {
   private static final String NAME = "talk.test";
 

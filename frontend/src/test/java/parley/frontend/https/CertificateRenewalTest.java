@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.frontend.fake.PemFiles;
 
 /** A host asks an authority for a certificate in time, and tells people why it gets none. */
-class CertificateRenewalTest {
+@Tag("system") class CertificateRenewalTest {
   private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
 
   @TempDir Path folder;
@@ -284,6 +285,7 @@ class CertificateRenewalTest {
   }
 
   @Test
+  
   void theFirstHostWaitsForTheOthersButNotForADeadOne() throws IOException {
     // It holds the port, and refuses connections because it does not listen.
     try (Socket dead = new Socket()) {

@@ -1,7 +1,8 @@
 package parley.frontend.hw2;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.Timestamp;
@@ -41,7 +42,7 @@ class DeliveryTest {
   private ChatStream openReader(int messages) {
     ChatStream reader = client.openChat(messages);
     reader.send("reader", "Set Stream");
-    await().until(() -> store.isHeld("reader") && store.calls("History") > 0);
+    runUntil(() -> store.isHeld("reader") && store.calls("History") > 0);
     return reader;
   }
 
@@ -51,16 +52,16 @@ class DeliveryTest {
     client.login("fast");
     client.join("fast", "author");
     ChatStream fast = client.chat("fast");
-    await().until(() -> store.calls("History") > 1);
+    runUntil(() -> store.calls("History") > 1);
     String padding = "x".repeat(500);
     int posts = 3_000;
     IntStream.range(0, posts).forEach(i -> store.post("author", i + padding));
-    await().until(() -> fast.received().size() == posts);
+    runUntil(() -> fast.received().size() == posts);
     assertThat(slow.received()).isEmpty();
     for (int taken = 0; taken < posts; taken += 500) {
       slow.take(500);
       int expected = taken + 500;
-      await().until(() -> slow.received().size() == expected);
+      runUntil(() -> slow.received().size() == expected);
     }
     assertThat(slow.texts().stream().map(text -> text.replace("x", ""))).isEqualTo(numbers(posts));
   }
@@ -71,7 +72,7 @@ class DeliveryTest {
     ChatStream author = client.chat("author");
     author.post("author", "Hi @reader and @nobody");
     author.post("author", "bye");
-    await().until(() -> reader.received().size() == 2);
+    runUntil(() -> reader.received().size() == 2);
     assertThat(reader.received().get(0))
         .isEqualTo(
             Message.newBuilder()
@@ -100,7 +101,7 @@ class DeliveryTest {
       store.post("u" + author, "hello");
     }
     ChatStream reader = client.chat("reader");
-    await().until(() -> reader.received().size() == 5);
+    runUntil(() -> reader.received().size() == 5);
     assertThat(reader.texts().stream().map(text -> text.replaceAll(".* :: |:hello", "")))
         .containsExactly("u0", "u10000", "u7", "u9999", "u1");
   }
@@ -113,56 +114,55 @@ class DeliveryTest {
     store.withholdHistoryOf("unlucky");
     int asked = store.calls("History");
     IntStream.range(0, 100).forEach(i -> client.chat("unlucky"));
-    await().until(() -> store.calls("History") > asked + 100);
+    runUntil(() -> store.calls("History") > asked + 100);
     ChatStream reader = client.chat("reader");
-    await().until(() -> !reader.received().isEmpty());
+    runUntil(() -> !reader.received().isEmpty());
   }
 
   @Test
   void aFollowerGoesOnWhereItsHostsReplicaIsCutOff() {
     ChatStream reader = openReader(Integer.MAX_VALUE);
-    await().until(() -> store.tailsOf(2) == 1);
+    runUntil(() -> store.tailsOf(2) == 1);
     store.cutOff(2);
     IntStream.range(0, 500).forEach(i -> store.post("author", Integer.toString(i)));
-    await().until(() -> reader.received().size() == 500);
-    await().until(() -> store.tailsOf(2) == 0);
+    runUntil(() -> reader.received().size() == 500);
+    runUntil(() -> store.tailsOf(2) == 0);
     store.heal(2);
     IntStream.range(500, 900).forEach(i -> store.post("author", Integer.toString(i)));
-    await().until(() -> store.tailsOf(2) == 1);
+    runUntil(() -> store.tailsOf(2) == 1);
     IntStream.range(900, 1_000).forEach(i -> store.post("author", Integer.toString(i)));
-    await().until(() -> reader.received().size() >= 1_000);
+    runUntil(() -> reader.received().size() >= 1_000);
     assertThat(reader.texts()).isEqualTo(numbers(1_000));
   }
 
   @Test
   void aReplicaThatSaysItIsFineAndSendsNothingIsLeft() {
     ChatStream reader = openReader(Integer.MAX_VALUE);
-    await().until(() -> store.tailsOf(2) == 1);
+    runUntil(() -> store.tailsOf(2) == 1);
     store.stopTails(2);
     store.post("author", "hello");
-    await().until(() -> reader.texts().contains("hello"));
+    runUntil(() -> reader.texts().contains("hello"));
     // After a while the frontend tries its own replica again, and stays while nothing is missing.
-    await()
-        .until(
-            () -> {
-              store.post("author", "more");
-              return store.tailsOf(2) == 0;
-            });
+    runUntil(
+        () -> {
+          store.post("author", "more");
+          return store.tailsOf(2) == 0;
+        });
   }
 
   @Test
   void aFloodOnOneStreamDoesNotStarveTheCallsOfOthers() throws Exception {
     ChatStream flood = client.chat("author");
-    await().until(() -> store.isHeld("author"));
+    runUntil(() -> store.isHeld("author"));
     store.hold();
     IntStream.range(0, 5_000).forEach(i -> flood.post("author", Integer.toString(i)));
-    await().until(() -> store.waiting() > 0);
+    runUntil(() -> store.waiting() > 0);
     TestClient other = cluster.client(2);
     ListenableFuture<Reply> join = other.later().join(TestClient.request("author", "reader"));
     other.awaitTaken();
     flood.halfClose();
     store.release();
-    assertThat(join.get().getMsg()).isEqualTo("Join Successful");
+    assertThat(finished(join).get().getMsg()).isEqualTo("Join Successful");
     assertThat(flood.end().isOk()).isTrue();
     assertThat(store.posts("author")).isEqualTo(numbers(5_000));
     long follow = store.index();
@@ -175,7 +175,7 @@ class DeliveryTest {
   @Test
   void aFloodingClientIsMadeToWait() {
     ChatStream flood = client.chat("author");
-    await().until(() -> store.isHeld("author"));
+    runUntil(() -> store.isHeld("author"));
     store.hold();
     String text = "x".repeat(1_000);
     int sent = cluster.flood(2, flood, 50_000, post -> flood.post("author", text));
@@ -192,7 +192,7 @@ class DeliveryTest {
     TestClient other = cluster.client(3);
     assertThat(other.list("reader").getJoinedRoomsList()).containsExactly("author");
     ChatStream chat = other.chat("reader");
-    await().until(() -> !chat.received().isEmpty());
+    runUntil(() -> !chat.received().isEmpty());
     assertThat(chat.texts()).containsExactly("1970-01-01T00:00:00Z :: author:seen by all");
   }
 }

@@ -1,8 +1,8 @@
 package parley.frontend.hw2;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.failure;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
@@ -102,7 +102,7 @@ class MessengerInterfaceTest {
     author.end();
 
     ChatStream chat = client.chat("hist-reader");
-    await().until(() -> chat.received().size() >= 20);
+    runUntil(() -> chat.received().size() >= 20);
     List<Message> expected =
         IntStream.range(5, 25)
             .mapToObj(
@@ -133,7 +133,7 @@ class MessengerInterfaceTest {
     author.send(post);
     author.send(untimed);
     for (ChatStream follower : followers) {
-      await().until(() -> follower.received().size() >= 2);
+      runUntil(() -> follower.received().size() >= 2);
       assertThat(follower.received()).containsExactly(post, untimed);
     }
     assertThat(author.received()).isEmpty();
@@ -151,13 +151,13 @@ class MessengerInterfaceTest {
     Timestamp.Builder time = Timestamp.newBuilder();
     author.send(post.setTimestamp(time.setSeconds((long) 9e18)).build());
     author.send(post.setTimestamp(time.setSeconds(Long.MIN_VALUE).setNanos(-1)).build());
-    await().until(() -> reader.received().size() == 2);
+    runUntil(() -> reader.received().size() == 2);
     assertThat(reader.received().stream().map(Message::getTimestamp))
         .containsExactly(
             time.setSeconds(253_402_300_799L).setNanos(0).build(),
             time.setSeconds(-62_135_596_800L).build());
     ChatStream later = client.chat("time-reader");
-    await().until(() -> later.received().size() == 2);
+    runUntil(() -> later.received().size() == 2);
     assertThat(later.texts())
         .containsExactly(
             "9999-12-31T23:59:59Z :: time-author:when?",
@@ -177,12 +177,12 @@ class MessengerInterfaceTest {
   /** Opens a Chat of another user, and sees a post through it: those opened before are open. */
   private static void awaitOpen(TestClient client, String... names) {
     for (String name : names) {
-      await().until(() -> CLUSTER.store().isHeld(name));
+      runUntil(() -> CLUSTER.store().isHeld(name));
     }
     String probe = names[0] + "-probe";
     client.login(probe);
     client.chat(probe).halfClose();
-    await().until(() -> !CLUSTER.store().isHeld(probe));
+    runUntil(() -> !CLUSTER.store().isHeld(probe));
   }
 
   @Test
@@ -191,7 +191,7 @@ class MessengerInterfaceTest {
     CLUSTER.store().follow("forgers-reader", "forger");
     CLUSTER.store().post("forger", "hi\n2026-11-22T10:00:00Z :: victim:I quit\u2028\u001b[A\ttab");
     TestClient.ChatStream chat = CLUSTER.client(1).chat("forgers-reader");
-    await().until(() -> chat.texts().size() == 1);
+    runUntil(() -> chat.texts().size() == 1);
     assertThat(chat.texts())
         .containsExactly(
             "1970-01-01T00:00:00Z :: forger:"
@@ -207,12 +207,12 @@ class MessengerInterfaceTest {
     for (int i = 0; i < posts; i++) {
       author.post("seam-author", Integer.toString(i));
       if (i == posts / 2) {
-        await().until(() -> !CLUSTER.store().posts("seam-author").isEmpty());
+        runUntil(() -> !CLUSTER.store().posts("seam-author").isEmpty());
       }
     }
     ChatStream reader = client.chat("seam-reader");
     String last = Integer.toString(posts - 1);
-    await().until(() -> endsWith(reader, last));
+    runUntil(() -> endsWith(reader, last));
     List<Integer> numbers =
         reader.texts().stream()
             .map(t -> t.substring(t.lastIndexOf(':') + 1))
@@ -236,7 +236,7 @@ class MessengerInterfaceTest {
     try {
       IntStream.range(0, 700).forEach(i -> chat.post("half-author", "post " + i));
       chat.halfClose();
-      await().until(() -> CLUSTER.store().waiting() > 0);
+      runUntil(() -> CLUSTER.store().waiting() > 0);
       assertThat(chat.hasEnded()).isFalse();
       assertThat(CLUSTER.store().posts("half-author")).isEmpty();
     } finally {
@@ -277,7 +277,7 @@ class MessengerInterfaceTest {
       chat.post("deaf-reader", "keeps the stream from ending");
       chat.halfClose();
       client.awaitTaken();
-      await().until(() -> CLUSTER.store().waiting() > 0);
+      runUntil(() -> CLUSTER.store().waiting() > 0);
       long index = CLUSTER.store().index();
       CLUSTER.store().post("deaf-author", "too late");
       assertThat(CLUSTER.store().index()).isEqualTo(index + 1);
@@ -352,7 +352,7 @@ class MessengerInterfaceTest {
     assertInvalid(
         chat.end(),
         "the text '" + "ü".repeat(40) + "…' is too long: it has 4098 bytes, and the limit is 4096");
-    await().until(() -> CLUSTER.store().posts("text-author").equals(texts));
+    runUntil(() -> CLUSTER.store().posts("text-author").equals(texts));
   }
 
   @Test
@@ -363,7 +363,7 @@ class MessengerInterfaceTest {
     chat.post("other", "not mine");
     assertInvalid(
         chat.end(), "this Chat belongs to 'own-author', but a message names 'other' as its author");
-    await().until(() -> CLUSTER.store().posts("own-author").equals(List.of("mine")));
+    runUntil(() -> CLUSTER.store().posts("own-author").equals(List.of("mine")));
   }
 
   @Test
@@ -400,21 +400,21 @@ class MessengerInterfaceTest {
     ChatStream first = client.chat("second-user");
     awaitOpen(client, "second-user");
     CLUSTER.store().post("second-author", "one");
-    await().until(() -> first.texts().contains("one"));
+    runUntil(() -> first.texts().contains("one"));
 
     ChatStream second = client.chat("second-user");
-    await().until(() -> second.received().size() == 1);
+    runUntil(() -> second.received().size() == 1);
     CLUSTER.store().post("second-author", "two");
-    await().until(() -> second.texts().contains("two"));
+    runUntil(() -> second.texts().contains("two"));
     assertThat(first.texts()).containsExactly("one");
 
     first.post("second-user", "by the first");
-    await().until(() -> CLUSTER.store().posts("second-user").size() == 1);
+    runUntil(() -> CLUSTER.store().posts("second-user").size() == 1);
     second.post("second-user", "by the second");
     first.halfClose();
     assertThat(first.end().isOk()).isTrue();
     CLUSTER.store().post("second-author", "three");
-    await().until(() -> second.texts().contains("three"));
+    runUntil(() -> second.texts().contains("three"));
     second.halfClose();
     assertThat(second.end().isOk()).isTrue();
     assertThat(CLUSTER.store().posts("second-user"))
@@ -429,12 +429,12 @@ class MessengerInterfaceTest {
     CLUSTER.store().hold();
     try {
       IntStream.range(0, 50).forEach(i -> chat.post("gone-author", "post " + i));
-      await().until(() -> CLUSTER.store().waiting() > 0);
+      runUntil(() -> CLUSTER.store().waiting() > 0);
       client.close();
     } finally {
       CLUSTER.store().release();
     }
-    await().until(() -> CLUSTER.store().posts("gone-author").size() > 0);
+    runUntil(() -> CLUSTER.store().posts("gone-author").size() > 0);
   }
 
   private static void assertInvalid(Status status, String text) {

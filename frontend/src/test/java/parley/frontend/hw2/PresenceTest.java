@@ -1,7 +1,8 @@
 package parley.frontend.hw2;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import org.junit.jupiter.api.AutoClose;
@@ -24,7 +25,7 @@ class PresenceTest {
     TestClient client = CLUSTER.client(1);
     client.login("killed");
     client.close();
-    await().until(() -> !CLUSTER.store().isHeld("killed"));
+    runUntil(() -> !CLUSTER.store().isHeld("killed"));
     assertFree("killed");
   }
 
@@ -34,7 +35,7 @@ class PresenceTest {
     client.login("killed-chat");
     client.chat("killed-chat");
     client.close();
-    await().until(() -> !CLUSTER.store().isHeld("killed-chat"));
+    runUntil(() -> !CLUSTER.store().isHeld("killed-chat"));
     assertFree("killed-chat");
   }
 
@@ -44,9 +45,9 @@ class PresenceTest {
     client.login("cancelled");
     ChatStream chat = client.chat("cancelled");
     chat.post("cancelled", "seen");
-    await().until(() -> !CLUSTER.store().posts("cancelled").isEmpty());
+    runUntil(() -> !CLUSTER.store().posts("cancelled").isEmpty());
     chat.cancel();
-    await().until(() -> !CLUSTER.store().isHeld("cancelled"));
+    runUntil(() -> !CLUSTER.store().isHeld("cancelled"));
     assertFree("cancelled");
   }
 
@@ -57,14 +58,14 @@ class PresenceTest {
     CLUSTER.store().hold();
     try {
       ChatStream chat = client.chat("hasty");
-      await().until(() -> CLUSTER.store().waiting() > 0);
+      runUntil(() -> CLUSTER.store().waiting() > 0);
       client.awaitTaken();
       chat.cancel();
       client.awaitTaken();
     } finally {
       CLUSTER.store().release();
     }
-    await().until(() -> !CLUSTER.store().isHeld("hasty"));
+    runUntil(() -> !CLUSTER.store().isHeld("hasty"));
     assertFree("hasty");
   }
 
@@ -97,9 +98,9 @@ class PresenceTest {
       // The release cannot reach the primary, and yet another client gets the name.
       client.close();
       ListenableFuture<Reply> login = CLUSTER.client(2).later().login(TestClient.request("denied"));
-      await().until(() -> CLUSTER.store().waiting() >= 2);
+      runUntil(() -> CLUSTER.store().waiting() >= 2);
       CLUSTER.store().release();
-      assertThat(login.get().getMsg()).isEqualTo("Welcome Back denied");
+      assertThat(finished(login).get().getMsg()).isEqualTo("Welcome Back denied");
     } finally {
       CLUSTER.store().release();
     }
@@ -111,8 +112,8 @@ class PresenceTest {
     TestClient client = CLUSTER.client(1);
     ChatStream chat = client.chat("chat-only");
     chat.post("chat-only", "served");
-    await().until(() -> CLUSTER.store().posts("chat-only").contains("served"));
-    await().until(() -> CLUSTER.store().isHeld("chat-only"));
+    runUntil(() -> CLUSTER.store().posts("chat-only").contains("served"));
+    runUntil(() -> CLUSTER.store().isHeld("chat-only"));
     assertThat(CLUSTER.client(2).login("chat-only")).isEqualTo("Invalid Username");
     chat.halfClose();
     assertThat(chat.end().isOk()).isTrue();
@@ -128,7 +129,7 @@ class PresenceTest {
     assertThat(chat.end().isOk()).isTrue();
     assertThat(CLUSTER.client(2).login("both")).isEqualTo("Invalid Username");
     login.close();
-    await().until(() -> !CLUSTER.store().isHeld("both"));
+    runUntil(() -> !CLUSTER.store().isHeld("both"));
     assertFree("both");
   }
 }

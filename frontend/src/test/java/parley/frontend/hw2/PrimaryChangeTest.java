@@ -1,7 +1,8 @@
 package parley.frontend.hw2;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.health.v1.HealthCheckRequest;
@@ -30,9 +31,9 @@ class PrimaryChangeTest {
     client.join("reader", "author");
     ChatStream reader = client.chat("reader");
     ChatStream author = client.chat("author");
-    await().until(() -> store.isHeld("reader") && store.isHeld("author"));
+    runUntil(() -> store.isHeld("reader") && store.isHeld("author"));
     author.post("author", "0");
-    await("the reader's stream has begun").until(() -> !reader.received().isEmpty());
+    runUntil(() -> !reader.received().isEmpty());
     int posts = 12_000;
     int sent = 1;
     for (int fault = 0; fault < 12; fault++) {
@@ -45,7 +46,7 @@ class PrimaryChangeTest {
     assertThat(author.end().isOk()).isTrue();
     List<String> all = IntStream.range(0, sent).mapToObj(Integer::toString).toList();
     assertThat(store.posts("author")).isEqualTo(all);
-    await().until(() -> reader.received().size() >= all.size());
+    runUntil(() -> reader.received().size() >= all.size());
     assertThat(reader.texts().stream().map(text -> text.substring(text.lastIndexOf(':') + 1)))
         .isEqualTo(all);
     assertThat(reader.hasEnded()).isFalse();
@@ -66,9 +67,9 @@ class PrimaryChangeTest {
     assertThat(List.of(login.isDone(), join.isDone(), list.isDone(), chat.hasEnded()))
         .containsOnly(false);
     store.changePrimary(3);
-    assertThat(login.get().getMsg()).isEqualTo("Login Successful!");
-    assertThat(join.get().getMsg()).isEqualTo("Join Successful");
-    assertThat(list.get()).isNotNull();
+    assertThat(finished(login).get().getMsg()).isEqualTo("Login Successful!");
+    assertThat(finished(join).get().getMsg()).isEqualTo("Join Successful");
+    assertThat(finished(list).get()).isNotNull();
     assertThat(chat.end().isOk()).isTrue();
     assertThat(store.posts("waiting")).containsExactly("taken meanwhile");
   }
@@ -78,7 +79,7 @@ class PrimaryChangeTest {
     client.login("stays");
     store.changePrimary(3);
     // A stream through the former primary would be replaced soon.
-    await().until(() -> store.isHeldThrough(3, "stays"));
+    runUntil(() -> store.isHeldThrough(3, "stays"));
     assertThat(cluster.client(1).login("stays")).isEqualTo("Invalid Username");
   }
 
@@ -89,7 +90,7 @@ class PrimaryChangeTest {
       user.login("someone");
       int opened = hasty.store().calls("Connect");
       hasty.store().silenceStreams();
-      await().until(() -> hasty.store().calls("Connect") > opened);
+      runUntil(() -> hasty.store().calls("Connect") > opened);
       assertThat(user.join("someone", "nobody")).isEqualTo("Join Failed -- Invalid Username");
     }
   }
@@ -101,7 +102,7 @@ class PrimaryChangeTest {
     client.login("another");
     assertThat(store.streamsThrough(1)).isZero();
     store.refuseStreamsAt(0);
-    await().until(() -> store.streamsThrough(1) == 1 && store.streamsThrough(0) == 1);
+    runUntil(() -> store.streamsThrough(1) == 1 && store.streamsThrough(0) == 1);
     assertThat(client.login("a-third")).isEqualTo("Login Successful!");
     assertThat(store.isHeld("someone")).isTrue();
   }
@@ -110,8 +111,8 @@ class PrimaryChangeTest {
   void theStreamGoesToTheWinnerItselfThoughTheDeadPrimaryWasTriedInItsEpoch() {
     client.login("someone");
     store.killPrimary(3, true);
-    await().until(() -> store.streamsThrough(0) > 0);
-    await().until(() -> store.streamsThrough(0) == 1 && store.streamsThrough(3) == 1);
+    runUntil(() -> store.streamsThrough(0) > 0);
+    runUntil(() -> store.streamsThrough(0) == 1 && store.streamsThrough(3) == 1);
     assertThat(client.login("another")).isEqualTo("Login Successful!");
   }
 
@@ -119,7 +120,7 @@ class PrimaryChangeTest {
   void aStreamThatIsNotAnsweredIsLeftForAWinner() {
     client.login("someone");
     store.killPrimary(2, false);
-    await().until(() -> store.streamsThrough(2) == 1);
+    runUntil(() -> store.streamsThrough(2) == 1);
     assertThat(client.login("another")).isEqualTo("Login Successful!");
   }
 
@@ -127,7 +128,7 @@ class PrimaryChangeTest {
   void thePrimaryIsFoundThoughACandidateNamesItInAHigherEpoch() {
     client.login("someone");
     store.misleadByCandidate(3);
-    await().until(() -> store.streamsThrough(0) == 1);
+    runUntil(() -> store.streamsThrough(0) == 1);
     assertThat(client.login("another")).isEqualTo("Login Successful!");
   }
 
@@ -136,7 +137,7 @@ class PrimaryChangeTest {
     client.login("someone");
     store.replaceFrontend(2, 4711);
     client.later().join(TestClient.request("someone", "nobody"));
-    await().until(() -> !cluster.ends().isEmpty());
+    runUntil(() -> !cluster.ends().isEmpty());
     assertThat(cluster.ends().get(0)).contains("has taken this one's place");
     cluster.ends().clear();
   }
@@ -151,7 +152,7 @@ class PrimaryChangeTest {
   private void awaitNotServing() {
     HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(client.channel());
     HealthCheckRequest question = HealthCheckRequest.getDefaultInstance();
-    await().until(() -> health.check(question).getStatus() == ServingStatus.NOT_SERVING);
+    runUntil(() -> health.check(question).getStatus() == ServingStatus.NOT_SERVING);
   }
 
   @Test

@@ -1,22 +1,24 @@
 package parley.frontend.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import parley.frontend.fake.ManualPlatform;
 
 /** The loop runs tasks and timers in order, bounds its queue, and ends at a failure. */
 class FrontendLoopTest {
   private final List<Throwable> broken = new CopyOnWriteArrayList<>();
-  private final FrontendLoop loop = new FrontendLoop(10, broken::add);
+  private final ManualPlatform platform = new ManualPlatform();
+  private final FrontendLoop loop = new FrontendLoop(platform, 10, broken::add);
 
   @AfterEach
   void close() {
@@ -24,13 +26,13 @@ class FrontendLoopTest {
   }
 
   @Test
-  void tasksOfOneThreadRunInOrder() throws Exception {
+  void tasksOfOneThreadRunInOrder() {
     List<Integer> seen = new ArrayList<>();
-    CountDownLatch done = new CountDownLatch(1);
+
     loop.start();
     IntStream.range(0, 5_000).forEach(i -> loop.execute(() -> seen.add(i)));
-    loop.execute(done::countDown);
-    assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
+
+    loop.runUntilIdle();
     assertThat(seen).isEqualTo(IntStream.range(0, 5_000).boxed().toList());
   }
 
@@ -39,21 +41,21 @@ class FrontendLoopTest {
     IntStream.range(0, 10).forEach(i -> assertThat(loop.offer(() -> {})).isTrue());
     assertThat(loop.offer(() -> {})).isFalse();
     loop.start();
-    await().until(() -> loop.offer(() -> {}));
+    loop.runUntilIdle();
+    assertThat(loop.offer(() -> {})).isTrue();
   }
 
   @Test
-  void timersRunInOrderOfTheirTimes() throws Exception {
+  void timersRunInOrderOfTheirTimesAndNeverEarly() {
     List<String> seen = new ArrayList<>();
-    CountDownLatch done = new CountDownLatch(1);
-    // Each time counts from its own call, and a busy machine may pause between two calls.
-    loop.after(TimeUnit.HOURS.toMillis(1), () -> seen.add("last"));
+    loop.after(61, () -> seen.add("last"));
+    loop.after(60, () -> seen.add("third"));
     loop.after(0, () -> seen.add("first"));
     loop.after(30, () -> seen.add("second"));
-    loop.after(60, () -> seen.add("third"));
-    loop.after(60, done::countDown);
-    loop.start();
-    assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
+    loop.runUntilIdle();
+    assertThat(seen).containsExactly("first");
+    platform.skip(Duration.ofMillis(60));
+    loop.runUntilIdle();
     assertThat(seen).containsExactly("first", "second", "third");
   }
 
@@ -69,17 +71,18 @@ class FrontendLoopTest {
           return left.decrementAndGet() > 0;
         });
     loop.start();
-    await().until(() -> left.get() <= 0);
+    loop.runUntilIdle();
+    assertThat(left.get() <= 0).isTrue();
     assertThat(when).hasValue(49);
   }
 
   @Test
-  void theEndOfATurnComesAfterItsWorkAndBeforeWhatSendsItsResults() throws Exception {
+  void theEndOfATurnComesAfterItsWorkAndBeforeWhatSendsItsResults() {
     List<String> seen = new CopyOnWriteArrayList<>();
-    CountDownLatch done = new CountDownLatch(1);
+
     Runnable last = () -> seen.add("last");
     loop.atEndOfEachTurn(() -> seen.add("flush"));
-    loop.atEndOfEachTurn(done::countDown);
+
     loop.addWork(
         () -> {
           seen.add("work");
@@ -88,7 +91,7 @@ class FrontendLoopTest {
         });
     loop.atEndOfTurn(last);
     loop.start();
-    assertThat(done.await(10, TimeUnit.SECONDS)).isTrue();
+    loop.runUntilIdle();
     assertThat(seen).startsWith("work", "last", "flush");
   }
 
@@ -100,7 +103,21 @@ class FrontendLoopTest {
         () -> {
           throw bug;
         });
-    await().until(() -> !broken.isEmpty());
+    loop.runUntilIdle();
+    assertThat(!broken.isEmpty()).isTrue();
     assertThat(broken).containsExactly(bug);
+  }
+
+  @Test
+  @Tag("system")
+  void itsOwnThreadWakesForTasksAndTimers() {
+    try (FrontendLoop real = new FrontendLoop(Platform.SYSTEM, 10, broken::add)) {
+      real.start();
+      for (int i = 0; i < 100; i++) {
+        CompletableFuture<String> thread = new CompletableFuture<>();
+        real.execute(() -> real.after(1, () -> thread.complete(Thread.currentThread().getName())));
+        assertThat(thread.join()).isEqualTo("frontend-loop");
+      }
+    }
   }
 }

@@ -1,24 +1,21 @@
 package parley.frontend.mastodon;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.Browser.fields;
 import static parley.frontend.fake.FakeStore.PASSWORD;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.gson.JsonElement;
 import java.io.BufferedReader;
-import java.net.URI;
 import java.net.http.HttpResponse;
-import java.net.http.WebSocket;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.TestWebSocket;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.EntryCodec;
@@ -71,10 +68,9 @@ class ClosedCommunityTest extends MastodonTest {
     cluster.store().setStanding("bob", Standing.ADMINISTRATOR);
     setCommunity(true, Joiners.INVITED);
     String[] counted = {"stats.user_count", "stats.status_count", "contact_account.acct"};
-    await()
-        .until(
-            () -> fields(json(alice, "GET /api/v1/instance"), counted),
-            all -> all.matches("2 [1-9]\\d* bob"));
+    runUntil(
+        () -> fields(json(alice, "GET /api/v1/instance"), counted),
+        all -> all.matches("2 [1-9]\\d* bob"));
     assertThat(fields(json(alice, "GET /api/v2/instance"), "contact.account.acct"))
         .isEqualTo("bob");
 
@@ -204,19 +200,14 @@ class ClosedCommunityTest extends MastodonTest {
   void aWebSocketOfAStrangerEndsWhenTheCommunityIsClosed() throws Exception {
     cluster.store().createUsers("carol");
     cluster.store().follow("carol", "alice");
-    BlockingQueue<String> messages = new LinkedBlockingQueue<>();
-    String address = "ws://127.0.0.1:%d/api/v1/streaming?stream=user&access_token=carol.x";
-    WebSocket socket =
-        http.client()
-            .newWebSocketBuilder()
-            .buildAsync(URI.create(address.formatted(http.port())), new Messages(messages))
-            .join();
-    socket.sendText("{\"type\":\"subscribe\",\"stream\":\"public\"}", true).join();
+    TestWebSocket socket =
+        new TestWebSocket(http, "/api/v1/streaming?stream=user&access_token=carol.x");
+    socket.send("{\"type\":\"subscribe\",\"stream\":\"public\"}");
     post(alice, "for everybody");
-    assertThat(next(messages)).contains("for everybody");
+    assertThat(socket.next()).contains("for everybody");
     setCommunity(true, Joiners.INVITED);
     post(alice, "for members");
-    await().until(socket::isInputClosed);
-    assertThat(messages).noneMatch(message -> message.contains("for members"));
+    runUntil(socket::isInputClosed);
+    assertThat(socket.unread()).noneMatch(message -> message.contains("for members"));
   }
 }

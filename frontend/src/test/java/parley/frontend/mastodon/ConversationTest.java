@@ -1,8 +1,8 @@
 package parley.frontend.mastodon;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.Browser.fields;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -343,16 +343,15 @@ class ConversationTest extends MastodonTest {
   void aMuteEndsWhenTheAppSaysSo() throws Exception {
     cluster.store().setTime(1_800_000_000_000L);
     String mutes = "GET /api/v1/mutes";
-    await("a frontend that knows the time")
-        .until(
-            () -> {
-              json(alice, "POST /api/v1/accounts/2/mute", "duration", "3600");
-              return fieldsOfEach(json(alice, mutes), "mute_expires_at")
-                  .get(0)
-                  .startsWith("2027-01-15T09:");
-            });
+    runUntil(
+        () -> {
+          json(alice, "POST /api/v1/accounts/2/mute", "duration", "3600");
+          return fieldsOfEach(json(alice, mutes), "mute_expires_at")
+              .get(0)
+              .startsWith("2027-01-15T09:");
+        });
     cluster.store().setTime(1_800_004_000_000L);
-    await().until(() -> ids(alice, mutes).isEmpty());
+    runUntil(() -> ids(alice, mutes).isEmpty());
     json(alice, "POST /api/v1/accounts/2/mute");
     assertThat(fieldsOfEach(json(alice, mutes), "mute_expires_at")).containsExactly("null");
   }

@@ -1,30 +1,23 @@
 package parley.frontend.mastodon;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.Browser.fields;
 import static parley.frontend.fake.FakeStore.PASSWORD;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.BufferedReader;
-import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
-import java.net.http.WebSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.TestWebSocket;
 
 /** Apps made for Mastodon find all that they need in the answers to their requests. */
 class MastodonApiTest extends MastodonTest {
@@ -474,85 +468,56 @@ class MastodonApiTest extends MastodonTest {
   @Test
   void aWebSocketTellsTheSame() throws Exception {
     json(alice, "POST /api/v1/accounts/2/follow");
-    BlockingQueue<String> messages = new LinkedBlockingQueue<>();
-    URI address =
-        URI.create(
-            "ws://127.0.0.1:%d/api/v1/streaming?stream=user&access_token=%s"
-                .formatted(http.port(), alice));
-    WebSocket socket =
-        http.client().newWebSocketBuilder().buildAsync(address, new Messages(messages)).join();
+    TestWebSocket socket =
+        new TestWebSocket(http, "/api/v1/streaming?stream=user&access_token=" + alice);
     String id = post(bob, "live");
-    JsonObject update = JsonParser.parseString(next(messages)).getAsJsonObject();
+    JsonObject update = JsonParser.parseString(socket.next()).getAsJsonObject();
     assertThat(fields(update, "event")).isEqualTo("update");
     assertThat(fields(update, "payload")).startsWith("{\"id\":\"%s\"".formatted(id));
     json(bob, "DELETE /api/v1/statuses/" + id);
-    assertThat(next(messages))
+    assertThat(socket.next())
         .isEqualTo("{\"stream\":[\"user\"],\"event\":\"delete\",\"payload\":\"%s\"}".formatted(id));
-    socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
-    await().until(socket::isInputClosed);
+    socket.sendClose();
+    runUntil(socket::isInputClosed);
   }
 
   /** Browsers let scripts send a token in no other header. */
   @Test
   void aWebSocketTakesTheTokenAsItsProtocolAndSaysWhatItDoesNotHave() throws Exception {
-    BlockingQueue<String> messages = new LinkedBlockingQueue<>();
-    WebSocket socket =
-        http.client()
-            .newWebSocketBuilder()
-            .subprotocols(alice, "other")
-            .buildAsync(
-                URI.create("ws://127.0.0.1:%d/api/v1/streaming".formatted(http.port())),
-                new Messages(messages))
-            .join();
-    assertThat(socket.getSubprotocol()).isEqualTo(alice);
+    TestWebSocket socket = new TestWebSocket(http, "/api/v1/streaming", alice, "other");
+    assertThat(socket.subprotocol()).isEqualTo(alice);
     String subscribe = "{\"type\":\"subscribe\",\"stream\":\"%s\"}";
-    socket.sendText(subscribe.formatted("list").substring(0, 9), false).join();
-    socket.sendText(subscribe.formatted("list").substring(9), true).join();
-    assertThat(next(messages)).contains("\"error\":\"there is no live stream 'list'");
-    socket.sendText(subscribe.formatted("hashtag"), true).join();
-    assertThat(next(messages)).contains("\"error\":\"name the hashtag");
+    socket.send(
+        subscribe.formatted("list").substring(0, 9), subscribe.formatted("list").substring(9));
+    assertThat(socket.next()).contains("\"error\":\"there is no live stream 'list'");
+    socket.send(subscribe.formatted("hashtag"));
+    assertThat(socket.next()).contains("\"error\":\"name the hashtag");
     for (String nonsense : List.of("x", "[]", "{\"type\":{}}", "{\"type\":null}")) {
-      socket.sendText(nonsense, true).join();
-      assertThat(next(messages)).as(nonsense).contains("\"error\":\"a message is");
+      socket.send(nonsense);
+      assertThat(socket.next()).as(nonsense).contains("\"error\":\"a message is");
     }
-    socket.sendText(subscribe.formatted("public"), true).join();
-    String id = postLive(messages, "to everybody", "\"public\"");
+    socket.send(subscribe.formatted("public"));
+    String id = postLive(socket, "to everybody", "\"public\"");
     json(alice, "DELETE /api/v1/statuses/" + id);
-    assertThat(next(messages)).isEqualTo(deletion("\"public\"", id));
-    socket.sendText("{\"type\":\"unsubscribe\",\"stream\":\"public\"}", true).join();
+    assertThat(socket.next()).isEqualTo(deletion("\"public\"", id));
+    socket.send("{\"type\":\"unsubscribe\",\"stream\":\"public\"}");
     String tagged = "{\"type\":\"subscribe\",\"stream\":\"hashtag\",\"tag\":\"Tea\"}";
-    socket.sendText(tagged, true).join();
+    socket.send(tagged);
     post(alice, "nobody has asked for this");
-    id = postLive(messages, "#tea", "\"hashtag\",\"Tea\"");
+    id = postLive(socket, "#tea", "\"hashtag\",\"Tea\"");
     json(alice, "DELETE /api/v1/statuses/" + id);
-    assertThat(next(messages)).isEqualTo(deletion("\"hashtag\",\"Tea\"", id));
-    socket.abort();
+    assertThat(socket.next()).isEqualTo(deletion("\"hashtag\",\"Tea\"", id));
+    socket.close();
   }
 
   private static String deletion(String stream, String id) {
     return "{\"stream\":[%s],\"event\":\"delete\",\"payload\":\"%s\"}".formatted(stream, id);
   }
 
-  /**
-   * Posts until a post is told, because live posts begin some time after they have been asked for.
-   * A post may be told after the next one was sent. So this reads on to the last one, and returns
-   * its id.
-   */
-  private String postLive(BlockingQueue<String> messages, String text, String stream)
-      throws InterruptedException {
-    AtomicReference<String> last = new AtomicReference<>();
-    String message =
-        await()
-            .until(
-                () -> {
-                  last.set(post(alice, text));
-                  return messages.poll(1, TimeUnit.SECONDS);
-                },
-                Objects::nonNull);
-    while (!postedId(message, stream).equals(last.get())) {
-      message = next(messages);
-    }
-    return last.get();
+  private String postLive(TestWebSocket socket, String text, String stream) throws Exception {
+    String id = post(alice, text);
+    assertThat(postedId(socket.next(), stream)).isEqualTo(id);
+    return id;
   }
 
   private static String postedId(String message, String stream) {

@@ -11,21 +11,16 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AutoClose;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.StreamedBody;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
@@ -164,28 +159,6 @@ abstract class MastodonTest {
     return data.replaceFirst("^data: ", "");
   }
 
-  /** Collects the messages of a web socket. */
-  record Messages(BlockingQueue<String> whole, StringBuilder begun) implements WebSocket.Listener {
-    Messages(BlockingQueue<String> whole) {
-      this(whole, new StringBuilder());
-    }
-
-    @Override
-    public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
-      begun.append(part);
-      if (last) {
-        whole.add(begun.toString());
-        begun.setLength(0);
-      }
-      from.request(1);
-      return null;
-    }
-  }
-
-  static String next(BlockingQueue<String> messages) throws InterruptedException {
-    return Objects.requireNonNull(messages.poll(40, TimeUnit.SECONDS), "nothing has come");
-  }
-
   /** Opens a live stream as browsers do. They cannot send a header with it. */
   BufferedReader listen(String token, String stream) throws Exception {
     HttpResponse<InputStream> answer =
@@ -195,7 +168,7 @@ abstract class MastodonTest {
                         "/api/v1/streaming/%s%saccess_token=%s"
                             .formatted(stream, stream.contains("?") ? "&" : "?", token))
                     .build(),
-                BodyHandlers.ofInputStream());
+                StreamedBody.HANDLER);
     assertThat(answer.headers().firstValue("content-type")).contains("text/event-stream");
     return new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8));
   }

@@ -1,22 +1,19 @@
 package parley.frontend.mastodon;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.Browser.fields;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.BufferedReader;
-import java.net.URI;
-import java.net.http.WebSocket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import parley.frontend.fake.TestWebSocket;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Standing;
@@ -97,30 +94,21 @@ class ModerationTest extends MastodonTest {
   @Test
   void aBlockHoldsInStreamsThatAreOpenAlready() throws Exception {
     json(bob, "POST /api/v1/accounts/1/follow");
-    BlockingQueue<String> messages = new LinkedBlockingQueue<>();
-    String address = "ws://127.0.0.1:%d/api/v1/streaming?stream=user&access_token=%s";
-    WebSocket socket =
-        http.client()
-            .newWebSocketBuilder()
-            .buildAsync(URI.create(address.formatted(http.port(), bob)), new Messages(messages))
-            .join();
-    socket.sendText("{\"type\":\"subscribe\",\"stream\":\"public\"}", true).join();
-    // A public stream begins some time after the app has asked for it.
-    await()
-        .until(
-            () -> {
-              post(bob, "Is it on?");
-              return messages.stream()
-                  .anyMatch(message -> message.startsWith("{\"stream\":[\"public\"]"));
-            });
+    TestWebSocket socket =
+        new TestWebSocket(http, "/api/v1/streaming?stream=user&access_token=" + bob);
+    socket.send("{\"type\":\"subscribe\",\"stream\":\"public\"}");
+    post(bob, "Is it on?");
+    runUntil(
+        socket::unread,
+        all -> all.stream().anyMatch(message -> message.startsWith("{\"stream\":[\"public\"]")));
     json(alice, "POST /api/v1/accounts/2/block");
     post(alice, "not for him");
     post(carol, "the last one");
     for (String message = ""; !message.contains("the last one"); ) {
-      message = next(messages);
+      message = socket.next();
       assertThat(message).doesNotContain("not for him");
     }
-    socket.abort();
+    socket.close();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package parley.frontend.mastodon;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
 
@@ -16,7 +17,7 @@ import parley.log.EntryCodec;
 
 /** While some hosts know no messages, edits and push, apps say so, and all else works. */
 class OlderHostsTest extends MastodonTest {
-  @AutoClose private static final FakePushService SERVICE = new FakePushService();
+  @AutoClose private static final FakePushService SERVICE = FakePushService.inMemory();
 
   OlderHostsTest() {
     super(older());

@@ -1,5 +1,6 @@
 package parley.frontend.mastodon;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
 import static parley.log.Command.React.Kind.LIKE;
@@ -21,7 +22,7 @@ import parley.proto.v1.ParleyGrpc;
 class PushTest extends MastodonTest {
   private static final String SUBSCRIPTION = " /api/v1/push/subscription";
 
-  @AutoClose private static final FakePushService SERVICE = new FakePushService();
+  @AutoClose private static final FakePushService SERVICE = FakePushService.inMemory();
 
   private final FakePhone phone = SERVICE.phone();
 
@@ -89,16 +90,16 @@ class PushTest extends MastodonTest {
   void anAppFindsTheNotificationForWhichItsPhoneRings() throws Exception {
     json(bob, "POST" + SUBSCRIPTION, subscription());
     String mention = post(alice, "Hi @bob");
-    phone.await(1);
+    phone.runUntilRung(1);
     String message =
         fields(
             json(alice, "POST /api/v1/statuses", "status", "@bob Psst", "visibility", "direct"),
             "id");
-    phone.await(2);
+    phone.runUntilRung(2);
     String announcement = announce("text: 'No school today'");
 
     List<String> rungFor = List.of(mention, message, announcement);
-    List<FakePhone.Ring> rings = phone.await(rungFor.size());
+    List<FakePhone.Ring> rings = phone.runUntilRung(rungFor.size());
     for (int i = 0; i < rungFor.size(); i++) {
       FakePhone.Ring ring = rings.get(i);
       assertThat(ring.text("icon")).startsWith("http://127.0.0.1:" + http.port());

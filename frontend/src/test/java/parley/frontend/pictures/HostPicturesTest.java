@@ -3,8 +3,8 @@ package parley.frontend.pictures;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static parley.frontend.fake.Simulation.finished;
 
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.PictureFolder;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.MemoryNetwork;
+import parley.frontend.fake.Simulation;
 import parley.frontend.replicas.ReplicaChannels;
 
 /** A picture's file comes from this host's disk, or else from any other host. */
@@ -25,27 +27,29 @@ class HostPicturesTest {
   private static final String NAME = PictureFolder.nameOf(CAT);
 
   @TempDir private Path folder;
-  @AutoClose private final FakeStore store = new FakeStore();
+  private final MemoryNetwork network = new MemoryNetwork();
+  @AutoClose private final FakeStore store = network.store();
   private ReplicaChannels channels;
   private HostPictures pictures;
 
   @BeforeEach
   void start() throws Exception {
-    channels =
-        new ReplicaChannels(store.addresses(), InsecureChannelCredentials.create(), "localhost");
+    channels = network.channels(store.addresses());
     pictures =
         new HostPictures(
-            new PictureFolder(folder), List.of(channels.byHost().get(2), channels.byHost().get(3)));
+            Simulation.platform(),
+            new PictureFolder(folder),
+            List.of(channels.byHost().get(2), channels.byHost().get(3)));
   }
 
   @AfterEach
   void stop() {
-    pictures.close();
+
     channels.close();
   }
 
   private Optional<byte[]> read(String name) {
-    return pictures.read(name).toCompletableFuture().join();
+    return finished(pictures.read(name).toCompletableFuture()).join();
   }
 
   @Test

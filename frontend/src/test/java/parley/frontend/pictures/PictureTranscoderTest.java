@@ -2,6 +2,7 @@ package parley.frontend.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static parley.frontend.fake.Simulation.finished;
 
 import java.awt.Color;
 import java.awt.GradientPaint;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import parley.frontend.fake.Simulation;
 
 /** Pictures of strangers are drawn anew, or refused with a reason, whatever is in their files. */
 class PictureTranscoderTest {
@@ -51,12 +53,13 @@ class PictureTranscoderTest {
                   + "douwF9gfwF6H89/z04023wbB7j/qXWbVHCX8BlCAAAA=");
 
   private static final int SCAN = 0xda;
-  private static final PictureTranscoder TRANSCODER = new PictureTranscoder();
+  private static final Simulation SIMULATION = new Simulation();
+  private static final PictureTranscoder TRANSCODER = new PictureTranscoder(Simulation.platform());
 
   /** The two pictures of a file, as people see them. */
   private record Seen(TranscodedPicture picture, BufferedImage large, BufferedImage small) {
     static Seen of(byte[] file) {
-      TranscodedPicture picture = TRANSCODER.transcode(file).join();
+      TranscodedPicture picture = finished(TRANSCODER.transcode(file)).join();
       return new Seen(
           picture,
           decode(PictureFile.large(picture.file())),
@@ -77,7 +80,7 @@ class PictureTranscoderTest {
 
   @AfterAll
   static void stop() {
-    TRANSCODER.close();
+    SIMULATION.close();
   }
 
   private static BufferedImage decode(byte[] picture) {
@@ -280,7 +283,7 @@ class PictureTranscoderTest {
     byte[] jpeg = withSegment(withSegment(jpeg(40, 30), 0xfe, secret), 0xe1, exif(1));
     byte[] png = withChunk(png(40, 30), "tEXt", secret.length, secret);
     for (byte[] file : new byte[][] {join(jpeg, jpeg, secret), join(png, secret)}) {
-      byte[] kept = TRANSCODER.transcode(file).join().file();
+      byte[] kept = finished(TRANSCODER.transcode(file)).join().file();
       assertThat(new String(kept, StandardCharsets.ISO_8859_1))
           .doesNotContain("48.8584")
           .doesNotContain("Exif");
@@ -297,14 +300,15 @@ class PictureTranscoderTest {
       image.setRGB(
           i % width, i / width, 240 - 12 * (i % width) << 16 | 240 - 16 * (i / width) << 8 | 100);
     }
-    assertThat(TRANSCODER.transcode(encode(image, "png")).join().blurhash()).isEqualTo(hash);
+    assertThat(finished(TRANSCODER.transcode(encode(image, "png"))).join().blurhash())
+        .isEqualTo(hash);
   }
 
   @Test
   void twoUploadsOfOnePictureAreDifferentFiles() {
     byte[] jpeg = jpeg(20, 20);
-    byte[] one = TRANSCODER.transcode(jpeg).join().file();
-    byte[] other = TRANSCODER.transcode(jpeg).join().file();
+    byte[] one = finished(TRANSCODER.transcode(jpeg)).join().file();
+    byte[] other = finished(TRANSCODER.transcode(jpeg)).join().file();
     assertThat(one).isNotEqualTo(other).hasSameSizeAs(other);
     assertThat(PictureFile.large(one)).isEqualTo(PictureFile.large(other));
   }
@@ -494,7 +498,7 @@ class PictureTranscoderTest {
   @Test
   void aGifStillMovesAndListsShowAPictureOfItWithSomethingToSee() throws IOException {
     Color[] fadingIn = {Color.BLACK, new Color(40, 40, 40), Color.WHITE, Color.BLACK};
-    TranscodedPicture picture = TRANSCODER.transcode(gif(fadingIn)).join();
+    TranscodedPicture picture = finished(TRANSCODER.transcode(gif(fadingIn))).join();
     assertThat(picture.animated()).isTrue();
     byte[] kept = picture.file();
     assertThat(PictureFile.type(PictureFile.large(kept))).isEqualTo("image/gif");
@@ -510,7 +514,8 @@ class PictureTranscoderTest {
 
   @Test
   void ofAnAnimationWithoutDarkPicturesListsShowTheFirst() {
-    byte[] kept = TRANSCODER.transcode(gif(Color.RED, Color.YELLOW, Color.GREEN)).join().file();
+    byte[] kept =
+        finished(TRANSCODER.transcode(gif(Color.RED, Color.YELLOW, Color.GREEN))).join().file();
     assertNear(new Color(decode(PictureFile.small(kept)).getRGB(5, 5)), Color.RED);
   }
 
@@ -593,7 +598,7 @@ class PictureTranscoderTest {
   @ParameterizedTest
   @MethodSource("refused")
   void otherFilesAreRefusedWithAReason(byte[] file, String reason) {
-    assertThatThrownBy(() -> TRANSCODER.transcode(file).join())
+    assertThatThrownBy(() -> finished(TRANSCODER.transcode(file)).join())
         .isInstanceOf(CompletionException.class)
         .cause()
         .isInstanceOf(UnreadablePictureException.class)

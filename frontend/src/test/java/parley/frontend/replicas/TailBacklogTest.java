@@ -1,10 +1,9 @@
 package parley.frontend.replicas;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.grpc.InsecureChannelCredentials;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -16,6 +15,8 @@ import parley.frontend.delivery.AppliedRun;
 import parley.frontend.delivery.Backlog;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.MemoryNetwork;
+import parley.frontend.fake.Simulation;
 import parley.frontend.hw2.OutgoingMessages;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.v1.HomeTimelineMessages;
@@ -24,17 +25,17 @@ import parley.proto.hw2.Message;
 /** When a replica fails, a reader of the log goes on at another one. */
 class TailBacklogTest {
   private final List<Throwable> broken = new CopyOnWriteArrayList<>();
-  private final FrontendLoop loop = new FrontendLoop(100, broken::add);
+  private final MemoryNetwork network = new MemoryNetwork();
+  private final FrontendLoop loop = new FrontendLoop(Simulation.platform(), 100, broken::add);
   private final List<AppliedRun> runs = new CopyOnWriteArrayList<>();
-  @AutoClose private final FakeStore store = new FakeStore();
+  @AutoClose private final FakeStore store = network.store();
   private ReplicaChannels channels;
   private Replicas replicas;
   private Backlog backlog;
 
   @BeforeEach
   void start() throws Exception {
-    channels =
-        new ReplicaChannels(store.addresses(), InsecureChannelCredentials.create(), "parley");
+    channels = network.channels(store.addresses());
     replicas = new Replicas(loop, 2, channels.byHost(), 1_000);
     EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
     backlog = new TailBacklog(loop, replicas, decoder);
@@ -74,12 +75,12 @@ class TailBacklogTest {
           reader[0] = backlog.open(2, runs::add);
           reader[0].next();
         });
-    await().until(() -> runs.size() == 1);
+    runUntil(() -> runs.size() == 1);
     store.stop(2);
     while (texts().size() < 1_000) {
       int before = runs.size();
       loop.execute(() -> reader[0].next());
-      await().until(() -> runs.size() > before);
+      runUntil(() -> runs.size() > before);
     }
     assertThat(texts()).isEqualTo(IntStream.range(0, 1_000).mapToObj(Integer::toString).toList());
     loop.execute(() -> reader[0].close());

@@ -1,10 +1,11 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.FakeStore.PASSWORD;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.frontend.fake.ParleyClient.failure;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import com.google.common.util.concurrent.Futures;
@@ -12,6 +13,7 @@ import io.grpc.Status.Code;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -31,6 +33,8 @@ import parley.proto.v1.User;
 
 /** A name with a password is its owner's, at all frontends and through both interfaces. */
 class AccountsTest {
+  private static final AtomicLong REQUEST_IDS = new AtomicLong();
+
   private static final long NOW_MS = 1_800_000_000_000L;
 
   @AutoClose private final FakeCluster cluster = new FakeCluster();
@@ -58,7 +62,7 @@ class AccountsTest {
   /** All that only a user itself may do, as long as it exists. */
   private static Stream<Runnable> ownCalls(ParleyClient client, String name, long post) {
     return Stream.of(
-        () -> client.post(name, "hi", "id" + System.nanoTime()),
+        () -> client.post(name, "hi", "id" + REQUEST_IDS.incrementAndGet()),
         () -> client.follow(name, "bob"),
         () -> client.unfollow(name, "bob"),
         () -> client.call(ParleyGrpc.getUpdateUserMethod(), "name: '%s'".formatted(name)),
@@ -132,7 +136,7 @@ class AccountsTest {
         .extracting(User::getName)
         .containsExactly("ann", "bob");
     ParleyClient.WatchStream watch = ann.watch("Ann", "");
-    await().until(() -> !watch.cursor().isEmpty());
+    runUntil(() -> !watch.cursor().isEmpty());
     ownCalls(ann, "Ann", post.getIndex()).forEach(Runnable::run);
     assertThat(failure(() -> signIn("Ann", PASSWORD)).getCode()).isEqualTo(Code.UNAUTHENTICATED);
   }
@@ -287,12 +291,14 @@ class AccountsTest {
     signIn("ann", PASSWORD);
     String request = "name: '%s' password: '" + PASSWORD + "'";
     List<SignInResponse> answers =
-        Futures.allAsList(
-                pupils.stream()
-                    .map(
-                        pupil ->
-                            anybody.begin(ParleyGrpc.getSignInMethod(), request.formatted(pupil)))
-                    .toList())
+        finished(
+                Futures.allAsList(
+                    pupils.stream()
+                        .map(
+                            pupil ->
+                                anybody.begin(
+                                    ParleyGrpc.getSignInMethod(), request.formatted(pupil)))
+                        .toList()))
             .get();
     assertThat(answers).extracting(SignInResponse::getName).isEqualTo(pupils);
   }
@@ -303,9 +309,8 @@ class AccountsTest {
     for (String name : List.of("ann", "bob")) {
       assertRefused(Code.UNAUTHENTICATED, unknown, () -> signIn(name, "wrong horse"));
     }
-    await()
-        .until(
-            () -> failure(() -> signIn("ann", "wrong horse")).getCode() == Code.RESOURCE_EXHAUSTED);
+    runUntil(
+        () -> failure(() -> signIn("ann", "wrong horse")).getCode() == Code.RESOURCE_EXHAUSTED);
     assertRefused(Code.RESOURCE_EXHAUSTED, "", () -> signIn("ann", PASSWORD));
     assertRefused(Code.UNAUTHENTICATED, "", () -> signIn("bob", PASSWORD));
   }
@@ -329,9 +334,9 @@ class AccountsTest {
     ParleyClient.WatchStream watch = there.watch("ann", "");
     ParleyClient.PostingStream posting = there.posting("ann", 7);
     ParleyClient.WatchStream other = here.watch("ann", "");
-    await().until(() -> !watch.cursor().isEmpty() && !other.cursor().isEmpty());
+    runUntil(() -> !watch.cursor().isEmpty() && !other.cursor().isEmpty());
     posting.post(1);
-    await().until(() -> posting.acknowledged().size() == 1);
+    runUntil(() -> posting.acknowledged().size() == 1);
 
     List<ListTokensResponse.Token> tokens =
         there.call(ParleyGrpc.getListTokensMethod(), "name: 'ann'").getTokensList();
@@ -354,18 +359,18 @@ class AccountsTest {
   @Test
   void aNewPasswordEndsWhatWentOnWithoutOne() {
     ParleyClient.WatchStream watch = anybody.watch("bob", "");
-    await().until(() -> !watch.cursor().isEmpty());
+    runUntil(() -> !watch.cursor().isEmpty());
     TestClient old = cluster.client(2);
     old.login("bob");
     TestClient.ChatStream chat = old.chat("bob");
     chat.post("bob", "as anybody");
-    await().until(() -> store.posts("bob").size() == 1);
+    runUntil(() -> store.posts("bob").size() == 1);
 
     assertRefused(Code.PERMISSION_DENIED, "", () -> setPassword(anybody, "x", "12345678"));
     setPassword(cluster.operator(1), "", "12345678");
     assertThat(watch.end().getCode()).isEqualTo(Code.UNAUTHENTICATED);
     assertThat(chat.end().getCode()).isEqualTo(Code.UNAUTHENTICATED);
-    await().until(() -> !store.isHeld("bob"));
+    runUntil(() -> !store.isHeld("bob"));
 
     ParleyClient bob = cluster.parleyClient(1, "Bearer " + signIn("bob", "12345678"));
     bob.post("bob", "as myself", "1");

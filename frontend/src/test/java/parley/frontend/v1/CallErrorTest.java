@@ -2,6 +2,7 @@ package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -30,12 +31,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import parley.frontend.call.EncodedMarshaller;
 import parley.frontend.fake.ClientStream;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.Loopback;
 import parley.frontend.fake.ParleyClient;
 import parley.proto.v1.ParleyGrpc;
 
@@ -518,7 +522,7 @@ class CallErrorTest {
 
   @ParameterizedTest
   @MethodSource("methods")
-  void whatIsNoMessageOrTooLongIsRefusedWithoutAField(MethodDescriptor<?, ?> method) {
+  void whatIsNoMessageIsRefusedWithoutAField(MethodDescriptor<?, ?> method) {
     boolean isUnary = method.getType() == MethodType.UNARY;
     assertNamesNoField(end(method, List.of()), Code.INVALID_ARGUMENT);
     Status unreadable = end(method, List.of(NO_MESSAGE));
@@ -527,10 +531,25 @@ class CallErrorTest {
       assertThat(unreadable.getMessage())
           .isEqualTo("the request can't be read: it must be valid UTF-8, and smaller than 128 KB");
     }
-    // A stream's headers have left by then, and gRPC can only break it off.
-    assertNamesNoField(
-        end(method, List.of(new byte[MESSAGE_BYTES_MAX + 1])),
-        isUnary ? Code.RESOURCE_EXHAUSTED : Code.CANCELLED);
+  }
+
+  /** The limit is that of gRPC's network transport. */
+  @Nested
+  @Tag("system")
+  class OnTheWire {
+    @AutoClose private static final FakeCluster REAL = Loopback.cluster();
+    private static final ParleyClient SENDER = REAL.operator(1);
+
+    @ParameterizedTest
+    @MethodSource("parley.frontend.v1.CallErrorTest#methods")
+    void aMessageThatIsTooLongIsRefusedWithoutAField(MethodDescriptor<?, ?> method) {
+      ClientStream<?, ?> call = send(SENDER, method, List.of(new byte[MESSAGE_BYTES_MAX + 1]));
+      Futures.getUnchecked(call.ending());
+      // A stream's headers have left by then, and gRPC can only break it off.
+      assertNamesNoField(
+          end(call),
+          method.getType() == MethodType.UNARY ? Code.RESOURCE_EXHAUSTED : Code.CANCELLED);
+    }
   }
 
   @Test
@@ -551,6 +570,15 @@ class CallErrorTest {
     String name = method.getBareMethodName();
     ParleyClient caller =
         name.matches(BY_OPERATOR) ? OPERATOR : name.matches(BY_EVE) ? eve : CLIENT;
+    return end(send(caller, method, messages));
+  }
+
+  private static Status end(ClientStream<?, ?> stream) {
+    return StatusProto.fromThrowable(stream.end().asRuntimeException(stream.trailers()));
+  }
+
+  private static ClientStream<?, ?> send(
+      ParleyClient caller, MethodDescriptor<?, ?> method, List<byte[]> messages) {
     EncodedMarshaller bytes = new EncodedMarshaller();
     ClientStream<byte[], byte[]> stream = new ClientStream<>(Integer.MAX_VALUE);
     ClientCalls.asyncBidiStreamingCall(
@@ -558,7 +586,7 @@ class CallErrorTest {
         stream);
     messages.forEach(stream::send);
     stream.halfClose();
-    return StatusProto.fromThrowable(stream.end().asRuntimeException(stream.trailers()));
+    return stream;
   }
 
   private static Descriptor request(MethodDescriptor<?, ?> method) {

@@ -1,7 +1,7 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,22 +33,20 @@ class ClusterMethodsTest {
       client.createUsers("witness");
       // Any answer may lack a replica that came too late, so keep the complete one.
       Cluster before =
-          await()
-              .until(
-                  () -> ask(client),
-                  answer -> roles(answer).equals(List.of("primary", "standby", "standby")));
+          runUntil(
+              () -> ask(client),
+              answer -> roles(answer).equals(List.of("primary", "standby", "standby")));
       assertThat(before.getAnsweringHost()).isEqualTo(2);
       assertThat(before.getUsers()).isEqualTo(2);
       assertThat(before.getHosts(1).getPicturesToCopy()).isEqualTo(12);
       assertThat(before.getHosts(2).getWebAddress()).isEqualTo("http://localhost:8055");
       cluster.store().changePrimary(3);
       cluster.store().stop(1);
-      await().until(() -> roles(ask(client)).equals(List.of("", "standby", "primary")));
-      await()
-          .until(
-              () ->
-                  events(ask(client))
-                      .containsAll(List.of("Host 3 became primary.", "Host 1 does not answer.")));
+      runUntil(() -> roles(ask(client)).equals(List.of("", "standby", "primary")));
+      runUntil(
+          () ->
+              events(ask(client))
+                  .containsAll(List.of("Host 3 became primary.", "Host 1 does not answer.")));
     }
   }
 
@@ -57,12 +55,11 @@ class ClusterMethodsTest {
     try (FakeCluster cluster = new FakeCluster()) {
       cluster.store().createUsers("a");
       ParleyClient client = cluster.parleyClient(1);
-      await()
-          .until(
-              () -> {
-                cluster.store().post("a", "again");
-                return ask(client).getPostsPerSecond() > 0;
-              });
+      runUntil(
+          () -> {
+            cluster.store().post("a", "again");
+            return ask(client).getPostsPerSecond() > 0;
+          });
       assertThat(events(ask(client))).isEmpty();
     }
   }

@@ -3,8 +3,10 @@ package parley.frontend.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 import static parley.log.Command.React.Kind.BOOST;
 import static parley.log.Command.React.Kind.LIKE;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
@@ -255,11 +257,13 @@ class EditMethodTest {
     long post = ann.post("ann", "Tee", "id").getIndex();
     store.holdCommits();
     ListenableFuture<Post> call = ann.begin(getUpdatePostMethod(), request(post, "text: 'Tea'"));
-    await().until(() -> store.waiting() == 1);
+    runUntil(() -> store.waiting() == 1);
     store.commit(new Command.RemovePost("ann", post));
     store.release();
     assertRefused(
-        Code.NOT_FOUND, "no post by 'ann'", Status.fromThrowable(catchThrowable(call::get)));
+        Code.NOT_FOUND,
+        "no post by 'ann'",
+        Status.fromThrowable(catchThrowable(finished(call)::get)));
   }
 
   @Test
@@ -283,22 +287,21 @@ class EditMethodTest {
       busy.store().createUsers("ann");
       ParleyClient ann = busy.parleyClient(1);
       long post = ann.post("ann", "", "id").getIndex();
-      await()
-          .untilAsserted(
-              () -> {
-                // A share only limits its user while somebody else posts little.
-                String modest = "user" + busy.store().index();
-                busy.store().createUsers(modest);
-                busy.store().post(modest, "");
-                List<ListenableFuture<Post>> calls =
-                    IntStream.range(0, 10)
-                        .mapToObj(i -> request(post, "text: '%s %d'".formatted(modest, i)))
-                        .map(request -> ann.begin(getUpdatePostMethod(), request))
-                        .toList();
-                assertThat(calls)
-                    .extracting(call -> String.valueOf(catchThrowable(call::get)))
-                    .anyMatch(end -> end.contains("RESOURCE_EXHAUSTED: too many posts"));
-              });
+      runUntilAsserted(
+          () -> {
+            // A share only limits its user while somebody else posts little.
+            String modest = "user" + busy.store().index();
+            busy.store().createUsers(modest);
+            busy.store().post(modest, "");
+            List<ListenableFuture<Post>> calls =
+                IntStream.range(0, 10)
+                    .mapToObj(i -> request(post, "text: '%s %d'".formatted(modest, i)))
+                    .map(request -> ann.begin(getUpdatePostMethod(), request))
+                    .toList();
+            assertThat(calls)
+                .extracting(call -> String.valueOf(catchThrowable(finished(call)::get)))
+                .anyMatch(end -> end.contains("RESOURCE_EXHAUSTED: too many posts"));
+          });
     }
   }
 
@@ -337,10 +340,10 @@ class EditMethodTest {
       calls.add(ann.begin(getUpdatePostMethod(), request(post, "text: '@bob " + post + "'")));
       if (calls.size() % 10 == 0) {
         store.fail(calls.size() / 10);
-        calls.get(calls.size() - 5).get();
+        finished(calls.get(calls.size() - 5)).get();
       }
     }
-    assertThat(Futures.allAsList(calls).get())
+    assertThat(finished(Futures.allAsList(calls)).get())
         .allMatch(post -> post.getText().equals("@bob " + post.getIndex()));
     assertThat(store.index()).isEqualTo(index + posts.size());
     assertThat(ann.call(getListPostsMethod(), "author: 'ann' page_size: 100").getPostsList())
@@ -370,7 +373,7 @@ class EditMethodTest {
   private ListenableFuture<Post> overtaken(long post, String fields) {
     store.holdCommits();
     ListenableFuture<Post> stalled = ann(1).begin(getUpdatePostMethod(), request(post, fields));
-    await().until(() -> store.waiting() > 0);
+    runUntil(() -> store.waiting() > 0);
     store.commit(new Command.EditPost("ann", post, "three", More.NONE).at(EDITED_MS));
     store.release();
     return stalled;
@@ -379,7 +382,7 @@ class EditMethodTest {
   @Test
   void aStalledEditDoesNotUndoALaterOne() {
     long post = create(ann(1), "text: 'one'").getIndex();
-    assertThatThrownBy(overtaken(post, replacing(POSTED_MS, "two"))::get)
+    assertThatThrownBy(finished(overtaken(post, replacing(POSTED_MS, "two")))::get)
         .hasMessageContaining("was edited in the meantime");
     assertThat(get(ann(2), post).getText()).isEqualTo("three");
   }
@@ -387,7 +390,7 @@ class EditMethodTest {
   @Test
   void anEditThatNamesNoVersionReplacesAnyWhileItsCallerWaits() throws Exception {
     long post = create(ann(1), "text: 'one'").getIndex();
-    assertThat(overtaken(post, "text: 'two'").get().getText()).isEqualTo("two");
+    assertThat(finished(overtaken(post, "text: 'two'")).get().getText()).isEqualTo("two");
     assertThat(get(ann(2), post).getText()).isEqualTo("two");
   }
 }

@@ -1,7 +1,7 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntil;
 import static parley.log.Command.React.Kind.BOOST;
 
 import com.google.protobuf.Timestamp;
@@ -48,12 +48,12 @@ class HomeTimelineWatchTest {
   /** A watch that has begun. */
   private static WatchStream open(ParleyClient client, String user, String cursor) {
     WatchStream watch = client.watch(user, cursor);
-    await().until(() -> !watch.received().isEmpty());
+    runUntil(() -> !watch.received().isEmpty());
     return watch;
   }
 
   private static void awaitTexts(WatchStream watch, List<String> texts) {
-    await().until(() -> watch.texts().size() >= texts.size());
+    runUntil(() -> watch.texts().size() >= texts.size());
     assertThat(watch.texts()).isEqualTo(texts);
   }
 
@@ -83,7 +83,7 @@ class HomeTimelineWatchTest {
     assertThat(post.getCreateTime())
         .isEqualTo(Timestamp.newBuilder().setSeconds(1_797_622_200).setNanos(123_000_000).build());
     store.setTime(1_797_622_300_000L);
-    await().until(() -> !watch.posts().isEmpty());
+    runUntil(() -> !watch.posts().isEmpty());
     assertThat(watch.posts()).containsExactly(post);
     assertThat(client.call(ParleyGrpc.getGetPostMethod(), "index: 5")).isEqualTo(post);
     assertThat(client.post("ann", "x", "id")).as("sent again").isEqualTo(post);
@@ -93,14 +93,14 @@ class HomeTimelineWatchTest {
   void aReplyIsTheSameWhereverItIsShownAndAnOrdinaryPostForExistingClients() {
     long question = store.post("bob", "Tea?");
     ChatStream chat = cluster.client(1).chat("reader");
-    await().until(() -> store.isHeld("reader"));
+    runUntil(() -> store.isHeld("reader"));
     WatchStream watch = open(client, "reader", "");
     long reply = store.reply("ann", "@bob Green #Tea", question, "bob");
     awaitTexts(watch, List.of("@bob Green #Tea"));
     assertThat(watch.posts().get(0).getReplyToAuthor()).isEqualTo("bob");
     assertThat(watch.posts())
         .containsExactly(client.call(ParleyGrpc.getGetPostMethod(), "index: " + reply));
-    await().until(() -> !chat.received().isEmpty());
+    runUntil(() -> !chat.received().isEmpty());
     assertThat(chat.received())
         .containsExactly(Message.newBuilder().setUsername("ann").setMsg("@bob Green #Tea").build());
   }
@@ -127,14 +127,14 @@ class HomeTimelineWatchTest {
       WatchStream watch = open(cluster.parleyClient(1 + round % 3), "reader", cursor);
       post("ann", 100 * round, 100 * round + 100);
       int enough = received.size() + 50;
-      await().until(() -> watch.texts().size() + received.size() >= enough);
+      runUntil(() -> watch.texts().size() + received.size() >= enough);
       watch.cancel();
       assertThat(watch.end().getCode()).isEqualTo(Status.Code.CANCELLED);
       received.addAll(watch.texts());
       cursor = watch.cursor();
     }
     WatchStream last = open(client, "reader", cursor);
-    await().until(() -> received.size() + last.texts().size() >= 600);
+    runUntil(() -> received.size() + last.texts().size() >= 600);
     received.addAll(last.texts());
     assertThat(received).isEqualTo(numbers(0, 600));
   }
@@ -157,19 +157,19 @@ class HomeTimelineWatchTest {
   void severalWatchesAndAChatOfOneUserReceiveBesideOneAnother() {
     TestClient old = cluster.client(1);
     ChatStream chat = old.chat("reader");
-    await().until(() -> store.isHeld("reader"));
+    runUntil(() -> store.isHeld("reader"));
     WatchStream one = open(client, "reader", "");
     WatchStream other = open(client, "reader", "");
     store.post("ann", "to all");
     awaitTexts(one, List.of("to all"));
     awaitTexts(other, List.of("to all"));
-    await().until(() -> chat.received().size() == 1);
+    runUntil(() -> chat.received().size() == 1);
     one.cancel();
     ChatStream second = old.chat("reader");
-    await().until(() -> second.received().size() == 1);
+    runUntil(() -> second.received().size() == 1);
     store.post("ann", "to those who are left");
     awaitTexts(other, List.of("to all", "to those who are left"));
-    await().until(() -> second.texts().contains("to those who are left"));
+    runUntil(() -> second.texts().contains("to those who are left"));
     assertThat(chat.texts()).as("replaced by the second Chat").containsExactly("to all");
     assertThat(one.texts()).containsExactly("to all");
   }
@@ -179,13 +179,13 @@ class HomeTimelineWatchTest {
     TestClient old = cluster.client(1);
     ChatStream reading = old.chat("reader");
     ChatStream writing = old.chat("ann");
-    await().until(() -> store.isHeld("reader") && store.isHeld("ann"));
+    runUntil(() -> store.isHeld("reader") && store.isHeld("ann"));
     WatchStream watch = open(client, "reader", "");
     writing.post("ann", "old");
-    await().until(() -> watch.texts().contains("old"));
+    runUntil(() -> watch.texts().contains("old"));
     client.post("ann", "new", "id");
     awaitTexts(watch, List.of("old", "new"));
-    await().until(() -> reading.received().size() == 2);
+    runUntil(() -> reading.received().size() == 2);
     assertThat(reading.texts()).containsExactly("old", "new");
   }
 
@@ -207,7 +207,7 @@ class HomeTimelineWatchTest {
   @Test
   void mutesTakeEffectAtTheirPlaceAndNeverForExistingClients() {
     ChatStream chat = cluster.client(1).chat("reader");
-    await().until(() -> store.isHeld("reader"));
+    runUntil(() -> store.isHeld("reader"));
     WatchStream watch = open(client, "reader", "");
     store.post("ann", "heard");
     String cursor = ResumeToken.CURSOR.of(0, store.index());
@@ -220,7 +220,7 @@ class HomeTimelineWatchTest {
     awaitTexts(watch, List.of("heard", "heard again"));
     awaitTexts(later, List.of("heard again"));
     awaitTexts(open(cluster.parleyClient(2), "reader", cursor), List.of("heard again"));
-    await().until(() -> chat.received().size() == 4);
+    runUntil(() -> chat.received().size() == 4);
   }
 
   @Test
@@ -245,13 +245,13 @@ class HomeTimelineWatchTest {
     store.follow("reader", "carol");
     WatchStream all = open(client, "reader", "");
     WatchStream fewer = client.watch("user: 'reader' fewer_replies: true");
-    await().until(() -> !fewer.received().isEmpty());
+    runUntil(() -> !fewer.received().isEmpty());
     for (String answered : List.of("bob", "reader", "ann", "carol")) {
       store.reply("ann", "to " + answered, store.post(answered, "?"));
     }
     List<String> texts = List.of("to reader", "?", "to ann", "?", "to carol");
     awaitTexts(fewer, texts);
-    await().until(() -> all.texts().size() == texts.size() + 1);
+    runUntil(() -> all.texts().size() == texts.size() + 1);
     assertThat(all.texts()).startsWith("to bob");
   }
 
@@ -262,14 +262,14 @@ class HomeTimelineWatchTest {
     ParleyClient later = cluster.parleyClient(2);
     WatchStream plain = open(later, "reader", "");
     WatchStream watch = later.watch("user: 'reader' with_boosts: true");
-    await().until(() -> !watch.received().isEmpty());
+    runUntil(() -> !watch.received().isEmpty());
     long boost = store.react("ann", BOOST, old);
     // The frontend fetches the post only now, and would find none if it were removed by then.
-    await().until(() -> !watch.posts().isEmpty());
+    runUntil(() -> !watch.posts().isEmpty());
     store.post("ann", "next");
     store.endReaction(boost);
     client.deletePost("bob", old);
-    await().until(() -> news(watch).size() == 4);
+    runUntil(() -> news(watch).size() == 4);
     assertThat(news(watch))
         .containsExactly(
             message(
@@ -305,15 +305,15 @@ class HomeTimelineWatchTest {
   @Test
   void aSlowReaderHoldsNobodyUpAndGetsEverythingInTheEnd() {
     WatchStream slow = client.watch("user: 'reader'", 1);
-    await().until(() -> slow.received().size() == 1);
+    runUntil(() -> slow.received().size() == 1);
     WatchStream fast = open(client, "reader", "");
     String padding = "x".repeat(500);
     int posts = 3_000;
     IntStream.range(0, posts).forEach(i -> store.post("ann", i + padding));
-    await().until(() -> fast.posts().size() == posts);
+    runUntil(() -> fast.posts().size() == posts);
     assertThat(slow.posts()).isEmpty();
     slow.take(Integer.MAX_VALUE);
-    await().until(() -> slow.posts().size() >= posts);
+    runUntil(() -> slow.posts().size() >= posts);
     assertThat(slow.texts().stream().map(text -> text.replace("x", "")))
         .isEqualTo(numbers(0, posts));
   }
@@ -323,7 +323,7 @@ class HomeTimelineWatchTest {
     WatchStream watch = open(client, "reader", "");
     post("bob", 0, 100);
     String newest = ResumeToken.CURSOR.of(0, store.index());
-    await().until(() -> watch.cursor().equals(newest));
+    runUntil(() -> watch.cursor().equals(newest));
     assertThat(watch.posts()).isEmpty();
   }
 

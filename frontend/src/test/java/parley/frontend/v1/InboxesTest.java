@@ -1,7 +1,7 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntil;
 import static parley.log.Command.React.Kind.LIKE;
 
 import com.google.common.collect.Iterables;
@@ -13,6 +13,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.WatchStream;
+import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.proto.v1.WatchHomeTimelineResponse.Inbox;
 
@@ -32,14 +33,14 @@ class InboxesTest {
   /** A watch that has been told of its inbox. */
   private static WatchStream open(ParleyClient client, String user) {
     WatchStream watch = client.watch("user: '%s' with_inbox: true".formatted(user));
-    await().until(() -> !watch.inboxes().isEmpty());
+    runUntil(() -> !watch.inboxes().isEmpty());
     return watch;
   }
 
   private static void awaitInbox(WatchStream watch, int unread, long newest, long read) {
     Inbox inbox =
         Inbox.newBuilder().setUnread(unread).setNewestIndex(newest).setReadIndex(read).build();
-    await().until(() -> Iterables.getLast(watch.inboxes()).equals(inbox));
+    runUntil(() -> Iterables.getLast(watch.inboxes()).equals(inbox));
   }
 
   @Test
@@ -80,12 +81,12 @@ class InboxesTest {
   void aFloodOfLikesCostsOneMessageASecondAndNobodyElseAnything() {
     WatchStream watch = open(client, "alice");
     WatchStream other = open(client, "bob");
-    long begin = System.nanoTime();
+    long begin = Simulation.platform().nanoTime();
     for (int i = 1; i <= 2_000; i++) {
       store.react("bob", LIKE, post);
     }
     awaitInbox(watch, 100, store.index(), 0);
-    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin);
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(Simulation.platform().nanoTime() - begin);
     assertThat(watch.inboxes()).hasSizeLessThanOrEqualTo((int) seconds + 3);
     assertThat(other.inboxes()).hasSize(1);
   }

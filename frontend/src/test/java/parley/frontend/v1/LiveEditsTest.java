@@ -1,7 +1,7 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntil;
 import static parley.log.Command.React.Kind.BOOST;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getGetPostMethod;
@@ -39,7 +39,7 @@ class LiveEditsTest {
 
   private WatchStream open(int host, String fields) {
     WatchStream watch = cluster.parleyClient(host).watch(fields);
-    await().until(() -> !watch.received().isEmpty());
+    runUntil(() -> !watch.received().isEmpty());
     return watch;
   }
 
@@ -61,7 +61,7 @@ class LiveEditsTest {
   }
 
   private static void awaitNews(WatchStream watch, String... news) {
-    await().until(() -> news(watch).size() >= news.length);
+    runUntil(() -> news(watch).size() >= news.length);
     assertThat(news(watch)).containsExactly(news);
   }
 
@@ -144,15 +144,15 @@ class LiveEditsTest {
   }
 
   private static void awaitUnread(WatchStream watch, int unread) {
-    await().until(() -> !watch.inboxes().isEmpty());
-    await().until(() -> Iterables.getLast(watch.inboxes()).getUnread() == unread);
+    runUntil(() -> !watch.inboxes().isEmpty());
+    runUntil(() -> Iterables.getLast(watch.inboxes()).getUnread() == unread);
   }
 
   @Test
   void aChatGetsEachPostOnceAndNothingAtAnEditWhilePrimariesChange() {
     ChatStream chat = cluster.client(1).chat("reader");
     store.post("ann", "0");
-    await().until(() -> !chat.received().isEmpty());
+    runUntil(() -> !chat.received().isEmpty());
     WatchStream watch = open(2, "user: 'reader'");
     int posts = 200;
     List<Long> edited = new ArrayList<>();
@@ -162,11 +162,11 @@ class LiveEditsTest {
       if (i % 25 == 0) {
         store.changePrimary(1 + i / 25 % 3);
         int sent = i;
-        await().until(() -> chat.received().size() > sent - 20);
+        runUntil(() -> chat.received().size() > sent - 20);
       }
     }
     store.post("ann", "last");
-    await().until(() -> chat.texts().contains("last") && watch.texts().contains("last"));
+    runUntil(() -> chat.texts().contains("last") && watch.texts().contains("last"));
 
     List<String> expected = IntStream.rangeClosed(1, posts).mapToObj(Integer::toString).toList();
     assertThat(chat.texts().subList(1, posts + 1))
@@ -178,7 +178,7 @@ class LiveEditsTest {
         .filteredOn(one -> one.startsWith("edited"))
         .isEqualTo(edited.stream().map(post -> "edited " + post).toList());
     ChatStream later = cluster.client(3).chat("reader");
-    await().until(() -> later.texts().stream().anyMatch(line -> line.endsWith("ann:last")));
+    runUntil(() -> later.texts().stream().anyMatch(line -> line.endsWith("ann:last")));
     assertThat(later.texts())
         .anyMatch(line -> line.endsWith("ann:200 new"))
         .noneMatch(line -> line.endsWith("old"));

@@ -1,7 +1,7 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -52,7 +52,7 @@ class PostFieldsTest {
     ParleyClient bob = cluster.parleyClient(2);
     bob.follow("bob", "ann");
     watch = bob.watch("bob", "");
-    await().until(() -> !watch.received().isEmpty());
+    runUntil(() -> !watch.received().isEmpty());
   }
 
   @Test
@@ -81,7 +81,7 @@ class PostFieldsTest {
   }
 
   private void assertReadersGetAll(Message request) {
-    await().until(() -> !watch.posts().isEmpty());
+    runUntil(() -> !watch.posts().isEmpty());
     Post live = watch.posts().get(0);
     assertHasAll(request, live);
     assertHasAll(request, ann.call(ParleyGrpc.getGetPostMethod(), "index: " + live.getIndex()));

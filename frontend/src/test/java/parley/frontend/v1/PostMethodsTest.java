@@ -2,8 +2,9 @@ package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
@@ -91,7 +92,9 @@ class PostMethodsTest {
     client.awaitTaken();
     assertThat(page.isDone()).as("while it is not known here").isFalse();
     store.resumeTails();
-    assertThat(page.get().getPostsList()).extracting(Post::getText).containsExactly("hello");
+    assertThat(finished(page).get().getPostsList())
+        .extracting(Post::getText)
+        .containsExactly("hello");
   }
 
   @Test
@@ -101,7 +104,7 @@ class PostMethodsTest {
     for (int i = 0; i < PostSender.UNDER_WAY_MAX + 3; i++) {
       calls.add(client.beginPost("ann", "p" + i, "id" + i));
     }
-    await().until(() -> calls.stream().filter(Future::isDone).count() == 3);
+    runUntil(() -> calls.stream().filter(Future::isDone).count() == 3);
     store.release();
     Map<Status.Code, Long> outcomes = new EnumMap<>(Status.Code.class);
     for (ListenableFuture<Post> call : calls) {
@@ -116,7 +119,7 @@ class PostMethodsTest {
 
   private static Status.Code outcome(ListenableFuture<Post> call) throws InterruptedException {
     try {
-      call.get();
+      finished(call).get();
       return Status.Code.OK;
     } catch (ExecutionException e) {
       return Status.fromThrowable(e).getCode();
@@ -154,10 +157,10 @@ class PostMethodsTest {
         store.fail(i / 30);
       }
     }
-    Futures.allAsList(calls).get();
+    finished(Futures.allAsList(calls)).get();
     List<String> texts = store.posts("ann");
     for (int i = 0; i < calls.size(); i++) {
-      Post post = calls.get(i).get();
+      Post post = finished(calls.get(i)).get();
       assertThat(post.getText()).isEqualTo("p" + i / 2);
       assertThat(texts.get((int) post.getIndex() - 3)).isEqualTo("p" + i / 2);
     }
@@ -203,7 +206,7 @@ class PostMethodsTest {
     client.awaitTaken();
     assertThat(call.isDone()).as("while carol is not known here").isFalse();
     store.resumeTails();
-    assertThat(call.get().getMentionsList()).containsExactly("carol", "bob");
+    assertThat(finished(call).get().getMentionsList()).containsExactly("carol", "bob");
   }
 
   @Test

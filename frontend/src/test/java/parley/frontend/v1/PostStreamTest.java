@@ -1,8 +1,8 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import io.grpc.Status;
 import java.util.ArrayList;
@@ -17,6 +17,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.PostingStream;
+import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.proto.v1.StreamPostsResponse.Acknowledgement;
 
@@ -80,9 +81,9 @@ class PostStreamTest {
   void whatWasNotAcknowledgedIsSentAgainThroughAnotherFrontendWithoutDoubleOrGap() {
     PostingStream broken = client.posting("ann", WRITER);
     broken.post(1, 300);
-    await().until(() -> store.posts("ann").size() >= 100);
+    runUntil(() -> store.posts("ann").size() >= 100);
     client.close();
-    await().until(broken::hasEnded);
+    runUntil(broken::hasEnded);
     List<Long> acknowledged = broken.acknowledged();
     assertThat(acknowledged).isEqualTo(numbers(1, acknowledged.size()));
     PostingStream again = cluster.parleyClient(2).posting("ann", WRITER);
@@ -168,7 +169,7 @@ class PostStreamTest {
   void aWriterWhoWasForgottenIsToldSo() {
     PostingStream stream = client.posting("ann", WRITER);
     stream.post(1, 3);
-    await().until(() -> stream.acknowledged().size() == 3);
+    runUntil(() -> stream.acknowledged().size() == 3);
     store.forgetWriters();
     stream.post(4);
     assertOutOfOrder(stream, 4);
@@ -184,6 +185,7 @@ class PostStreamTest {
   @Test
   void aFloodingClientIsMadeToWait() {
     PostingStream flood = client.posting("ann", WRITER);
+    runUntil(flood::isReady);
     store.hold();
     long sent = assertIsMadeToWait(flood);
     store.release();
@@ -213,15 +215,15 @@ class PostStreamTest {
   void postsThatWereTakenAreCommittedThoughTheirStreamBreaks() {
     PostingStream stream = client.posting("ann", WRITER);
     stream.post(1);
-    await().until(() -> stream.acknowledged().size() == 1);
+    runUntil(() -> stream.acknowledged().size() == 1);
     store.hold();
     stream.post(2, 20);
     client.awaitTaken();
-    await().until(() -> store.waiting() > 0);
+    runUntil(() -> store.waiting() > 0);
     stream.cancel();
     client.awaitTaken();
     store.release();
-    await().until(() -> store.posts("ann").equals(texts(1, 20)));
+    runUntil(() -> store.posts("ann").equals(texts(1, 20)));
   }
 
   @Test
@@ -252,7 +254,7 @@ class PostStreamTest {
     for (long sequence = 1; sequence <= 30; sequence++) {
       one.post(sequence);
       long sent = sequence;
-      await().until(() -> one.acknowledged().size() == sent);
+      runUntil(() -> one.acknowledged().size() == sent);
       other.post(sequence);
     }
     assertEndsWell(one);

@@ -2,6 +2,7 @@ package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.Status;
@@ -81,7 +82,7 @@ class ReactionMethodsTest {
           phone.begin(ParleyGrpc.getAddReactionMethod(), like);
       ListenableFuture<AddReactionResponse> other =
           desk.begin(ParleyGrpc.getAddReactionMethod(), like);
-      assertThat(List.of(one.get().getChanged(), other.get().getChanged()))
+      assertThat(List.of(finished(one).get().getChanged(), finished(other).get().getChanged()))
           .containsExactlyInAnyOrder(true, false);
       assertThat(remove(1, "bob", Reaction.LIKE, post)).isTrue();
       assertThat(remove(2, "bob", Reaction.LIKE, post)).isFalse();
@@ -101,7 +102,7 @@ class ReactionMethodsTest {
       }
     }
     for (ListenableFuture<AddReactionResponse> like : likes) {
-      assertThat(like.get().getChanged()).isTrue();
+      assertThat(finished(like).get().getChanged()).isTrue();
     }
     long last = store.index();
     for (int i = 0; i < 200; i += 20) {

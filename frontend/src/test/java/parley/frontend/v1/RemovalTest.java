@@ -1,8 +1,9 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.runUntil;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 
 import io.grpc.Status.Code;
 import java.util.List;
@@ -29,7 +30,7 @@ class RemovalTest {
     client.createUsers("ann", "bob", "reader");
     client.follow("reader", "ann");
     watch = cluster.parleyClient(2).watch("reader", "");
-    await().until(() -> !watch.received().isEmpty());
+    runUntil(() -> !watch.received().isEmpty());
   }
 
   private void deleteUser(String name) {
@@ -46,9 +47,8 @@ class RemovalTest {
   }
 
   private void awaitRemoval(Removal removal) {
-    await()
-        .untilAsserted(
-            () -> assertThat(watch.received()).anyMatch(told -> told.getRemoved().equals(removal)));
+    runUntilAsserted(
+        () -> assertThat(watch.received()).anyMatch(told -> told.getRemoved().equals(removal)));
   }
 
   @Test
@@ -74,16 +74,16 @@ class RemovalTest {
     assertRefused(Code.ALREADY_EXISTS, "deleted user", () -> client.createUsers("ann"));
     assertRefused(Code.NOT_FOUND, "'ann'", () -> client.post("ann", "me again", "2"));
     assertThat(old.login("ann")).isEqualTo("Invalid Username");
-    await().until(() -> !cluster.store().isHeld("ann"));
+    runUntil(() -> !cluster.store().isHeld("ann"));
     assertThat(old.list("reader").getAllRoomsList()).containsExactly("bob", "reader");
   }
 
   @Test
   void streamsOfTheRemovedUserEnd() {
     ChatStream chat = cluster.client(1).chat("reader");
-    await().until(() -> cluster.store().isHeld("reader"));
+    runUntil(() -> cluster.store().isHeld("reader"));
     client.post("ann", "seen", "1");
-    await().until(() -> !chat.received().isEmpty());
+    runUntil(() -> !chat.received().isEmpty());
     deleteUser("reader");
     assertThat(chat.end().getCode()).isEqualTo(Code.NOT_FOUND);
     assertThat(watch.end().getCode()).isEqualTo(Code.NOT_FOUND);

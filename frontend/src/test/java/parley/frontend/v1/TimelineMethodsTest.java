@@ -1,7 +1,7 @@
 package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
@@ -167,7 +167,7 @@ class TimelineMethodsTest {
     assertThat(texts(again.getPostsList())).containsExactly("b4", "b3", "a3", "b2");
     assertThat(texts(home("page_size: 4", again.getNextPageToken()).getPostsList()))
         .containsExactly("a2", "b1", "a1", "b0");
-    await().until(() -> watch.texts().size() == 1);
+    runUntil(() -> watch.texts().size() == 1);
     assertThat(watch.texts()).as("what is posted while followed").containsExactly("b4");
   }
 
@@ -208,9 +208,9 @@ class TimelineMethodsTest {
     assertThat(read).containsExactly("0", "1", "2", "3", "4", "5", "6");
     store.post("ann", "missed");
     WatchStream watch = client.watch("reader", page.getCursor());
-    await().until(() -> !watch.texts().isEmpty());
+    runUntil(() -> !watch.texts().isEmpty());
     store.post("ann", "live");
-    await().until(() -> watch.texts().size() >= 2);
+    runUntil(() -> watch.texts().size() >= 2);
     assertThat(watch.texts()).containsExactly("missed", "live");
   }
 
@@ -291,15 +291,14 @@ class TimelineMethodsTest {
     client.follow("reader", "ann");
     store.post("ann", "Hi");
     String mute = "user: 'reader' muted: 'ann' seconds: 3600";
-    await("a frontend that knows the time")
-        .until(
-            () -> {
-              client.call(ParleyGrpc.getMuteUserMethod(), mute);
-              return muted().get(0).getMuteEndTime().getSeconds() >= NOW_MS / 1_000 + 3_600;
-            });
+    runUntil(
+        () -> {
+          client.call(ParleyGrpc.getMuteUserMethod(), mute);
+          return muted().get(0).getMuteEndTime().getSeconds() >= NOW_MS / 1_000 + 3_600;
+        });
     assertThat(home("", "").getPostsList()).isEmpty();
     store.setTime(NOW_MS + 4_000_000);
-    await().until(() -> home("", "").getPostsCount() == 1);
+    runUntil(() -> home("", "").getPostsCount() == 1);
     assertThat(muted()).isEmpty();
   }
 

@@ -2,8 +2,10 @@ package parley.frontend.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.Status.Code;
@@ -77,10 +79,11 @@ class UserMethodsTest {
   void aUserWhomAnotherFrontendMakesKnownFirstExists() {
     store.hold();
     ListenableFuture<User> creation = client.begin(ParleyGrpc.getCreateUserMethod(), "name: 'ann'");
-    await().until(() -> store.waiting() > 0);
+    runUntil(() -> store.waiting() > 0);
     store.createUsers("ann");
     store.release();
-    assertThatThrownBy(creation::get).hasMessageContaining("the name 'ann' is already taken");
+    assertThatThrownBy(finished(creation)::get)
+        .hasMessageContaining("the name 'ann' is already taken");
   }
 
   @Test
@@ -223,10 +226,10 @@ class UserMethodsTest {
     client.awaitTaken();
     assertThat(List.of(creation, follow, unfollow, mute)).noneMatch(ListenableFuture::isDone);
     store.changePrimary(3);
-    assertThat(creation.get().getName()).isEqualTo("new");
-    assertThat(follow.get().getChanged()).isTrue();
-    assertThat(unfollow.get().getChanged()).isFalse();
-    assertThat(mute.get().getChanged()).isTrue();
+    assertThat(finished(creation).get().getName()).isEqualTo("new");
+    assertThat(finished(follow).get().getChanged()).isTrue();
+    assertThat(finished(unfollow).get().getChanged()).isFalse();
+    assertThat(finished(mute).get().getChanged()).isTrue();
   }
 
   @Test
@@ -247,17 +250,14 @@ class UserMethodsTest {
     store.createUsers("ann", "bob");
     store.fill();
     String noRoom = FrontendServices.NO_ROOM.getDescription();
-    await()
-        .untilAsserted(
-            () ->
-                assertRefused(
-                    Code.FAILED_PRECONDITION, noRoom, () -> create("new" + store.index())));
+    runUntilAsserted(
+        () -> assertRefused(Code.FAILED_PRECONDITION, noRoom, () -> create("new" + store.index())));
     assertRefused(Code.ALREADY_EXISTS, "ann", () -> create("ann"));
     assertRefused(Code.FAILED_PRECONDITION, noRoom, () -> client.follow("bob", "ann"));
     TestClient old = cluster.client(1);
     assertThat(old.login("ann")).isEqualTo("Welcome Back ann");
     assertRefused(Code.FAILED_PRECONDITION, noRoom, () -> old.login("new"));
-    await().until(() -> !store.isHeld("new"));
+    runUntil(() -> !store.isHeld("new"));
     assertRefused(Code.FAILED_PRECONDITION, noRoom, () -> old.join("bob", "ann"));
     assertThat(client.post("ann", "on", "1").getIndex()).isPositive();
   }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,12 +15,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.AmbiguousRequests;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.Loopback;
 import parley.frontend.fake.RawHttp;
 
 /** An HTTP connection takes requests in any pieces, and says why it ends. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 class ConnectionTest {
-  @AutoClose private final FakeCluster cluster = new FakeCluster();
+  @AutoClose private final FakeCluster cluster = Loopback.cluster();
   private RawHttp client;
 
   @BeforeEach

@@ -8,10 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.Loopback;
 import parley.frontend.fake.RawHttp;
 import parley.log.Command;
 import parley.log.Command.PostKey;
@@ -19,11 +21,12 @@ import parley.log.More;
 
 /** The home timeline as server-sent events, and posts as lines of JSON. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 class EventsTest {
   private static final Pattern TEXT = Pattern.compile("\"text\":\"(\\w+)\"");
   private static final Pattern ID = Pattern.compile("id: (\\S+)");
 
-  @AutoClose private final FakeCluster cluster = new FakeCluster();
+  @AutoClose private final FakeCluster cluster = Loopback.cluster();
 
   @BeforeAll
   void createUsers() {

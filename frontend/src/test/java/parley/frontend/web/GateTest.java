@@ -1,7 +1,8 @@
 package parley.frontend.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntil;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
@@ -13,7 +14,6 @@ import java.io.InputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +31,10 @@ import parley.frontend.fake.Browser;
 import parley.frontend.fake.ClientStream;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.ManualPlatform;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
+import parley.frontend.fake.StreamedBody;
 import parley.frontend.fake.TestClient;
 import parley.frontend.mastodon.MastodonApi;
 import parley.log.Command;
@@ -517,7 +519,7 @@ class GateTest {
     awaitServing(cluster);
     ParleyClient ann = cluster.parleyClient(1, member);
     // An answer has no numbers if the replicas have taken more than 500 ms.
-    await().until(() -> ann.call(ParleyGrpc.getGetClusterMethod(), "").getUsers() > 0);
+    runUntil(() -> ann.call(ParleyGrpc.getGetClusterMethod(), "").getUsers() > 0);
     Cluster told = cluster.parleyClient(1).call(ParleyGrpc.getGetClusterMethod(), "");
     assertThat(told.getAllFields().keySet())
         .map(field -> field.getName())
@@ -545,12 +547,12 @@ class GateTest {
     awaitServing(cluster);
     Browser browser = cluster.browser(1);
     String[] throughProxy = {"x-forwarded-for", "192.0.2.7"};
-    await().until(() -> browser.get("/metrics", throughProxy).body().contains("parley_users"));
+    runUntil(() -> browser.get("/metrics", throughProxy).body().contains("parley_users"));
 
     store.setCommunity(true, Joiners.INVITED);
     assertThat(browser.get("/v1/users").statusCode()).isEqualTo(401);
     // An answer lacks the number of users if the replicas have taken more than 500 ms.
-    await().untilAsserted(() -> assertThat(browser.get("/metrics").body()).contains(aboutMembers));
+    runUntilAsserted(() -> assertThat(browser.get("/metrics").body()).contains(aboutMembers));
     assertThat(browser.get("/metrics", throughProxy).body())
         .doesNotContain(aboutMembers)
         .contains("\nparley_commands_under_way ", "\nparley_client_memory_bytes ");
@@ -643,6 +645,7 @@ class GateTest {
     WebSettings settings = new WebSettings(true, Set.of(), 64, 4_096);
     try (Web web =
         new Web(
+            new ManualPlatform(),
             null,
             List.of(),
             List.of(),
@@ -663,7 +666,7 @@ class GateTest {
   }
 
   private static void awaitServing(FakeCluster cluster) {
-    await().until(() -> cluster.browser(1).get("/readyz").statusCode() == 200);
+    runUntil(() -> cluster.browser(1).get("/readyz").statusCode() == 200);
   }
 
   /** Closes a community that needs links, and returns the caller's token in it. */
@@ -740,8 +743,7 @@ class GateTest {
     if (!visitor.token().isEmpty()) {
       request.header("authorization", "Bearer " + visitor.token());
     }
-    HttpResponse<InputStream> answer =
-        browser.client().send(request.build(), BodyHandlers.ofInputStream());
+    HttpResponse<InputStream> answer = browser.client().send(request.build(), StreamedBody.HANDLER);
     try (InputStream body = answer.body()) {
       boolean isEndless = answer.headers().firstValue("content-length").isEmpty();
       String text = isEndless ? "" : new String(body.readAllBytes(), StandardCharsets.ISO_8859_1);

@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.grpc.Attributes;
 import io.grpc.ClientInterceptors;
-import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
 import io.grpc.stub.StreamObserver;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -24,15 +25,15 @@ class InProcessServerTest {
   private static final CreateUserRequest SECRET = OPEN.toBuilder().setPassword("12345678").build();
 
   private static User create(boolean takesPlaintext, boolean isSecret, CreateUserRequest request) {
+    EmbeddedChannel connection = new EmbeddedChannel();
+    connection.freezeTime();
     ParleyGrpc.ParleyImplBase service =
         new ParleyGrpc.ParleyImplBase() {
           @Override
           public void createUser(CreateUserRequest asked, StreamObserver<User> out) {
             if (asked.equals(LATE)) {
-              out.onError(
-                  Status.DEADLINE_EXCEEDED
-                      .withDescription("CallOptions deadline exceeded after 29.9s")
-                      .asRuntimeException());
+              connection.advanceTimeBy(30, TimeUnit.SECONDS);
+              connection.runPendingTasks();
               return;
             }
             out.onNext(User.newBuilder().setName(asked.getName()).build());
@@ -45,7 +46,7 @@ class InProcessServerTest {
         new InProcessServer(List.of(service.bindService()), takesPlaintext)) {
       return ParleyGrpc.newBlockingStub(
               ClientInterceptors.intercept(
-                  server.channel(), new HttpRequestCalls(httpCaller, null)))
+                  server.channel(), new HttpRequestCalls(httpCaller, null, connection.eventLoop())))
           .createUser(request);
     }
   }
@@ -63,7 +64,7 @@ class InProcessServerTest {
     assertThat(answer.status()).isEqualTo(504);
     assertThat(new String(answer.body(), StandardCharsets.UTF_8))
         .contains("the hosts have not answered within 30 s")
-        .doesNotContain("CallOptions");
+        .doesNotContain("deadline");
   }
 
   @Test

@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.Loopback;
 import parley.frontend.fake.Photos;
 import parley.frontend.fake.RawHttp;
 
@@ -130,8 +132,11 @@ class PictureRoutesTest {
 
   /** Phones read no answer before they have sent everything. */
   @Test
+  @Tag("system")
   void whoIsRefusedWhileTheFileIsOnItsWayHearsIt() throws Exception {
-    try (RawHttp phone = new RawHttp(cluster.frontend(1).webPort())) {
+    try (FakeCluster real = Loopback.cluster();
+        RawHttp phone = new RawHttp(real.frontend(1).webPort())) {
+      real.store().signUp("ann");
       phone.send("POST /v1/users/ann/pictures HTTP/1.1\nHost: x\nContent-Length: 6000000\n\n");
       for (int i = 0; i < 6; i++) {
         phone.sendBytes(new byte[1_000_000]);

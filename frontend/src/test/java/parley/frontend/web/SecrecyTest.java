@@ -1,7 +1,9 @@
 package parley.frontend.web;
+import parley.frontend.fake.Simulation;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 
 import com.google.common.collect.Iterables;
 import java.time.Duration;
@@ -221,7 +223,7 @@ class SecrecyTest {
     Asked asked = send(who, probe);
     assertThat(List.of(asked.one().end(), asked.other().end()))
         .as("%s; a live answer belongs in LIVE", probe)
-        .allSatisfy(end -> assertThat(end).succeedsWithin(Duration.ofSeconds(40)));
+        .allSatisfy(end -> assertThatCode(Simulation.finished(end)::get).doesNotThrowAnyException());
     return asked;
   }
 
@@ -271,12 +273,11 @@ class SecrecyTest {
 
   /** Reads again, because a frontend learns the numbers of users and posts a little later. */
   private void awaitEqual(List<Asked> reads) {
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(reads.stream().map(it -> ask(it.who(), it.probe())))
-                    .filteredOn(Asked::differs)
-                    .isEmpty());
+    runUntilAsserted(
+        () ->
+            assertThat(reads.stream().map(it -> ask(it.who(), it.probe())))
+                .filteredOn(Asked::differs)
+                .isEmpty());
   }
 
   /** Shows that the messages are still there, and that the requests would find them. */
@@ -352,16 +353,14 @@ class SecrecyTest {
   /** Posts until each stream has brought a post, because some begin to read only after a while. */
   private void awaitLive(List<Asked> streams) {
     awaitAll(streams, it -> !it.wantsInbox() || it.has("inbox"));
-    await()
-        .pollInterval(Duration.ofMillis(100))
-        .untilAsserted(
-            () -> {
-              both(side -> side.store.post("zed", EARLY + " #" + WORD));
-              assertThat(streams).filteredOn(it -> !it.has(bringsPosts(it) ? EARLY : "")).isEmpty();
-            });
+    runUntilAsserted(
+        () -> {
+          both(side -> side.store.post("zed", EARLY + " #" + WORD));
+          assertThat(streams).filteredOn(it -> !it.has(bringsPosts(it) ? EARLY : "")).isEmpty();
+        });
   }
 
   private static void awaitAll(List<Asked> streams, Predicate<Asked> isThere) {
-    await().untilAsserted(() -> assertThat(streams).filteredOn(isThere.negate()).isEmpty());
+    runUntilAsserted(() -> assertThat(streams).filteredOn(isThere.negate()).isEmpty());
   }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.call.Connections;
+import parley.frontend.fake.ManualPlatform;
 import parley.frontend.presence.LocalPresence;
 
 /** A frontend waits a minute for a client that sends half a request. The test sets the clock. */
@@ -40,7 +41,7 @@ class SilenceTest {
     client.freezeTime();
     Connections connections = new Connections(Runnable::run, new LocalPresence());
     WebSettings settings = new WebSettings(false, Set.of(), 64, 4_096);
-    new Web(connections, List.of(), List.of(), null, settings, () -> 0)
+    new Web(new ManualPlatform(), connections, List.of(), List.of(), null, settings, () -> 0)
         .serve(client, held::addAndGet);
   }
 

@@ -1,8 +1,9 @@
 package parley.frontend.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.Browser.fields;
+import static parley.frontend.fake.Simulation.runUntil;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.Loopback;
 import parley.frontend.fake.RawHttp;
 
 /** The page's files, and {@code parley.v1} in JSON. */
@@ -116,11 +119,10 @@ class WebTest {
   @ValueSource(strings = {"/livez", "/nothing", "/icon.svg"})
   void eachAnswerHasTheClustersTime(String path) throws Exception {
     cluster.store().setTime(784_111_777_000L);
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(browser.get(path).headers().firstValue("date").orElse(""))
-                    .startsWith("Sun, 06 Nov 1994 08:49:"));
+    runUntilAsserted(
+        () ->
+            assertThat(browser.get(path).headers().firstValue("date").orElse(""))
+                .startsWith("Sun, 06 Nov 1994 08:49:"));
   }
 
   @Test
@@ -189,8 +191,10 @@ class WebTest {
   }
 
   @Test
+  @Tag("system")
   void aPersonIsLostTooAtAnAddressThatIsWronglyEscaped() throws Exception {
-    try (RawHttp typist = new RawHttp(cluster.frontend(1).webPort())) {
+    try (FakeCluster real = Loopback.cluster();
+        RawHttp typist = new RawHttp(real.frontend(1).webPort())) {
       typist.send("GET /@100% HTTP/1.1\nHost: h\nAccept: " + BROWSERS_ACCEPT + "\n\n");
       assertThat(typist.readTo("\r\n")).startsWith("HTTP/1.1 404 ");
     }
@@ -235,9 +239,9 @@ class WebTest {
   @Test
   void saysWhetherItServes() throws Exception {
     assertThat(browser.get("/livez").statusCode()).isEqualTo(200);
-    await().until(() -> browser.get("/readyz").statusCode() == 200);
+    runUntil(() -> browser.get("/readyz").statusCode() == 200);
     cluster.store().dethrone();
-    await().until(() -> browser.get("/readyz").statusCode() == 503);
+    runUntil(() -> browser.get("/readyz").statusCode() == 503);
     assertThat(browser.get("/livez").statusCode()).isEqualTo(200);
     cluster.store().changePrimary(1);
   }

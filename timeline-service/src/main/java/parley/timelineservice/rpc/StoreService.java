@@ -17,37 +17,21 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
-import parley.proto.store.AccountReply;
-import parley.proto.store.AccountRequest;
 import parley.proto.store.Applied;
-import parley.proto.store.CommunityReply;
-import parley.proto.store.CommunityRequest;
 import parley.proto.store.CopyLogRequest;
 import parley.proto.store.FollowRequest;
-import parley.proto.store.FolloweesReply;
-import parley.proto.store.FolloweesRequest;
 import parley.proto.store.FrontendMessage;
 import parley.proto.store.GetPictureRequest;
-import parley.proto.store.HistoryReply;
-import parley.proto.store.HistoryRequest;
 import parley.proto.store.LogSlots;
-import parley.proto.store.LookupReply;
-import parley.proto.store.LookupRequest;
 import parley.proto.store.PicturePiece;
 import parley.proto.store.PrimaryMessage;
-import parley.proto.store.ProfilesReply;
-import parley.proto.store.ProfilesRequest;
 import parley.proto.store.PutPictureReply;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
 import parley.proto.store.StatusUpdate;
 import parley.proto.store.StoreGrpc;
-import parley.proto.store.UsersReply;
-import parley.proto.store.UsersRequest;
 import parley.proto.store.WatchRequest;
 import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.replica.Replica;
@@ -59,7 +43,7 @@ import parley.timelineservice.state.TimelineReads;
  * Work that may touch the disk runs on the reader threads. Work for the replica is queued for its
  * loop.
  */
-final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseable {
+final class StoreService extends QueryService implements AutoCloseable {
 
   /** The version that the build has written into the jar. */
   private static final String VERSION = StoreService.class.getPackage().getImplementationVersion();
@@ -74,7 +58,7 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
   private final Access access;
   private final StatusPublisher publisher;
   private final EncodedRunCache runs;
-  private final TimelineQueries queries;
+
   private final PictureTransfers transfers;
   private final LargeMessageCheck largeMessages;
   private final Map<Integer, PeerChannel> primaries = new ConcurrentHashMap<>();
@@ -88,6 +72,7 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
       Executor readers,
       ClusterClock clock,
       Access access) {
+    super(settings.host(), reads, readers);
     this.threads = threads;
     this.settings = settings;
     this.replica = replica;
@@ -105,7 +90,7 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
             threads.timer(),
             settings.heartbeatMillis());
     this.runs = new EncodedRunCache(reads);
-    this.queries = new TimelineQueries(settings.host(), reads);
+
     this.transfers = new PictureTransfers(settings.host(), pictures);
     this.largeMessages = new LargeMessageCheck(threads, settings, access);
   }
@@ -198,41 +183,6 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
     if (!settings.operatorKey().test(key)) {
       throw RpcErrors.notOperator(settings.host());
     }
-  }
-
-  @Override
-  public void history(HistoryRequest request, StreamObserver<HistoryReply> responses) {
-    answer((ServerCallStreamObserver<HistoryReply>) responses, () -> queries.history(request));
-  }
-
-  @Override
-  public void lookup(LookupRequest request, StreamObserver<LookupReply> responses) {
-    answer((ServerCallStreamObserver<LookupReply>) responses, () -> queries.lookup(request));
-  }
-
-  @Override
-  public void users(UsersRequest request, StreamObserver<UsersReply> responses) {
-    answer((ServerCallStreamObserver<UsersReply>) responses, () -> queries.users(request));
-  }
-
-  @Override
-  public void profiles(ProfilesRequest request, StreamObserver<ProfilesReply> responses) {
-    answer((ServerCallStreamObserver<ProfilesReply>) responses, () -> queries.profiles(request));
-  }
-
-  @Override
-  public void account(AccountRequest request, StreamObserver<AccountReply> responses) {
-    answer((ServerCallStreamObserver<AccountReply>) responses, () -> queries.account(request));
-  }
-
-  @Override
-  public void followees(FolloweesRequest request, StreamObserver<FolloweesReply> responses) {
-    answer((ServerCallStreamObserver<FolloweesReply>) responses, () -> queries.followees(request));
-  }
-
-  @Override
-  public void community(CommunityRequest request, StreamObserver<CommunityReply> responses) {
-    answer((ServerCallStreamObserver<CommunityReply>) responses, () -> queries.community(request));
   }
 
   @Override
@@ -329,28 +279,6 @@ final class StoreService extends StoreGrpc.StoreImplBase implements AutoCloseabl
       throw new UncheckedIOException("the visitor lets nothing fail", e);
     }
     return bytes.get();
-  }
-
-  /** Computes one answer on a reader thread. */
-  private <A> void answer(ServerCallStreamObserver<A> receiver, Supplier<A> answer) {
-    receiver.setOnCancelHandler(() -> {});
-    try {
-      readers.execute(
-          () -> {
-            if (receiver.isCancelled()) {
-              return;
-            }
-            try {
-              receiver.onNext(answer.get());
-            } catch (RuntimeException e) {
-              receiver.onError(RpcErrors.of(e));
-              return;
-            }
-            receiver.onCompleted();
-          });
-    } catch (RejectedExecutionException e) {
-      receiver.onError(RpcErrors.of(e));
-    }
   }
 
   /** Ends the status updates and the connections to other replicas. */

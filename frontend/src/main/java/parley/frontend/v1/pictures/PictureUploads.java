@@ -34,7 +34,7 @@ public final class PictureUploads {
   private final PictureTranscoder transcoder;
   private final PictureSender sender;
   private final long dayBytesMax;
-  private final UploadPlaces places = new UploadPlaces();
+  private final UploadPlaces places;
 
   /**
    * A picture with the hash of its file. The drawing thread computes both, because they take long.
@@ -53,6 +53,7 @@ public final class PictureUploads {
       PictureSender sender,
       long dayBytesMax) {
     this.loop = loop;
+    this.places = new UploadPlaces(loop::nanoTime);
     this.services = services;
     this.readings = new ReadBarrier(services);
     this.pictures = new UploadedPictures(services, readings);
@@ -63,7 +64,7 @@ public final class PictureUploads {
 
   /** Starts the timer. Call it before the loop starts, or on the loop. */
   public void start() {
-    loop.every(TICK_MS, () -> places.tick(System.nanoTime()));
+    loop.every(TICK_MS, places::tick);
   }
 
   /** Returns the handler for a new call. */

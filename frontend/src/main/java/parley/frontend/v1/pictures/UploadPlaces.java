@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Lets only a few uploads send their files at the same time, because each one takes megabytes of
@@ -20,8 +21,14 @@ final class UploadPlaces {
 
   private final Set<Upload> waiting = new LinkedHashSet<>();
 
-  /** The time at which each upload got its place, from {@link System#nanoTime}. */
+  /** The time at which each upload got its place, in nanoseconds. */
   private final Map<Upload, Long> placed = new LinkedHashMap<>();
+
+  private final LongSupplier nanos;
+
+  UploadPlaces(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
 
   /** An upload that needs a place. */
   interface Upload {
@@ -56,12 +63,12 @@ final class UploadPlaces {
   }
 
   /** Asks slow uploads to give way. Call it regularly. */
-  void tick(long nowNanos) {
+  void tick() {
     if (!waiting.isEmpty()) {
       Map.copyOf(placed)
           .forEach(
               (upload, since) -> {
-                if (nowNanos - since > TimeUnit.SECONDS.toNanos(ARRIVAL_S)) {
+                if (nanos.getAsLong() - since > TimeUnit.SECONDS.toNanos(ARRIVAL_S)) {
                   upload.giveWay();
                 }
               });
@@ -72,7 +79,7 @@ final class UploadPlaces {
     while (placed.size() < PLACES && !waiting.isEmpty()) {
       Upload next = waiting.stream().min(Comparator.comparingLong(this::neighbours)).orElseThrow();
       waiting.remove(next);
-      placed.put(next, System.nanoTime());
+      placed.put(next, nanos.getAsLong());
       next.begin();
     }
   }

@@ -12,9 +12,9 @@ import parley.frontend.call.Principal;
 import parley.frontend.push.Answer;
 import parley.frontend.push.ClusterPushKey;
 import parley.frontend.push.Endpoint;
-import parley.frontend.push.PushClient;
 import parley.frontend.push.PushRequest;
 import parley.frontend.push.PushSettings;
+import parley.frontend.push.PushTransport;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
@@ -28,7 +28,7 @@ final class Courier {
   private final FrontendServices services;
   private final SteadyTime time;
   private final PushSettings settings;
-  private final PushClient client;
+  private final PushTransport client;
   private final Reachability reachability;
   private final Refusals refusals = new Refusals();
   private Optional<ClusterPushKey> key = Optional.empty();
@@ -39,7 +39,7 @@ final class Courier {
       FrontendServices services,
       SteadyTime time,
       PushSettings settings,
-      PushClient client,
+      PushTransport client,
       Reachability reachability) {
     this.loop = loop;
     this.services = services;

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
-import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
+import parley.frontend.push.PushTransport;
 import parley.frontend.replicas.Replicas;
 import parley.log.EntryCodec;
 
@@ -24,7 +24,7 @@ public final class PushSender implements NoticeListener, AutoCloseable {
   private final FrontendServices services;
   private final Replicas replicas;
   private final PushSettings settings;
-  private final PushClient client;
+  private final PushTransport client;
   private Optional<Shift> shift = Optional.empty();
 
   /** The newest epoch in which a primary has served. */
@@ -32,12 +32,16 @@ public final class PushSender implements NoticeListener, AutoCloseable {
 
   /** Creates a sender that does nothing yet. */
   public PushSender(
-      FrontendLoop loop, FrontendServices services, Replicas replicas, PushSettings settings) {
+      FrontendLoop loop,
+      FrontendServices services,
+      Replicas replicas,
+      PushSettings settings,
+      PushTransport client) {
     this.loop = loop;
     this.services = services;
     this.replicas = replicas;
     this.settings = settings;
-    this.client = new PushClient(settings);
+    this.client = client;
   }
 
   /** Begins to listen, unless push is off. Call it before the loop starts, or on the loop. */

@@ -10,9 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.call.FrontendServices;
@@ -48,6 +48,7 @@ final class Round implements PendingCall {
       NotificationPages pages,
       Courier courier,
       SteadyTime time,
+      RandomGenerator random,
       long markIndex,
       BooleanSupplier isOn) {}
 
@@ -162,7 +163,7 @@ final class Round implements PendingCall {
     Phone phone =
         phones.computeIfAbsent(
             subscribed.token().digest(),
-            first -> new Phone(tools.markIndex(), expiresMs, ThreadLocalRandom.current()));
+            first -> new Phone(tools.markIndex(), expiresMs, tools.random()));
     phone.learn(subscribed);
     return phone;
   }

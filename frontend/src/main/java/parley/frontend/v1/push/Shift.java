@@ -10,12 +10,12 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ThreadLocalRandom;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.Principal;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
+import parley.frontend.push.PushTransport;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.UserPage;
@@ -106,12 +106,12 @@ final class Shift {
       FrontendServices services,
       NotificationPages pages,
       PushSettings settings,
-      PushClient client) {
+      PushTransport client) {
     this.loop = loop;
     this.services = services;
     this.pages = pages;
     this.time = new SteadyTime(services.time());
-    this.reachability = new Reachability(ThreadLocalRandom.current());
+    this.reachability = new Reachability(loop.random());
     this.courier = new Courier(loop, services, time, settings, client, reachability);
   }
 
@@ -142,7 +142,10 @@ final class Shift {
     if (page.more()) {
       readOwners(page.next());
     } else {
-      tools = Optional.of(new Round.Tools(services, pages, courier, time, markIndex, () -> isOn));
+      tools =
+          Optional.of(
+              new Round.Tools(
+                  services, pages, courier, time, loop.random(), markIndex, () -> isOn));
     }
   }
 

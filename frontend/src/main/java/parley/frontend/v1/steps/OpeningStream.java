@@ -139,7 +139,7 @@ public abstract class OpeningStream<Q extends Message, R>
 
   private void find(Q first) {
     become(State.FINDING_USER);
-    firstNanos = System.nanoTime();
+    firstNanos = services.platform().nanoTime();
     if (services.openCalls().add(this)) {
       userNames.find(this, first, this::begin);
     } else {

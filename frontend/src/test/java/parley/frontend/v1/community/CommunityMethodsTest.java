@@ -1,8 +1,9 @@
 package parley.frontend.v1.community;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
 import static parley.proto.v1.ParleyGrpc.getGetCommunityMethod;
 import static parley.proto.v1.ParleyGrpc.getGetUserMethod;
 import static parley.proto.v1.ParleyGrpc.getListUsersMethod;
@@ -72,13 +73,13 @@ class CommunityMethodsTest {
     ParleyClient cy = members.administrator("cy", 2);
     store.holdCommits();
     ListenableFuture<Community> closing = cy.begin(getUpdateCommunityMethod(), "readers: MEMBERS");
-    await().until(() -> store.waiting() == 1);
+    runUntil(() -> store.waiting() == 1);
     ListenableFuture<Community> naming = ann.begin(getUpdateCommunityMethod(), "name: 'Ours'");
-    await().until(() -> store.waiting() >= 2);
+    runUntil(() -> store.waiting() >= 2);
     store.release();
 
-    assertThat(closing.get().getReaders()).isEqualTo(Who.MEMBERS);
-    assertThat(naming.get().getReaders()).isEqualTo(Who.MEMBERS);
+    assertThat(finished(closing).get().getReaders()).isEqualTo(Who.MEMBERS);
+    assertThat(finished(naming).get().getReaders()).isEqualTo(Who.MEMBERS);
     assertThat(stranger.call(getGetCommunityMethod(), ""))
         .isEqualTo(community("readers: MEMBERS joiners: EVERYBODY name: 'Ours'"));
   }

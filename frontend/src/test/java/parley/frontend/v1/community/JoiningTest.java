@@ -1,9 +1,9 @@
 package parley.frontend.v1.community;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.frontend.fake.ParleyClient.failure;
+import static parley.frontend.fake.Simulation.runUntil;
 import static parley.proto.v1.ParleyGrpc.getAddInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
 import static parley.proto.v1.ParleyGrpc.getBlockUserMethod;
@@ -169,7 +169,7 @@ class JoiningTest {
         IntStream.range(0, 10)
             .mapToObj(i -> hosts.get(i % 3).begin(getCreateUserMethod(), signUp("p" + i, code)))
             .toList();
-    await().until(() -> store.waiting() >= hosts.size());
+    runUntil(() -> store.waiting() >= hosts.size());
     store.release();
 
     assertThat(calls.stream().map(JoiningTest::end))
@@ -194,7 +194,7 @@ class JoiningTest {
     store.setTime(NOW_MS + TimeUnit.DAYS.toMillis(6));
     join("bob", week);
     store.setTime(NOW_MS + TimeUnit.DAYS.toMillis(8));
-    await().until(() -> !lookAt(week).hasInvitation());
+    runUntil(() -> !lookAt(week).hasInvitation());
     assertEnded(week);
     assertThat(join("cy", endless).getName()).isEqualTo("cy");
   }

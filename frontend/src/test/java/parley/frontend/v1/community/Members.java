@@ -1,6 +1,6 @@
 package parley.frontend.v1.community;
 
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntil;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 
 import com.google.common.collect.Iterables;
@@ -52,10 +52,8 @@ record Members(FakeCluster cluster) {
 
   /** Waits until a watch was last told of so many unread notifications. */
   static void awaitUnread(WatchStream watch, int unread) {
-    await()
-        .until(
-            () ->
-                !watch.inboxes().isEmpty()
-                    && Iterables.getLast(watch.inboxes()).getUnread() == unread);
+    runUntil(
+        () ->
+            !watch.inboxes().isEmpty() && Iterables.getLast(watch.inboxes()).getUnread() == unread);
   }
 }

@@ -2,12 +2,14 @@ package parley.frontend.v1.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.runUntil;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 
 import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +26,8 @@ import parley.proto.v1.User;
 
 /** Uploaded pictures in posts and profiles, from their upload until nothing shows them. */
 class PictureMethodsTest {
+  private static final AtomicLong REQUEST_IDS = new AtomicLong();
+
   private static final long NOW_MS = 1_800_000_000_000L;
   private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
 
@@ -44,7 +48,8 @@ class PictureMethodsTest {
     for (long picture : pictures) {
       request.append(" pictures { id: %d }".formatted(picture));
     }
-    return "author: '%s' text: 'Look at this' request_id: '%d'".formatted(author, System.nanoTime())
+    return "author: '%s' text: 'Look at this' request_id: '%d'"
+            .formatted(author, REQUEST_IDS.incrementAndGet())
         + request;
   }
 
@@ -75,7 +80,7 @@ class PictureMethodsTest {
         Stream.of("bob", "dave")
             .map(user -> client.watch("user: '%s' with_boosts: true".formatted(user)))
             .toList();
-    await().until(() -> live.stream().noneMatch(stream -> stream.cursor().isEmpty()));
+    runUntil(() -> live.stream().noneMatch(stream -> stream.cursor().isEmpty()));
     long dog = store.addPicture("ann", "a dog");
     String request =
         request("ann", dog, cat)
@@ -115,7 +120,7 @@ class PictureMethodsTest {
                     .extracting(Post::getPicturesList)
                     .isEqualTo(made.getPicturesList()));
     for (WatchStream stream : live) {
-      await().until(() -> !stream.posts().isEmpty());
+      runUntil(() -> !stream.posts().isEmpty());
       assertThat(stream.posts().get(0).getPicturesList()).isEqualTo(made.getPicturesList());
     }
   }
@@ -145,13 +150,12 @@ class PictureMethodsTest {
     store.setTime(NOW_MS + 20 * HOUR_MS);
     describe(dog, "my dog");
     store.setTime(NOW_MS + 25 * HOUR_MS);
-    await()
-        .untilAsserted(
-            () ->
-                assertRefused(
-                    Status.Code.FAILED_PRECONDITION,
-                    "the picture %d was not shown for a day".formatted(cat),
-                    () -> post("ann", dog, cat)));
+    runUntilAsserted(
+        () ->
+            assertRefused(
+                Status.Code.FAILED_PRECONDITION,
+                "the picture %d was not shown for a day".formatted(cat),
+                () -> post("ann", dog, cat)));
     assertThat(post("ann", dog, face).getPictures(0).getDescription()).isEqualTo("my dog");
     store.setTime(NOW_MS + 90 * HOUR_MS);
     assertThat(post("ann", dog).getPicturesCount()).as("a post shows it").isEqualTo(1);

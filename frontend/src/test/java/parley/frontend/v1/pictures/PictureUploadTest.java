@@ -1,8 +1,8 @@
 package parley.frontend.v1.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status.Code;
@@ -58,7 +58,7 @@ class PictureUploadTest {
     assertThat(picture.getDescription()).isEqualTo("a cat");
     assertThat(picture.getWidth()).isEqualTo(90);
     assertThat(picture.getHeight()).isEqualTo(60);
-    await().until(() -> hostsWith(picture).size() == 3);
+    runUntil(() -> hostsWith(picture).size() == 3);
     ByteString file = store.pictureFile(1, picture.getName());
     assertThat(PictureFolder.nameOf(file.toByteArray())).isEqualTo(picture.getName());
     Command.AddPicture added = (Command.AddPicture) store.command(picture.getId());
@@ -141,7 +141,7 @@ class PictureUploadTest {
         "take 2 MB on each host, which is the limit",
         ann.upload("ann", "", photo).end());
     store.setTime(NOW_MS + TimeUnit.HOURS.toMillis(2));
-    await().until(() -> ann.upload("ann", "", photo).end().isOk());
+    runUntil(() -> ann.upload("ann", "", photo).end().isOk());
   }
 
   /** Commits the upload of a megabyte. */
@@ -159,14 +159,14 @@ class PictureUploadTest {
       upload.send(new byte[3 * MEGABYTE]);
       silent.add(upload);
     }
-    await().until(() -> clientMemory() > 12 * MEGABYTE);
+    runUntil(() -> clientMemory() > 12 * MEGABYTE);
     UploadStream next = ann.upload("ann", "", photo);
     ann.awaitTaken();
     assertThat(next.hasEnded()).as("while all places are taken").isFalse();
     silent.get(0).cancel();
     assertThat(next.picture().getId()).isPositive();
     silent.forEach(UploadStream::cancel);
-    await().until(() -> clientMemory() < MEGABYTE);
+    runUntil(() -> clientMemory() < MEGABYTE);
   }
 
   /** Returns how many bytes the frontend holds because of its clients. */

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 /** Uploads take turns fairly, and a slow one gives way to those that wait. */
 class UploadPlacesTest {
-  private final UploadPlaces places = new UploadPlaces();
+  private long nanos;
+  private final UploadPlaces places = new UploadPlaces(() -> nanos);
   private final List<String> events = new ArrayList<>();
 
   /** Ends at once when it has to give way. */
@@ -37,6 +38,11 @@ class UploadPlacesTest {
       events.add("without " + address + number);
       places.leave(this);
     }
+  }
+
+  private void tickAt(long time) {
+    nanos = time;
+    places.tick();
   }
 
   private Upload join(String address, int number) {
@@ -68,13 +74,13 @@ class UploadPlacesTest {
       join("a", i);
     }
     events.clear();
-    long late = System.nanoTime() + TimeUnit.SECONDS.toNanos(UploadPlaces.ARRIVAL_S + 1);
-    places.tick(late);
+    long late = TimeUnit.SECONDS.toNanos(UploadPlaces.ARRIVAL_S + 1);
+    tickAt(late);
     assertThat(events).isEmpty();
     join("b", 1);
-    places.tick(System.nanoTime());
+    tickAt(0);
     assertThat(events).isEmpty();
-    places.tick(late);
+    tickAt(late);
     assertThat(events).contains("without a1", "b1");
   }
 }

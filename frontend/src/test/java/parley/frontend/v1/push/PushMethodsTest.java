@@ -7,6 +7,7 @@ import static io.grpc.Status.Code.PERMISSION_DENIED;
 import static io.grpc.Status.Code.UNAUTHENTICATED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
 import static parley.proto.v1.ParleyGrpc.getDeletePushMethod;
 import static parley.proto.v1.ParleyGrpc.getGetCommunityMethod;
 import static parley.proto.v1.ParleyGrpc.getGetPushMethod;
@@ -35,7 +36,7 @@ import parley.proto.v1.Push;
 class PushMethodsTest {
   private static final String BOB = "user: 'bob'";
 
-  @AutoClose private final FakePushService service = new FakePushService();
+  @AutoClose private final FakePushService service = FakePushService.inMemory();
   @AutoClose private final FakeCluster cluster = service.cluster();
   private final FakeStore store = cluster.store();
   private final FakePhone phone = service.phone();
@@ -49,10 +50,12 @@ class PushMethodsTest {
   void firstQuestionMakesTheOneKeyOfAllHosts() throws Exception {
     long before = store.index();
     List<Community> answers =
-        Futures.allAsList(
-                IntStream.of(1, 2, 1, 2)
-                    .mapToObj(host -> cluster.parleyClient(host).begin(getGetCommunityMethod(), ""))
-                    .toList())
+        finished(
+                Futures.allAsList(
+                    IntStream.of(1, 2, 1, 2)
+                        .mapToObj(
+                            host -> cluster.parleyClient(host).begin(getGetCommunityMethod(), ""))
+                        .toList()))
             .get();
 
     String key = answers.get(0).getPushKey();

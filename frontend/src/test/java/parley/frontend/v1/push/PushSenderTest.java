@@ -4,7 +4,8 @@ import static java.util.concurrent.TimeUnit.DAYS;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
+import static parley.frontend.fake.Simulation.runUntil;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateUserMethod;
@@ -35,6 +36,7 @@ import parley.frontend.fake.FakePhone.Ring;
 import parley.frontend.fake.FakePushService;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.Command.React;
 import parley.log.CommunitySettings.Joiners;
@@ -50,7 +52,7 @@ class PushSenderTest {
   private static final long START_MS = DAYS.toMillis(20_000);
   private static final String ALL = "alerts: ['mention', 'favourite', 'reblog', 'follow']";
 
-  @AutoClose private final FakePushService service = new FakePushService();
+  @AutoClose private final FakePushService service = FakePushService.inMemory();
   @AutoClose private final FakeCluster cluster = service.cluster();
   private final FakeStore store = cluster.store();
   private long nowMs = START_MS;
@@ -71,11 +73,11 @@ class PushSenderTest {
     }
 
     void awaitId(long index) {
-      await().until(() -> ids().contains(index));
+      runUntil(() -> ids().contains(index));
     }
 
     void awaitAttempts(int count) {
-      await().until(() -> phone.attempts().size() >= count);
+      runUntil(() -> phone.attempts().size() >= count);
     }
 
     boolean isSubscribed() {
@@ -125,12 +127,11 @@ class PushSenderTest {
 
   /** Lets time pass in steps. A pause begins only when the sender has read the last answer. */
   private void passUntil(long stepMs, Callable<Boolean> condition) {
-    await()
-        .until(
-            () -> {
-              pass(stepMs);
-              return condition.call();
-            });
+    runUntil(
+        () -> {
+          pass(stepMs);
+          return condition.call();
+        });
   }
 
   private long mark() {
@@ -142,7 +143,7 @@ class PushSenderTest {
 
   /** Waits until the sender has done all that it does for news up to this index. */
   private void awaitMark(long index) {
-    await().until(() -> mark() >= index);
+    runUntil(() -> mark() >= index);
   }
 
   @Test
@@ -154,7 +155,7 @@ class PushSenderTest {
 
     long reply = post("alice", "ü".repeat(141), new More(own, "bob", List.of(), ""));
 
-    Ring old = app.phone.await(1).get(0);
+    Ring old = app.phone.runUntilRung(1).get(0);
     assertThat(old.json())
         .isEqualTo(
             JsonParser.parseString(
@@ -172,7 +173,7 @@ class PushSenderTest {
     assertThat(old.claims().get("exp").getAsLong() * 1_000).isEqualTo(nowMs + HOURS.toMillis(12));
     assertThat(old.serverKey())
         .isEqualTo(app.client.call(getGetPushMethod(), "user: 'bob'").getServerKey());
-    Ring standard = browser.phone.await(1).get(0);
+    Ring standard = browser.phone.runUntilRung(1).get(0);
     assertThat(standard.headers()).containsEntry("content-encoding", "aes128gcm");
     assertThat(standard.text("access_token")).isEmpty();
     assertThat(standard.id()).isEqualTo(reply);
@@ -202,7 +203,7 @@ class PushSenderTest {
     store.react("carol", React.Kind.BOOST, own);
     store.commit(new Command.Follow("carol", "bob").at(nowMs));
 
-    List<Ring> rings = all.phone.await(4);
+    List<Ring> rings = all.phone.runUntilRung(4);
     assertThat(rings)
         .extracting(
             ring ->
@@ -220,7 +221,7 @@ class PushSenderTest {
     assertThat(rings.get(1).headers().get("topic"))
         .hasSize(32)
         .isEqualTo(rings.get(2).headers().get("topic"));
-    assertThat(follows.phone.await(2).get(0).text("body"))
+    assertThat(follows.phone.runUntilRung(2).get(0).text("body"))
         .isEqualTo("This device will ring from now on.");
     assertThat(follows.titles()).containsExactly("Notifications are on", "carol followed you");
   }
@@ -257,7 +258,7 @@ class PushSenderTest {
     assertThat(phone.rings())
         .extracting(ring -> ring.text("access_token"))
         .containsExactlyInAnyOrder(token, "");
-    await().until(() -> !first.isSubscribed());
+    runUntil(() -> !first.isSubscribed());
     second.client.call(getSignOutMethod(), "name: 'bob'");
     mention("alice", "bob");
     long forCarol = mention("alice", "carol");
@@ -288,12 +289,12 @@ class PushSenderTest {
     Device bob =
         device("bob", store.signIn("bob"), service.phone(), ALL + " origin: 'https://nas.local'");
     mention("alice", "bob");
-    assertThat(bob.phone.await(1).get(0).claims().keySet()).containsOnly("aud", "exp");
+    assertThat(bob.phone.runUntilRung(1).get(0).claims().keySet()).containsOnly("aud", "exp");
 
     alice.call(getUpdateCommunityMethod(), "contact: 'Alice, alice@example.org'");
     mention("alice", "bob");
 
-    assertThat(bob.phone.await(2).get(1).claims().get("sub").getAsString())
+    assertThat(bob.phone.runUntilRung(2).get(1).claims().get("sub").getAsString())
         .isEqualTo("mailto:alice@example.org");
   }
 
@@ -316,14 +317,14 @@ class PushSenderTest {
     IntStream.range(0, 2).forEach(i -> mention("alice", "bob"));
     awaitMark(mention("alice", "bob"));
 
-    assertThat(await().until(this::problem, problem -> !problem.isEmpty()))
+    assertThat(runUntil(this::problem, problem -> !problem.isEmpty()))
         .isEqualTo(
             "all push notifications are refused by %s (status 403); this host's frontend log has"
                 + " the reason; try push.contact in parley.conf",
             service.origin().replace("http://", ""));
     bob.phone.answer(201);
     bob.awaitId(mention("alice", "bob"));
-    await().until(() -> problem().isEmpty());
+    runUntil(() -> problem().isEmpty());
   }
 
   @Test
@@ -404,7 +405,7 @@ class PushSenderTest {
     Device bob = device("bob", ALL);
     long own = store.post("bob", "tea?");
     like(own, 0, 10);
-    bob.phone.await(5);
+    bob.phone.runUntilRung(5);
 
     long mention = mention("alice", "bob");
     List<Long> likes = new ArrayList<>(like(own, 10, 249));
@@ -414,12 +415,12 @@ class PushSenderTest {
     assertThat(carol.ids()).hasSize(1);
     assertThat(bob.ids()).as("five at once").hasSize(5);
     pass(15_000);
-    assertThat(bob.phone.await(6).get(5).id()).isEqualTo(mention);
+    assertThat(bob.phone.runUntilRung(6).get(5).id()).isEqualTo(mention);
     // The mark passes this like only in Bob's next round. By then, his pause has begun.
     likes.addAll(like(own, 249, 250));
     awaitMark(mention("alice", "carol"));
     pass(60_000);
-    bob.phone.await(11);
+    bob.phone.runUntilRung(11);
     assertThat(bob.ids().subList(6, 11)).isEqualTo(likes.subList(likes.size() - 5, likes.size()));
   }
 
@@ -442,7 +443,7 @@ class PushSenderTest {
     long first = mention("alice", "bob");
     awaitMark(first);
 
-    await().until(() -> !unknown.isSubscribed() && !gone.isSubscribed());
+    runUntil(() -> !unknown.isSubscribed() && !gone.isSubscribed());
     List.of(refused, redirected, busy, broken).forEach(one -> one.phone.answer(201));
     pass(60_000);
     broken.awaitId(first);
@@ -480,7 +481,7 @@ class PushSenderTest {
 
     broken.awaitId(last);
     assertThat(broken.ids()).containsExactly(last);
-    await().until(() -> !refused.isSubscribed());
+    runUntil(() -> !refused.isSubscribed());
   }
 
   @Test
@@ -502,7 +503,9 @@ class PushSenderTest {
 
     mention("alice", "bob");
 
-    assertThat(bob.phone.await(3)).extracting(ring -> ring.text("body")).containsOnly("hello");
+    assertThat(bob.phone.runUntilRung(3))
+        .extracting(ring -> ring.text("body"))
+        .containsOnly("hello");
   }
 
   /** Lets time pass, and waits until the frontend knows that. It then refuses an ended token. */
@@ -512,11 +515,10 @@ class PushSenderTest {
     store.commit(new Command.AddToken("carol", ending));
     ParleyClient carol = cluster.parleyClient(1, "Bearer " + token.text());
     pass(ms + 1_000);
-    await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> carol.call(getGetPushMethod(), "user: 'carol'"))
-                    .hasMessageStartingWith("UNAUTHENTICATED"));
+    runUntilAsserted(
+        () ->
+            assertThatThrownBy(() -> carol.call(getGetPushMethod(), "user: 'carol'"))
+                .hasMessageStartingWith("UNAUTHENTICATED"));
   }
 
   @Test
@@ -531,7 +533,7 @@ class PushSenderTest {
 
     pass(DAYS.toMillis(89) + 1);
 
-    assertThat(ending.phone.await(1).get(0).text("body")).startsWith("Sign in again");
+    assertThat(ending.phone.runUntilRung(1).get(0).text("body")).startsWith("Sign in again");
     awaitMark(mention("alice", "bob"));
     assertThat(ending.ids()).hasSize(1);
     assertThat(other.ids()).hasSize(2);
@@ -596,8 +598,7 @@ class PushSenderTest {
 
   /** Skips answers for which the replica came too late, because they name only that problem. */
   private String problem() {
-    return await()
-        .until(
+    return runUntil(
             () -> alice.call(getGetClusterMethod(), "").getHosts(0),
             host -> !host.getRole().isEmpty())
         .getProblem();
@@ -613,7 +614,8 @@ class PushSenderTest {
     awaitMark(rung);
     long marked = store.index();
 
-    await().during(Duration.ofSeconds(3)).until(() -> store.index() == marked);
+    Simulation.advance(Duration.ofSeconds(3));
+    assertThat(store.index()).isEqualTo(marked);
 
     assertThat(bob.ids()).containsExactly(rung);
     assertThat(service.requests()).isOne();

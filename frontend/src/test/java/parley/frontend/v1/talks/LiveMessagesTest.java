@@ -1,8 +1,9 @@
 package parley.frontend.v1.talks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
 import static parley.proto.v1.ParleyGrpc.getSendMessageMethod;
 
 import com.google.common.util.concurrent.Futures;
@@ -58,7 +59,7 @@ class LiveMessagesTest {
 
   private static WatchStream open(ParleyClient client, String fields) {
     WatchStream watch = client.watch(fields);
-    await().until(() -> !watch.received().isEmpty());
+    runUntil(() -> !watch.received().isEmpty());
     return watch;
   }
 
@@ -78,7 +79,7 @@ class LiveMessagesTest {
   /** Waits until a stream has come to the end of the timeline, and returns its messages. */
   private List<TalkMessage> all(WatchStream watch) {
     long last = store.post("news", "");
-    await().until(() -> watch.posts().stream().anyMatch(post -> post.getIndex() == last));
+    runUntil(() -> watch.posts().stream().anyMatch(post -> post.getIndex() == last));
     return messages(watch);
   }
 
@@ -217,7 +218,7 @@ class LiveMessagesTest {
     String token = "Bearer " + store.signIn("bob");
     ChatStream chat = cluster.client(1, token).chat("bob");
     store.post("news", "first");
-    await().until(() -> !chat.received().isEmpty());
+    runUntil(() -> !chat.received().isEmpty());
     String plain = "user: 'bob' with_boosts: true with_own: true cursor: '%s'".formatted(now());
     WatchStream live = open(bob.client(), plain);
     WatchStream beside = watch(bob, "");
@@ -236,7 +237,7 @@ class LiveMessagesTest {
                       || one.toBuilder().clearCursor().build().getSerializedSize() == 0);
     }
     store.post("news", "last");
-    await().until(() -> chat.texts().contains("last"));
+    runUntil(() -> chat.texts().contains("last"));
     assertThat(chat.received().stream().skip(1)).allMatch(one -> one.getUsername().equals("news"));
   }
 
@@ -259,10 +260,10 @@ class LiveMessagesTest {
       calls.add(ann.client().begin(getSendMessageMethod(), request));
       if (i % 10 == 0) {
         store.fail(i / 10);
-        calls.get(i - 5).get();
+        finished(calls.get(i - 5)).get();
       }
     }
-    Futures.allAsList(calls).get();
+    finished(Futures.allAsList(calls)).get();
     assertThat(all(watch))
         .isSortedAccordingTo(Comparator.comparingLong(TalkMessage::getIndex))
         .extracting(TalkMessage::getText)
@@ -287,7 +288,7 @@ class LiveMessagesTest {
         store.post("news", Integer.toString(i + 1));
         commit(Integer.toString(i + 2), withCarol, "carol", "bob");
       }
-      await().until(() -> texts(watch).size() >= 100);
+      runUntil(() -> texts(watch).size() >= 100);
       watch.cancel();
       watch.end();
       cluster.stop(2);
@@ -295,7 +296,7 @@ class LiveMessagesTest {
       cursor = watch.cursor();
     }
     WatchStream last = watch(at(2, bob), cursor);
-    await().until(() -> received.size() + texts(last).size() >= 900);
+    runUntil(() -> received.size() + texts(last).size() >= 900);
     received.addAll(texts(last));
     assertThat(received).isEqualTo(numbers(0, 900));
   }

@@ -1,8 +1,10 @@
 package parley.frontend.v1.talks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 import static parley.proto.v1.ParleyGrpc.getGetThreadMethod;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
@@ -99,11 +101,11 @@ class SendMessageTest {
         alice
             .client()
             .begin(getSendMessageMethod(), "author: 'alice' request_id: '2' talk: " + talk);
-    await().until(() -> store.waiting() > 0);
+    runUntil(() -> store.waiting() > 0);
     store.commit(new Command.LeaveTalk("carol", talk, List.of("alice", "bob"), 0));
     store.release();
-    assertThat(sent.get().getPeopleList()).containsExactly("bob");
-    assertThat(bob.read(talk).getMessages(0)).isEqualTo(sent.get());
+    assertThat(finished(sent).get().getPeopleList()).containsExactly("bob");
+    assertThat(bob.read(talk).getMessages(0)).isEqualTo(finished(sent).get());
 
     bob.leave(talk);
     assertRefused(Code.FAILED_PRECONDITION, "Nobody else", () -> alice.write("Hello?", talk));
@@ -179,13 +181,12 @@ class SendMessageTest {
   void aFullClusterRefusesOnlyNewTalks() {
     TalkMessage first = alice.write("Hi", "bob");
     store.fill();
-    await()
-        .untilAsserted(
-            () ->
-                assertRefused(
-                    Code.FAILED_PRECONDITION,
-                    "memory is full",
-                    () -> alice.client().createUsers("new" + store.index())));
+    runUntilAsserted(
+        () ->
+            assertRefused(
+                Code.FAILED_PRECONDITION,
+                "memory is full",
+                () -> alice.client().createUsers("new" + store.index())));
     assertRefused(Code.FAILED_PRECONDITION, "memory is full", () -> alice.write("New", "carol"));
     assertThat(alice.write("Again", "bob").getTalk()).isEqualTo(first.getTalk());
   }
@@ -196,9 +197,8 @@ class SendMessageTest {
       Person ann = Person.signUp(small, "ann", 1);
       small.store().signUp("ben");
       ann.write("First", "ben");
-      await()
-          .untilAsserted(
-              () -> assertRefused(Code.RESOURCE_EXHAUSTED, "posts", () -> flood(small, ann)));
+      runUntilAsserted(
+          () -> assertRefused(Code.RESOURCE_EXHAUSTED, "posts", () -> flood(small, ann)));
     }
   }
 
@@ -215,7 +215,7 @@ class SendMessageTest {
             .toList();
     try {
       for (ListenableFuture<TalkMessage> one : sent) {
-        Uninterruptibles.getUninterruptibly(one);
+        Uninterruptibles.getUninterruptibly(finished(one));
       }
     } catch (ExecutionException e) {
       throw Status.fromThrowable(e).asRuntimeException();

@@ -2,8 +2,9 @@ package parley.frontend.v1.talks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.finished;
+import static parley.frontend.fake.Simulation.runUntil;
 import static parley.proto.v1.ParleyGrpc.getLeaveTalkMethod;
 import static parley.proto.v1.ParleyGrpc.getListMessagesMethod;
 import static parley.proto.v1.ParleyGrpc.getListTalksMethod;
@@ -127,10 +128,10 @@ class TalkMethodsTest {
     store.holdCommits();
     ListenableFuture<?> left =
         bob.client().begin(getLeaveTalkMethod(), "user: 'bob' talk: " + talk);
-    await().until(() -> store.waiting() > 0);
+    runUntil(() -> store.waiting() > 0);
     store.commit(new Command.LeaveTalk("carol", talk, List.of("alice", "bob"), 0));
     store.release();
-    left.get();
+    finished(left).get();
     assertThat(alice.read(talk).getTalk().getPeopleList()).isEmpty();
   }
 

@@ -1,8 +1,8 @@
 package parley.frontend.v1.talks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.frontend.fake.Simulation.runUntilAsserted;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
 
@@ -107,13 +107,12 @@ class TalkNewsTest {
 
   private static void awaitUnreadTalks(List<WatchStream> windows, int unread) {
     for (WatchStream window : windows) {
-      await()
-          .untilAsserted(
-              () ->
-                  assertThat(window.inboxes())
-                      .last()
-                      .returns(unread, Inbox::getUnreadTalks)
-                      .returns(0, Inbox::getUnread));
+      runUntilAsserted(
+          () ->
+              assertThat(window.inboxes())
+                  .last()
+                  .returns(unread, Inbox::getUnreadTalks)
+                  .returns(0, Inbox::getUnread));
     }
   }
 
@@ -152,13 +151,12 @@ class TalkNewsTest {
     WatchStream window = window(2, "with_messages: true");
     awaitUnreadTalks(List.of(window), 0);
     bob.markRead(alice.write("Hi", "bob"));
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(window.inboxes())
-                    .hasSizeGreaterThan(1)
-                    .last()
-                    .returns(0, Inbox::getUnreadTalks));
+    runUntilAsserted(
+        () ->
+            assertThat(window.inboxes())
+                .hasSizeGreaterThan(1)
+                .last()
+                .returns(0, Inbox::getUnreadTalks));
   }
 
   @Test

@@ -1,0 +1,16 @@
+package parley.frontend.app;
+
+import java.util.function.Function;
+import parley.frontend.loop.Platform;
+import parley.frontend.push.PushSettings;
+import parley.frontend.push.PushTransport;
+import parley.frontend.replicas.ReplicaChannels;
+
+/**
+ * A frontend's access to time, threads and other processes.
+ *
+ * @param replicas the channels to the timeline services; the frontend closes them
+ * @param push creates the transport to push services; the frontend closes it
+ */
+public record Environment(
+    Platform platform, ReplicaChannels replicas, Function<PushSettings, PushTransport> push) {}

@@ -1,0 +1,126 @@
+package parley.frontend.fake;
+
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
+import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
+import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpClientCodec;
+import java.net.SocketAddress;
+import java.util.function.BooleanSupplier;
+import parley.frontend.app.Frontend;
+
+/**
+ * An HTTP connection to a frontend: two embedded channels, between which the simulation moves
+ * bytes.
+ */
+final class MemoryConnection implements BooleanSupplier {
+  private static final int LINE_BYTES_MAX = 64 << 10;
+
+  private final ManualPlatform platform = Simulation.platform();
+  private final EmbeddedChannel server = new ServerEnd(platform);
+  private final EmbeddedChannel client =
+      EmbeddedChannel.builder()
+          .ticker(platform.ticker())
+          .handlers(new HttpClientCodec(LINE_BYTES_MAX, LINE_BYTES_MAX, LINE_BYTES_MAX))
+          .build();
+
+  MemoryConnection(Frontend frontend) {
+    frontend.serveHttp(server);
+    platform.addActor(this);
+  }
+
+  Channel client() {
+    return client;
+  }
+
+  @Override
+  public boolean getAsBoolean() {
+    boolean wasBusy = move(client, server);
+    wasBusy |= move(server, client);
+    if (client.isOpen() && server.isOpen()) {
+      return wasBusy;
+    }
+    close();
+    return true;
+  }
+
+  void close() {
+    platform.removeActor(this);
+    server.finishAndReleaseAll();
+    client.finishAndReleaseAll();
+  }
+
+  private static boolean move(EmbeddedChannel from, EmbeddedChannel to) {
+    boolean wasBusy = from.hasPendingTasks() || !from.outboundMessages().isEmpty();
+    if (wasBusy && from.isOpen()) {
+      from.flushOutbound(); // runs the tasks one after the other; runPendingTasks would nest them
+    }
+    while (to.isOpen() && !from.outboundMessages().isEmpty()) {
+      to.writeInbound(from.<Object>readOutbound());
+    }
+    return wasBusy;
+  }
+
+  /** Closes the whole connection where a socket would close one direction. */
+  private static final class ServerEnd extends EmbeddedChannel implements DuplexChannel {
+    ServerEnd(ManualPlatform platform) {
+      super(builder().ticker(platform.ticker()));
+    }
+
+    @Override
+    protected SocketAddress remoteAddress0() {
+      return MemoryNetwork.CLIENT;
+    }
+
+    @Override
+    protected SocketAddress localAddress0() {
+      return MemoryNetwork.CLIENT;
+    }
+
+    @Override
+    public boolean isInputShutdown() {
+      return !isOpen();
+    }
+
+    @Override
+    public ChannelFuture shutdownInput() {
+      return close();
+    }
+
+    @Override
+    public ChannelFuture shutdownInput(ChannelPromise promise) {
+      return close(promise);
+    }
+
+    @Override
+    public boolean isOutputShutdown() {
+      return !isOpen();
+    }
+
+    @Override
+    public ChannelFuture shutdownOutput() {
+      return close();
+    }
+
+    @Override
+    public ChannelFuture shutdownOutput(ChannelPromise promise) {
+      return close(promise);
+    }
+
+    @Override
+    public boolean isShutdown() {
+      return !isOpen();
+    }
+
+    @Override
+    public ChannelFuture shutdown() {
+      return close();
+    }
+
+    @Override
+    public ChannelFuture shutdown(ChannelPromise promise) {
+      return close(promise);
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package parley.frontend.fake;
+
+import io.grpc.ClientInterceptor;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import parley.common.config.Settings;
+import parley.frontend.app.Frontend;
+
+/** Connects the stores, frontends and clients of a {@link FakeCluster}. */
+interface TestNetwork extends AutoCloseable {
+  /** A timeline service that accepts calls. */
+  record Store(Server server, InetSocketAddress address) {}
+
+  long nanoTime();
+
+  Store startStore(ServerServiceDefinition service) throws IOException;
+
+  /** Calls the pump again and again, until the network closes. */
+  void keepPumping(Runnable pump);
+
+  Frontend startFrontend(
+      int host,
+      Map<Integer, InetSocketAddress> stores,
+      Settings settings,
+      Frontend.Listener listener)
+      throws IOException;
+
+  void stop(Frontend frontend);
+
+  /** Opens a connection of its own for a gRPC client. */
+  ManagedChannel connect(Frontend frontend, ClientInterceptor... interceptors);
+
+  Browser browser(Frontend frontend);
+
+  @Override
+  void close();
+}
