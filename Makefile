@@ -6,7 +6,7 @@ HOME_BUILT := target/parley
 ACCEPTANCE = $(JAVA) -XX:+UseSerialGC -cp "target/acceptance/lib/*"
 LAB = $(ACCEPTANCE) -Xmx1g -Djava.awt.headless=true parley.acceptance.cluster.Laboratory
 TRACE := acceptance/src/main/resources/parley/acceptance/load/college-messages.txt.gz
-VERSION = $(shell sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
+VERSION = $(shell sed -n 's|^ *<parley.release>\(.*\)</parley.release>|\1|p' pom.xml)
 # Where ip and iptables are: su leaves root without it.
 export PATH := $(PATH):/usr/sbin:/sbin
 # Made for other programs, they keep some JVMs from starting, and print lines into the output of others.

@@ -23,6 +23,8 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- What packages and programs report. Maven's version stays, because programs depend on the library by it. -->
+    <parley.release>0.4-SNAPSHOT</parley.release>
     <parley.failOnWarning>true</parley.failOnWarning>
     <!-- Each module puts its jar and what it needs at run time here; scripts/ starts from it. -->
     <parley.home>${maven.multiModuleProjectDirectory}/target/parley</parley.home>
@@ -439,6 +441,9 @@
                 <!-- What processes and commands say of their version. -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
+              <manifestEntries>
+                <Implementation-Version>${parley.release}</Implementation-Version>
+              </manifestEntries>
             </archive>
           </configuration>
         </plugin>
