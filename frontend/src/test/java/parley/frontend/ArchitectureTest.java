@@ -1,10 +1,10 @@
 package parley.frontend;
-import com.tngtech.archunit.core.domain.JavaClasses;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -16,7 +16,6 @@ import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 import parley.frontend.loop.Platform;
 import parley.frontend.replicas.Reader;
 import parley.testing.Determinism;
@@ -245,7 +244,8 @@ class ArchitectureTest {
           .callMethod(Thread.class, "sleep", long.class)
           .because("the loop has timers: FrontendLoop.after");
 
-  @ArchTest static void untaggedTestsAreDeterministic(JavaClasses unused) {
+  @ArchTest
+  static void untaggedTestsAreDeterministic(JavaClasses unused) {
     new Determinism()
         .forbid("PushClient.<init>", "PublicServer.<init>", "HostView.<init>", "Platform.SYSTEM")
         .checkModuleOf(ArchitectureTest.class);

@@ -263,13 +263,12 @@ public final class Frontend implements AutoCloseable {
             settings.historyPosts());
     PushSettings pushSettings =
         PushSettings.of(
-
             settings.push(),
             settings.pushLocal(),
             settings.pushContact(),
             settings.httpsName(),
             settings.webAddress());
-    
+
     pushSender =
         new PushSender(
             loop, services, replicas, pushSettings, environment.push().apply(pushSettings));

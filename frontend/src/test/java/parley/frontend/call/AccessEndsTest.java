@@ -18,7 +18,6 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import parley.frontend.fake.Browser;
@@ -215,7 +214,6 @@ class AccessEndsTest {
   }
 
   @Test
-  
   void liveAnswersOfThePageAndOfAppsEnd() throws Exception {
     close();
     Browser browser = cluster.browser(1);

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import parley.frontend.fake.PemFiles;
 
 /** A host asks an authority for a certificate in time, and tells people why it gets none. */
-@Tag("system") class CertificateRenewalTest {
+@Tag("system")
+class CertificateRenewalTest {
   private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
 
   @TempDir Path folder;
@@ -285,7 +286,6 @@ import parley.frontend.fake.PemFiles;
   }
 
   @Test
-  
   void theFirstHostWaitsForTheOthersButNotForADeadOne() throws IOException {
     // It holds the port, and refuses connections because it does not listen.
     try (Socket dead = new Socket()) {

@@ -1,6 +1,5 @@
 package parley.frontend.mastodon;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.Browser.fields;
 

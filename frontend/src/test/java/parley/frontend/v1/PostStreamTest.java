@@ -17,7 +17,6 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.PostingStream;
-import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.proto.v1.StreamPostsResponse.Acknowledgement;
 

@@ -1,12 +1,10 @@
 package parley.frontend.web;
-import parley.frontend.fake.Simulation;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static parley.frontend.fake.Simulation.runUntilAsserted;
 
 import com.google.common.collect.Iterables;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -25,6 +23,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.Simulation;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
 import parley.log.More;
@@ -223,7 +222,8 @@ class SecrecyTest {
     Asked asked = send(who, probe);
     assertThat(List.of(asked.one().end(), asked.other().end()))
         .as("%s; a live answer belongs in LIVE", probe)
-        .allSatisfy(end -> assertThatCode(Simulation.finished(end)::get).doesNotThrowAnyException());
+        .allSatisfy(
+            end -> assertThatCode(Simulation.finished(end)::get).doesNotThrowAnyException());
     return asked;
   }
 

@@ -3,6 +3,7 @@ package parley.frontend.v1.community;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.frontend.fake.ParleyClient.failure;
+import static parley.frontend.fake.Simulation.finished;
 import static parley.frontend.fake.Simulation.runUntil;
 import static parley.proto.v1.ParleyGrpc.getAddInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
@@ -180,7 +181,7 @@ class JoiningTest {
 
   private static Code end(ListenableFuture<?> call) {
     try {
-      Uninterruptibles.getUninterruptibly(call);
+      Uninterruptibles.getUninterruptibly(finished(call));
       return Code.OK;
     } catch (ExecutionException e) {
       return Status.fromThrowable(e).getCode();

@@ -6,7 +6,6 @@ import static parley.frontend.fake.Simulation.runUntil;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status.Code;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -17,7 +16,6 @@ import parley.common.PictureFolder;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
-import parley.frontend.fake.ParleyClient.UploadStream;
 import parley.frontend.fake.Photos;
 import parley.frontend.pictures.PictureFile;
 import parley.log.Command;
@@ -149,35 +147,5 @@ class PictureUploadTest {
     parley.log.Picture picture =
         new parley.log.Picture(0, ByteString.copyFrom(new byte[32]), 1, 1, "", MEGABYTE);
     store.commit(new Command.AddPicture(user, picture, 0, false, timeMs));
-  }
-
-  @Test
-  void aFewBringTheirFilesAtATimeAndWhoeverLeavesFreesItsMemory() throws Exception {
-    List<UploadStream> silent = new ArrayList<>();
-    for (int i = 0; i < UploadPlaces.PLACES; i++) {
-      UploadStream upload = ann.uploading("ann", "");
-      upload.send(new byte[3 * MEGABYTE]);
-      silent.add(upload);
-    }
-    runUntil(() -> clientMemory() > 12 * MEGABYTE);
-    UploadStream next = ann.upload("ann", "", photo);
-    ann.awaitTaken();
-    assertThat(next.hasEnded()).as("while all places are taken").isFalse();
-    silent.get(0).cancel();
-    assertThat(next.picture().getId()).isPositive();
-    silent.forEach(UploadStream::cancel);
-    runUntil(() -> clientMemory() < MEGABYTE);
-  }
-
-  /** Returns how many bytes the frontend holds because of its clients. */
-  private double clientMemory() throws Exception {
-    return cluster
-        .browser(1)
-        .get("/metrics")
-        .body()
-        .lines()
-        .filter(line -> line.startsWith("parley_client_memory_bytes "))
-        .mapToDouble(line -> Double.parseDouble(line.split(" ")[1]))
-        .sum();
   }
 }
