@@ -47,8 +47,8 @@ class SimulationTest {
 
   private static Tally searchFixed(int runs, int voters, int observers) {
     Tally fixed = search(LongStream.rangeClosed(1, runs), voters, observers);
-    assertThat(fixed.slots()).as("slots chosen in all runs").isGreaterThan(30 * runs);
-    assertThat(fixed.reads()).as("reads in all runs").isGreaterThan(10 * runs);
+    assertThat(fixed.slots()).as("slots chosen in all runs").isGreaterThan(30L * runs);
+    assertThat(fixed.reads()).as("reads in all runs").isGreaterThan(10L * runs);
     return fixed;
   }
 
