@@ -3,6 +3,7 @@ package parley.coordinator.supervision;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.stream.Stream;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
 
@@ -10,6 +11,9 @@ import parley.common.config.Settings;
 final class JvmArguments {
   /** Even a full collection of such a small heap is hardly noticed. */
   private static final int SMALL_MB = 320;
+
+  /** Enough for 52,000 connections, which the open files of the systemd unit still allow. */
+  private static final int FRONTEND_DERIVED_MB_MAX = 4_096;
 
   private JvmArguments() {}
 
@@ -28,24 +32,35 @@ final class JvmArguments {
       // longer than 64 KiB.
       case COORDINATOR -> List.of("-XX:+UseSerialGC", "-Xmx96m", "-Djute.maxbuffer=65536");
       case TIMELINE_SERVICE -> timelineMemory(settings.timelineMemoryMb());
-      case FRONTEND -> smallMemory(SMALL_MB);
+      case FRONTEND -> frontendMemory(settings.frontendMemoryMb(), machineMb());
     };
   }
 
   private static List<String> timelineMemory(int settingMb) {
     int heapMb = settingMb == 0 ? Math.max(SMALL_MB, machineMb() / 4) : settingMb;
-    return heapMb > 2 * SMALL_MB
-        ? List.of("-XX:+UseG1GC", "-Xmx" + heapMb + "m", "-XX:MaxDirectMemorySize=128m")
-        : smallMemory(heapMb);
+    return flags(heapMb, 128, "-XX:+UseG1GC");
+  }
+
+  static List<String> frontendMemory(int settingMb, int machineMb) {
+    int derivedMb =
+        Math.max(
+            Settings.FRONTEND_MEMORY_MB_MIN, Math.min(machineMb / 16, FRONTEND_DERIVED_MB_MAX));
+    int heapMb = settingMb == 0 ? derivedMb : settingMb;
+    // Clients may hold a fifth of the heap's size in direct buffers. The frontend needs some, too.
+    return flags(heapMb, heapMb * 2 / 5, "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=50");
   }
 
   /**
-   * Returns the flags for a small heap. All threads wait while a young generation is collected. The
-   * wait grows with the objects that survive, and a small young generation has few of them.
+   * A small heap gets the serial collector. All threads wait while a young generation is collected.
+   * The wait grows with the objects that survive, and a small young generation has few of them.
    */
-  private static List<String> smallMemory(int heapMb) {
-    return List.of(
-        "-XX:+UseSerialGC", "-Xmx" + heapMb + "m", "-Xmn24m", "-XX:MaxDirectMemorySize=128m");
+  private static List<String> flags(int heapMb, int directMb, String... forLargeHeap) {
+    return Stream.concat(
+            heapMb > 2 * SMALL_MB
+                ? Stream.of(forLargeHeap)
+                : Stream.of("-XX:+UseSerialGC", "-Xmn24m"),
+            Stream.of("-Xmx" + heapMb + "m", "-XX:MaxDirectMemorySize=" + directMb + "m"))
+        .toList();
   }
 
   /** Returns the memory of this machine, or of the container that holds this process. */

@@ -10,21 +10,16 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler.Sharable;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import java.io.IOException;
 import java.net.SocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Scanner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.call.Connections;
@@ -50,9 +45,6 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
   /** Memory of a piece of a message beside its bytes. A client may send a message byte by byte. */
   private static final int PIECE_BYTES = 160;
 
-  private static final int HEAP_SHARE = 5;
-  private static final int BYTES_PER_CONNECTION = 16 << 10;
-  private static final int OWN_FILES = 192;
   private static final long SILENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final long bytesMax;
@@ -84,17 +76,6 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
     fairQuota = new FairQuota<>(connectionsMax);
   }
 
-  /**
-   * Creates limits from this process's heap and from the number of files that it may open. Some
-   * files remain for the process itself, such as for its supervision.
-   */
-  static ClientMemory ofThisProcess() {
-    long bytesMax = Runtime.getRuntime().maxMemory() / HEAP_SHARE;
-    int files = filesMax();
-    int sockets = Math.max(files / 2, files - OWN_FILES);
-    return new ClientMemory(bytesMax, (int) Math.min(sockets, bytesMax / BYTES_PER_CONNECTION));
-  }
-
   /** Returns how many bytes are held because of all clients. */
   long held() {
     return held.get();
@@ -108,6 +89,11 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
   /** Returns how many clients are connected. */
   int connected() {
     return connections.size();
+  }
+
+  /** Returns how many clients may be connected. */
+  int connectionsMax() {
+    return connectionsMax;
   }
 
   /** Returns whether there is room to send another client something large. */
@@ -128,7 +114,7 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
     if (!takePlace(connection)) {
       client.unsafe().closeForcibly();
       tell(
-          "%d clients are connected; no more are taken from where there are many."
+          "The limit of %d connections is reached, so new ones are refused; see frontend.connections.max in parley.conf."
               .formatted(connectionsMax));
       return;
     }
@@ -194,18 +180,6 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
   void onEnded(ClientConnection connection) {
     connections.remove(connection.ends(), connection);
     fairQuota.remove(connection.address(), connection);
-  }
-
-  private static int filesMax() {
-    try (Stream<String> limits = Files.lines(Path.of("/proc/self/limits"))) {
-      return limits
-          .filter(limit -> limit.startsWith("Max open files"))
-          .mapToInt(limit -> new Scanner(limit).skip("\\D*").nextInt())
-          .findFirst()
-          .orElse(Integer.MAX_VALUE);
-    } catch (IOException e) {
-      return Integer.MAX_VALUE;
-    }
   }
 
   private synchronized void closeGreatest() {

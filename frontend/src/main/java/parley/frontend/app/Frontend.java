@@ -95,7 +95,8 @@ public final class Frontend implements AutoCloseable {
   private final PrimaryLink primaryLink;
   private final PushSender pushSender;
   private final GrpcServices grpc;
-  private final ClientMemory clients = ClientMemory.ofThisProcess();
+  private final ClientLimits limits;
+  private final ClientMemory clients;
   private final ClusterTime clusterTime;
   private final Listener listener;
 
@@ -193,7 +194,10 @@ public final class Frontend implements AutoCloseable {
       Listener listener) {
     this.listener = listener;
     Platform platform = environment.platform();
-    loop = new FrontendLoop(platform, MAILBOX_TASKS, listener::onBroken);
+    limits = ClientLimits.ofThisProcess(settings.frontendConnectionsMax());
+    clients = limits.newMemory();
+    // After a post for everybody, each stream has a signal in the mailbox.
+    loop = new FrontendLoop(platform, MAILBOX_TASKS + limits.connectionsMax(), listener::onBroken);
     channels = environment.replicas();
     HostPictures pictures =
         new HostPictures(
@@ -215,7 +219,8 @@ public final class Frontend implements AutoCloseable {
     timeline
         .fanout()
         .fetchBoostedPostsFrom(new OlderPosts(reader, decoder, timeline::appliedIndex));
-    OpenCalls openCalls = new OpenCalls(settings.callWaitMs(), clients::hasRoom);
+    OpenCalls openCalls =
+        new OpenCalls(settings.callWaitMs(), limits.connectionsMax(), clients::hasRoom);
     FairRateLimit fairRateLimit =
         new FairRateLimit(
             settings.sharePosts(),
@@ -236,7 +241,8 @@ public final class Frontend implements AutoCloseable {
             replicas.time(),
             replicas::logFormat,
             operatorKey,
-            settings.ownNamesOnly());
+            settings.ownNamesOnly(),
+            limits.connectionsMax());
     FrontendServices services =
         new FrontendServices(
             platform,
@@ -319,7 +325,7 @@ public final class Frontend implements AutoCloseable {
       new HostMetrics(
               loop, cluster, access, clients, presence, producer, timeline.fanout(), tls.clients())
           .addTo(web.router());
-      MastodonApi.addTo(web.router(), clusterTime::nowMs, webSettings);
+      MastodonApi.addTo(web.router(), clusterTime::nowMs, webSettings, parley::mayBeBlocked);
     }
 
     replicas.start();
@@ -383,7 +389,7 @@ public final class Frontend implements AutoCloseable {
 
   /** Returns what an operator should mend, although the host serves; empty if there is nothing. */
   private String warning(Tls tls, long nowMs) {
-    return Stream.of(tls.warning(nowMs), pushSender.problem())
+    return Stream.of(tls.warning(nowMs), pushSender.problem(), limits.warning())
         .filter(line -> !line.isEmpty())
         .collect(Collectors.joining("; "));
   }

@@ -91,6 +91,10 @@ record HostMetrics(
             .orElse(Double.POSITIVE_INFINITY));
     metrics.gauge("clients", "Connections of clients to this frontend.", clients.connected());
     metrics.gauge(
+        "clients_limit",
+        "The most connections that this frontend takes.",
+        clients.connectionsMax());
+    metrics.gauge(
         "client_memory_bytes", "What this frontend holds because of its clients.", clients.held());
     metrics.gauge(
         "client_memory_limit_bytes",

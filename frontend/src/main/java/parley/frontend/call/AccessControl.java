@@ -43,7 +43,7 @@ public final class AccessControl implements AccessListener {
 
   private static final String OPERATOR = "Operator ";
   private static final long TOKEN_MS = TimeUnit.DAYS.toMillis(90);
-  private static final int REMEMBERED_MAX = 10_000;
+  private static final int REMEMBERED_MIN = 10_000;
   private static final int COUNTERS = 4_096;
 
   private final AppliedTimeline timeline;
@@ -54,6 +54,7 @@ public final class AccessControl implements AccessListener {
   private final IntSupplier logFormat;
   private final byte[] operatorKey;
   private final boolean ownNamesOnly;
+  private final int rememberedMax;
 
   /** Counts changes of accounts, by the hash codes of users. */
   private final int[] changes = new int[COUNTERS];
@@ -66,7 +67,7 @@ public final class AccessControl implements AccessListener {
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<ByteString, Remembered> eldest) {
-          return size() > REMEMBERED_MAX;
+          return size() > rememberedMax;
         }
       };
 
@@ -114,6 +115,7 @@ public final class AccessControl implements AccessListener {
    * @param operatorKey a client that sends this key may do everything
    * @param ownNamesOnly whether nobody may act in a name without a password, even in an open
    *     community
+   * @param connectionsMax at least this many tokens are remembered
    */
   public AccessControl(
       AppliedTimeline timeline,
@@ -123,7 +125,8 @@ public final class AccessControl implements AccessListener {
       ClusterTime time,
       IntSupplier logFormat,
       String operatorKey,
-      boolean ownNamesOnly) {
+      boolean ownNamesOnly,
+      int connectionsMax) {
     this.timeline = timeline;
     this.reads = reads;
     this.replicas = replicas;
@@ -132,6 +135,7 @@ public final class AccessControl implements AccessListener {
     this.logFormat = logFormat;
     this.operatorKey = operatorKey.getBytes(StandardCharsets.UTF_8);
     this.ownNamesOnly = ownNamesOnly;
+    this.rememberedMax = Math.max(REMEMBERED_MIN, connectionsMax);
     timeline.onAccess(this);
   }
 

@@ -17,12 +17,13 @@ public final class OpenCalls {
       Status.RESOURCE_EXHAUSTED.withDescription(
           "this host is busy; try again later, or at another host");
 
+  /** The limit at a small frontend. One connection of gRPC can carry many calls. */
   static final int CALLS_MAX = 10_000;
 
   /** In the order in which they arrived. */
   private final Set<OpenCall> calls = new LinkedHashSet<>();
 
-  private final FairQuota<String, OpenCall> fairQuota = new FairQuota<>(CALLS_MAX);
+  private final FairQuota<String, OpenCall> fairQuota;
 
   private final long waitMs;
   private final BooleanSupplier room;
@@ -41,9 +42,12 @@ public final class OpenCalls {
 
   /**
    * @param waitMs the longest wait for a primary
+   * @param connectionsMax the limit grows with it, because all clients may call at once, as they do
+   *     after another frontend has failed
    * @param room whether there is memory for large replies, because clients have read earlier ones
    */
-  public OpenCalls(long waitMs, BooleanSupplier room) {
+  public OpenCalls(long waitMs, int connectionsMax, BooleanSupplier room) {
+    this.fairQuota = new FairQuota<>(Math.max(CALLS_MAX, 2 * connectionsMax));
     this.waitMs = waitMs;
     this.room = room;
   }

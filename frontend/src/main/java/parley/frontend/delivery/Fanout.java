@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -69,8 +70,19 @@ public final class Fanout {
     /** The first subscription accounts for the memory that all of them share. */
     final List<Subscription> subscriptions = new ArrayList<>(1);
 
+    /** See {@link #blocksOf}. Other threads read it, so each change makes a copy. */
+    volatile RoaringBitmap blocks = NOBODY;
+
     SubscribedUser(int id) {
       this.id = id;
+    }
+
+    void addBlocks(List<Integer> users) {
+      if (!users.isEmpty()) {
+        RoaringBitmap more = blocks.clone();
+        users.forEach(more::add);
+        blocks = more;
+      }
     }
 
     void holdShared() {
@@ -144,6 +156,8 @@ public final class Fanout {
         change(subscribedUser, event);
       }
     }
+    subscribedUser.addBlocks(followees.blocked());
+    subscribedUser.addBlocks(followees.blockers());
     if (selection.withOwn()) {
       follow(subscribedUser, user);
     }
@@ -176,6 +190,16 @@ public final class Fanout {
   /** Returns the index up to which the subscription has received everything, and nothing beyond. */
   public long position(Subscription subscription) {
     return subscription.live ? recent.lastIndex() : subscription.position;
+  }
+
+  /**
+   * Returns a test for the ids of those who block the subscription's user, or whom that user
+   * blocks. It follows the newest index while the user has subscriptions, and may include blocks
+   * that have ended. Any thread may use it.
+   */
+  public IntPredicate blocksOf(Subscription subscription) {
+    SubscribedUser subscribedUser = readersByUser.get(subscription.user);
+    return other -> subscribedUser.blocks.contains(other);
   }
 
   /** Begins to deliver, with the event behind {@link Subscription#startIndex}. */
@@ -375,7 +399,11 @@ public final class Fanout {
     } else if (event instanceof TimelineEvent.Removed removed && removed.withAuthor()) {
       unfollow(subscribedUser, removed.author());
     } else if (event instanceof TimelineEvent.Blocked block && !block.off()) {
-      unfollow(subscribedUser, block.other(subscribedUser.id));
+      int other = block.other(subscribedUser.id);
+      if (other != TimelineEvent.NOBODY) {
+        unfollow(subscribedUser, other);
+        subscribedUser.addBlocks(List.of(other));
+      }
     }
     for (Subscription subscription : subscribedUser.subscriptions) {
       if (subscription.live) {
@@ -401,10 +429,10 @@ public final class Fanout {
   }
 
   private void forget(SubscribedUser subscribedUser, int author) {
-    SubscribedUser[] others =
-        Arrays.stream(byAuthor.get(author))
-            .filter(r -> r != subscribedUser)
-            .toArray(SubscribedUser[]::new);
+    SubscribedUser[] all = byAuthor.get(author);
+    int at = Arrays.asList(all).indexOf(subscribedUser);
+    SubscribedUser[] others = Arrays.copyOf(all, all.length - 1);
+    System.arraycopy(all, at + 1, others, at, others.length - at);
     if (others.length == 0) {
       byAuthor.remove(author);
     } else {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.BatchGetUsersResponse;
 import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -58,6 +59,7 @@ final class LiveTimelines {
   private static final String TYPE = "text/event-stream";
 
   private final AppRequest request;
+  private final SharedStatuses statuses;
   private final AnnouncementStream announcements;
 
   /** The streams to which the app has subscribed, without public ones. */
@@ -77,8 +79,9 @@ final class LiveTimelines {
 
   private boolean readingNotifications;
 
-  private LiveTimelines(AppRequest request) {
+  private LiveTimelines(AppRequest request, SharedStatuses statuses) {
     this.request = request;
+    this.statuses = statuses;
     this.announcements = new AnnouncementStream(request);
   }
 
@@ -88,8 +91,9 @@ final class LiveTimelines {
    * @param stream Mastodon's name for it. If it is empty, a web socket has no stream yet, and any
    *     other client gets the home timeline
    */
-  static CompletionStage<Response> open(AppRequest request, String stream) {
-    LiveTimelines live = new LiveTimelines(request);
+  static CompletionStage<Response> open(
+      AppRequest request, SharedStatuses statuses, String stream) {
+    LiveTimelines live = new LiveTimelines(request, statuses);
     request.self();
     if (!stream.isEmpty()) {
       live.subscribe(stream, request.value("tag"));
@@ -233,12 +237,12 @@ final class LiveTimelines {
       return CompletableFuture.completedStage("");
     }
     if (event.hasPost()) {
-      return request
-          .statuses(List.of(event.getPost()))
-          .thenApply(posts -> posts.isEmpty() ? "" : text("update", posts.get(0), List.of(HOME)));
+      return statuses
+          .json(request, event.getPost())
+          .thenApply(status -> status.map(json -> text("update", json, List.of(HOME))).orElse(""));
     }
     return CompletableFuture.completedStage(
-        removed == 0 ? "" : text("delete", new JsonPrimitive(removed), List.of(HOME)));
+        removed == 0 ? "" : text("delete", Long.toString(removed), List.of(HOME)));
   }
 
   /**
@@ -271,10 +275,13 @@ final class LiveTimelines {
       return CompletableFuture.completedStage(null);
     }
     return request
-        .users(
+        .call(
+            ParleyGrpc.getBatchGetUsersMethod(),
             BatchGetUsersRequest.newBuilder()
                 .addNames(edited.getAuthor())
-                .setViewer(request.self()))
+                .setViewer(request.self())
+                .build())
+        .thenApply(BatchGetUsersResponse::getUsersList)
         .thenCompose(
             authors ->
                 authors.isEmpty() || authors.get(0).getMutedByViewer()
@@ -288,14 +295,17 @@ final class LiveTimelines {
    * @param one the post; empty if it was deleted meanwhile
    */
   private CompletionStage<Void> tellEdit(List<Post> one, User author) {
-    return request
-        .statuses(one)
+    if (one.isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    return statuses
+        .json(request, one.get(0))
         .thenAccept(
-            statuses ->
-                statuses.forEach(
+            found ->
+                found.ifPresent(
                     status ->
                         streamsWith(one.get(0), author)
-                            .forEach(name -> tell("status.update", status, name))));
+                            .forEach(name -> client.add(text("status.update", status, name)))));
   }
 
   /**
@@ -362,12 +372,12 @@ final class LiveTimelines {
   }
 
   private void tell(String event, JsonElement data, List<String> name) {
-    client.add(text(event, data, name));
+    client.add(text(event, data.toString(), name));
   }
 
-  private String text(String event, JsonElement data, List<String> name) {
+  private String text(String event, String data, List<String> name) {
     return request.http().opensSocket()
-        ? Json.object("stream", name, "event", event, "payload", data.toString()).toString()
-        : "event: %s\ndata: %s\n\n".formatted(event, data);
+        ? Json.object("stream", name, "event", event, "payload", data).toString()
+        : "event: " + event + "\ndata: " + data + "\n\n";
   }
 }

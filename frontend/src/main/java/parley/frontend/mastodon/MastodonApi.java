@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -20,6 +21,7 @@ import parley.frontend.web.Router;
 import parley.frontend.web.WebSettings;
 import parley.proto.v1.Community;
 import parley.proto.v1.Reaction;
+import parley.proto.v1.User;
 
 /** Connects each path of Mastodon's client API with the method that answers it. */
 public final class MastodonApi {
@@ -63,13 +65,23 @@ public final class MastodonApi {
    * Adds the API to the HTTP port.
    *
    * @param clusterMs cluster time, in milliseconds since 1970
+   * @param mayBeBlocked false only if the named reader has an open home timeline, and no block
+   *     separates the two users; any thread may call it
    */
-  public static void addTo(Router router, LongSupplier clusterMs, WebSettings settings) {
+  public static void addTo(
+      Router router,
+      LongSupplier clusterMs,
+      WebSettings settings,
+      BiPredicate<String, User> mayBeBlocked) {
     new MastodonApi(router, clusterMs, settings)
-        .addAll(new OAuth(clusterMs), new NotificationEndpoints(clusterMs));
+        .addAll(
+            new OAuth(clusterMs),
+            new NotificationEndpoints(clusterMs),
+            new SharedStatuses(mayBeBlocked));
   }
 
-  private void addAll(OAuth oauth, NotificationEndpoints notificationEndpoints) {
+  private void addAll(
+      OAuth oauth, NotificationEndpoints notificationEndpoints, SharedStatuses statuses) {
     add("GET /api/v1/instance", InstanceEndpoints::first);
     add("GET /api/v2/instance", InstanceEndpoints::second);
     add("GET /api/v1/instance/rules", InstanceEndpoints::rules);
@@ -173,12 +185,14 @@ public final class MastodonApi {
     add("POST /api/v1/markers", notificationEndpoints::mark);
     add("GET /api/v2/search", MastodonApi::search);
 
-    add("GET /api/v1/streaming", request -> LiveTimelines.open(request, request.value("stream")));
+    add(
+        "GET /api/v1/streaming",
+        request -> LiveTimelines.open(request, statuses, request.value("stream")));
     STREAM_PATHS.forEach(
         path ->
             add(
                 "GET /api/v1/streaming/" + path,
-                request -> LiveTimelines.open(request, path.replace('/', ':'))));
+                request -> LiveTimelines.open(request, statuses, path.replace('/', ':'))));
     add(
         "GET /api/v1/streaming/health",
         request -> CompletableFuture.completedStage(Response.text("text/plain", "OK")));

@@ -1,7 +1,6 @@
 package parley.frontend.v1;
 
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import parley.frontend.call.FrontendServices;
@@ -31,7 +30,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
     implements Subscriber {
   private final FrontendServices services;
   private final ReadBarrier readings;
-  private final Set<HomeTimelineWatch> openWatches;
+  private final OpenWatches openWatches;
   private final Inboxes inboxes;
   private final TalkReader talks;
 
@@ -41,6 +40,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
   /** Null until the stream is open. */
   private Subscription subscription;
 
+  private Runnable unregister = () -> {};
   private boolean sentLately;
 
   /** The kinds of posts that the client wants. */
@@ -62,7 +62,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
       FrontendServices services,
       ReadBarrier readings,
       UserNames userNames,
-      Set<HomeTimelineWatch> openWatches,
+      OpenWatches openWatches,
       Inboxes inboxes,
       TalkReader talks,
       StreamCall<WatchHomeTimelineRequest, byte[]> client) {
@@ -108,7 +108,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
 
   @Override
   protected void onEnd() {
-    openWatches.remove(this);
+    unregister.run();
     if (subscription != null) {
       services.timeline().fanout().close(subscription);
       inboxes.close(user.name(), selection.withMessages(), this);
@@ -201,7 +201,7 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
    * Moves the client's cursor, if nothing else has since the last call. Call it regularly. A client
    * that comes back later then needs less of the log.
    */
-  void tick() {
+  private void tick() {
     if (!sentLately && isReady()) {
       client()
           .send(
@@ -246,7 +246,9 @@ final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, by
     subscription = services.timeline().fanout().subscribeFrom(index, followees, selection, this);
     client().send(HomeTimelineMessages.cursor(services.timeline().cluster(), index));
     sentLately = true;
-    openWatches.add(this);
+    unregister =
+        openWatches.add(
+            user.name(), services.timeline().fanout().blocksOf(subscription), this::tick);
     services.timeline().fanout().start(subscription);
     if (withInbox) {
       inboxes.open(user.name(), selection.withMessages(), this);

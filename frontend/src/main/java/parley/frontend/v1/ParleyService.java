@@ -2,8 +2,6 @@ package parley.frontend.v1;
 
 import com.google.protobuf.Message;
 import io.grpc.ServerServiceDefinition;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import parley.frontend.call.EncodedMarshaller;
 import parley.frontend.call.FrontendServices;
@@ -40,10 +38,10 @@ import parley.frontend.v1.talks.TalkNews;
 import parley.frontend.v1.talks.TalkReader;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.UpdateUserRequest;
+import parley.proto.v1.User;
 
 /** Connects each method of {@code parley.v1.Parley} with the class that answers it. */
 public final class ParleyService {
-  private static final int CURSOR_MS = 5_000;
 
   private final FrontendLoop loop;
   private final FrontendServices services;
@@ -54,7 +52,7 @@ public final class ParleyService {
   private final ReadBarrier readings;
   private final PushKeys pushKeys;
   private final UserNames userNames;
-  private final Set<HomeTimelineWatch> openWatches = new LinkedHashSet<>();
+  private final OpenWatches openWatches = new OpenWatches();
 
   /** Creates the service. Its calls are answered on this loop. */
   public ParleyService(
@@ -77,8 +75,17 @@ public final class ParleyService {
 
   /** Starts the timers. Call it before the loop starts, or on the loop. */
   public void start() {
-    loop.every(CURSOR_MS, () -> openWatches.forEach(HomeTimelineWatch::tick));
+    loop.every(OpenWatches.GROUP_MS, openWatches::tick);
     uploads.start();
+  }
+
+  /**
+   * Returns false only if the reader has an open home timeline here, and neither of the two users
+   * blocks the other as of the newest applied index. Any thread may call.
+   */
+  public boolean mayBeBlocked(String reader, User other) {
+    // Ids begin with 1 in this interface, and with 0 inside.
+    return openWatches.mayBeBlocked(reader, (int) (other.getId() - 1));
   }
 
   /** Returns the service for the server. */

@@ -1,10 +1,13 @@
 package parley.frontend.web;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
+import parley.frontend.call.OpenCalls;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.LetterAvatar;
 import parley.frontend.pictures.PictureFile;
@@ -24,7 +27,7 @@ final class PictureRoutes {
   /** Forbids a browser to run anything inside a picture. */
   private static final String NOTHING = "default-src 'none'; sandbox";
 
-  /** Each connection waits for one answer at most. */
+  /** Further requests are told that the host is busy. */
   private static final int AVATARS_QUEUED_MAX = 4_096;
 
   private PictureRoutes() {}
@@ -33,11 +36,15 @@ final class PictureRoutes {
     Executor drawing = platform.newPool("avatars", 1, AVATARS_QUEUED_MAX);
     add(router, source, "/media/{name}", PictureFile::large);
     add(router, source, "/media/{name}/small", PictureFile::small);
-    add(
-        router,
-        name -> CompletableFuture.supplyAsync(() -> LetterAvatar.of(name), drawing),
-        "/avatars/{name}",
-        UnaryOperator.identity());
+    add(router, name -> avatar(name, drawing), "/avatars/{name}", UnaryOperator.identity());
+  }
+
+  static CompletableFuture<Optional<byte[]>> avatar(String name, Executor drawing) {
+    try {
+      return CompletableFuture.supplyAsync(() -> LetterAvatar.of(name), drawing);
+    } catch (RejectedExecutionException full) {
+      return CompletableFuture.failedFuture(OpenCalls.TOO_MANY.asRuntimeException());
+    }
   }
 
   private static void add(

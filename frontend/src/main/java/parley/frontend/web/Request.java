@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -116,6 +117,11 @@ public final class Request {
   /** Returns whether the client runs on this machine, and is no proxy for another one. */
   public boolean isLocal() {
     return client.isLocal();
+  }
+
+  /** Returns the connection's thread. Any thread may hand it a task. */
+  public Executor thread() {
+    return client.thread();
   }
 
   /** Returns the method in capitals; GET for HEAD. */

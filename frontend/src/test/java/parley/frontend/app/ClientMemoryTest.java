@@ -239,7 +239,7 @@ class ClientMemoryTest {
   @Test
   void whatComesForAMethodThatIsNotThereIsNotKept() {
     // The server's memory also counts connections that come and go meanwhile.
-    ClientMemory own = ClientMemory.ofThisProcess();
+    ClientMemory own = ClientLimits.ofThisProcess(0).newMemory();
     ServerStreamTracer received =
         own.tracers().newServerStreamTracer("test/Unknown", new Metadata());
     long before = own.held();

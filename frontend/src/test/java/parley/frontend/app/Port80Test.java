@@ -47,7 +47,7 @@ class Port80Test {
     server =
         new PublicServer(
             Settings.defaults().clientAnswerMs(),
-            ClientMemory.ofThisProcess(),
+            ClientLimits.ofThisProcess(0).newMemory(),
             new GrpcServices(1, new ServerTransportFilter() {}, List.of()));
     two = listen("127.0.0.2", List.of());
     one = listen("127.0.0.1", List.of(two));

@@ -6,6 +6,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import parley.frontend.call.OpenCalls.OpenCall;
 
@@ -13,7 +14,7 @@ import parley.frontend.call.OpenCalls.OpenCall;
 class OpenCallsTest {
   private static final long WAIT_MS = 60_000;
 
-  private final OpenCalls calls = new OpenCalls(WAIT_MS, () -> true);
+  private final OpenCalls calls = new OpenCalls(WAIT_MS, 4_096, () -> true);
   private final List<String> givenUp = new ArrayList<>();
 
   private OpenCall call(String name, Duration age) {
@@ -38,6 +39,13 @@ class OpenCallsTest {
         givenUp.add(name + " " + status.getCode());
       }
     };
+  }
+
+  @Test
+  void aLargeFrontendTakesTwoCallsForEachConnection() {
+    OpenCalls many = new OpenCalls(WAIT_MS, 15_000, () -> true);
+    assertThat(IntStream.range(0, 30_001).filter(i -> many.add(call("", Duration.ZERO))).count())
+        .isEqualTo(30_000);
   }
 
   @Test

@@ -652,7 +652,7 @@ class GateTest {
             name -> CompletableFuture.failedStage(Status.NOT_FOUND.asRuntimeException()),
             settings,
             () -> 0)) {
-      MastodonApi.addTo(web.router(), () -> 0, settings);
+      MastodonApi.addTo(web.router(), () -> 0, settings, (reader, other) -> true);
       // The package app adds this route, from parts that need a running frontend.
       return Stream.concat(web.router().routes().stream(), Stream.of("GET /metrics")).toList();
     }

@@ -13,6 +13,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +48,17 @@ class PictureRoutesTest {
                 .POST(BodyPublishers.ofByteArray(file))
                 .build(),
             BodyHandlers.ofString());
+  }
+
+  @Test
+  void aFullQueueOfAvatarsAsksToTryAgain() {
+    Executor full =
+        task -> {
+          throw new RejectedExecutionException();
+        };
+    Response answer =
+        PictureRoutes.avatar("ann", full).handle((file, why) -> Errors.answer(why)).join();
+    assertThat(answer.status()).isEqualTo(429);
   }
 
   @Test

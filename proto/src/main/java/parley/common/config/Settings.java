@@ -63,6 +63,10 @@ import java.util.stream.Stream;
  * @param clientAnswerMs client.answer.ms: longest time that a gRPC client may take to answer a ping
  * @param timelineMemoryMb timeline.memory.mb: heap of the timeline service, which holds all users
  *     and follows in memory; 0 for a quarter of the machine's memory
+ * @param frontendMemoryMb frontend.memory.mb: heap of the frontend; 0 to derive it from the
+ *     machine's memory
+ * @param frontendConnectionsMax frontend.connections.max: the most client connections at one
+ *     frontend; 0 for as many as its heap and its open files allow
  * @param picturesDiskFreeMb pictures.disk.free.mb: free space that pictures leave on a host's disk;
  *     0 for a tenth of the disk, and at least 10 GB
  * @param heartbeatMs heartbeat.ms: pause between two heartbeats of a primary
@@ -111,6 +115,8 @@ public record Settings(
     int callWaitMs,
     int clientAnswerMs,
     int timelineMemoryMb,
+    int frontendMemoryMb,
+    int frontendConnectionsMax,
     int picturesDiskFreeMb,
     int heartbeatMs,
     int primarySilentMs,
@@ -124,6 +130,11 @@ public record Settings(
 
   /** Browsers and certificate authorities try this port first, so it is no setting. */
   public static final int HTTP_PORT = 80;
+
+  /**
+   * The smallest heap of a frontend. Its buffers for recent posts and pictures have fixed sizes.
+   */
+  public static final int FRONTEND_MEMORY_MB_MIN = 320;
 
   private static final int HTTPS_PORT = 443;
 
@@ -197,6 +208,8 @@ public record Settings(
             keys.number("call.wait.ms", 60_000, 1_000, 3_600_000),
             keys.number("client.answer.ms", 5_000, 1_000, 3_600_000),
             keys.number("timeline.memory.mb", 0, 0, 1 << 20),
+            keys.number("frontend.memory.mb", 0, 0, 1 << 20),
+            keys.number("frontend.connections.max", 0, 0, 10_000_000),
             keys.number("pictures.disk.free.mb", 0, 0, Integer.MAX_VALUE),
             keys.number("heartbeat.ms", 200, 20, 10_000),
             keys.number("primary.silent.ms", 1_000, 100, 60_000),
@@ -272,6 +285,12 @@ public record Settings(
               .formatted(file.path(), tlsCertificate, tlsKey));
     }
     refuseWrongHttps(file);
+    if (frontendMemoryMb != 0 && frontendMemoryMb < FRONTEND_MEMORY_MB_MIN) {
+      throw file.wrong(
+          "frontend.memory.mb",
+          "is too small; give at least %d, or 0 to derive it from the machine's memory."
+              .formatted(FRONTEND_MEMORY_MB_MIN));
+    }
     // A batch must have room for one post with its name and the other fields of its entry.
     if (batchBytesMax < textBytesMax + nameBytesMax + 256) {
       throw new ConfigException(

@@ -220,6 +220,7 @@ class ClusterConfigTest {
           https.authority=ca.net    | parley.conf: https.authority=ca.net is no address of an ACME server
           https.account.id=a        | parley.conf: https.account.id and https.account.secret belong together
           batch.bytes.max=4096      | parley.conf: batch.bytes.max=4096 is too small for one post
+          frontend.memory.mb=100    | parley.conf: frontend.memory.mb=100 is too small; give at least 320
           heartbeat.ms=600          | parley.conf: primary.silent.ms=1000 must be at least two heartbeats; give 1200 or more
           zookeeper.session.ms=60001 | parley.conf: zookeeper.session.ms=60001 is out of range
           web.port=8055 # page      | parley.conf: web.port=8055 # page is not a whole number; give one from 0 to 65535. A comment needs a line of its own.

@@ -1,0 +1,37 @@
+package parley.frontend.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The limit of connections is the least of what heap, open files and operator allow. */
+class ClientLimitsTest {
+  @ParameterizedTest
+  @CsvSource({
+    "320, 65536, 0, 4096",
+    "1280, 65536, 0, 16384",
+    "1280, 1024, 0, 832",
+    "1280, 256, 0, 128",
+    "1280, 65536, 100, 100",
+    "1200, 15192, 15000, 15000"
+  })
+  void theScarcestResourceDecides(long heapMb, int files, int wanted, int expected) {
+    ClientLimits limits = new ClientLimits(heapMb << 20, files, wanted);
+    assertThat(limits.newMemory().connectionsMax()).isEqualTo(expected);
+    assertThat(limits.warning()).isEmpty();
+  }
+
+  @Test
+  void aSettingThatCannotBeMetSaysWhatToRaise() {
+    assertThat(new ClientLimits(320 << 20, 65_536, 15_000).warning())
+        .isEqualTo(
+            "frontend.connections.max is 15000, but the frontend can take only 4096 connections:"
+                + " set frontend.memory.mb=1200 in parley.conf");
+    assertThat(new ClientLimits(1_200 << 20, 1_024, 15_000).warning())
+        .contains("only 832 connections: raise the limit of open files from 1024 to 15192");
+    assertThat(new ClientLimits(320 << 20, 1_024, 15_000).warning())
+        .contains("frontend.memory.mb=1200", "15192");
+  }
+}
