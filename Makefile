@@ -54,9 +54,11 @@ operations: $(TESTED) ## Try on real hosts what design/operations.md says: backu
 	@scripts/install_tools.sh operations
 	$(VERIFY) -Dtest.tags=operations
 
-evaluation: build ## Measure speed, faults and growth for design/evaluation.md in half an hour; EXPERIMENTS=latency,kills POSTS=1000000 for less, EXPERIMENTS=faults CELLS=kill-*,stop-primary REPETITIONS=3 for what each fault costs
+evaluation: build ## Measure speed, faults and growth for design/evaluation.md in half an hour; EXPERIMENTS=latency,kills POSTS=1000000 for less, EXPERIMENTS=faults CELLS=kill-*,stop-primary REPETITIONS=3 for what each fault costs, EXPERIMENTS=reading PEOPLE=2000 BASELINE=folder to compare with another build
+	@$(if $(findstring reading,$(or $(EXPERIMENTS),reading)),scripts/install_tools.sh evaluation)
 	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \
 	  $(if $(EXPERIMENTS),--experiments '$(EXPERIMENTS)') $(if $(SECONDS),--seconds $(SECONDS)) $(if $(POSTS),--posts $(POSTS)) \
+	  $(if $(PEOPLE),--people $(PEOPLE)) $(if $(BASELINE),--baseline '$(BASELINE)') \
 	  $(if $(CELLS),--cells '$(CELLS)') $(if $(REPETITIONS),--repetitions $(REPETITIONS))
 
 chaos: build ## Random faults under load for MINUTES=10, judged by what users saw, then hostile clients; SEED=n repeats them, SPARE=3 hits no process of host 3 and shows how what they hold grows

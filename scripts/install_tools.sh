@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Checks that this machine has the tools to build Parley. With the argument test, system or operations, also checks the tools of
-# that make target. For root it installs missing packages, and says so. It tells other users what to type. Tests that lack a tool
-# are skipped, but with CI=true this script fails. `make` calls this.
+# Checks that this machine has the tools to build Parley. With the argument test, system, operations or evaluation, also checks
+# the tools of that make target. For root it installs missing packages, and says so. It tells other users what to type. Tests
+# that lack a tool are skipped, but with CI=true this script fails. `make` calls this.
 set -euo pipefail
 
 say() {
@@ -57,6 +57,10 @@ if [[ $target == system || $target == operations ]] && { $ci || [[ $(id -u) == 0
     [[ -d /usr/lib/python3/dist-packages/mastodon ]] || missing+=(python3-mastodon)
     need_on_debian pebble-challtestsrv pebble
   fi
+fi
+if [[ $target == evaluation ]]; then
+  need wrk wrk
+  compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || missing+=(postgresql)
 fi
 ! $ci || indispensable=${#missing[@]}
 ((${#missing[@]} > 0)) || exit 0

@@ -488,7 +488,10 @@ public final class LocalCluster implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     try {
-      List<ServiceProcess> left = powerOff(hosts().boxed().collect(Collectors.toSet()));
+      // An experiment may have added an observer.
+      Stream<Integer> all =
+          Stream.concat(hosts().boxed(), processes().stream().map(ServiceProcess::host));
+      List<ServiceProcess> left = powerOff(all.collect(Collectors.toSet()));
       if (!left.isEmpty()) {
         LOG.warn("still running after the stop script, killed: {}", left);
       }

@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ProgressWait;
+import parley.acceptance.evaluation.reading.Reading;
 import parley.acceptance.scenarios.FaultCosts;
 import parley.client.ReplicaStatus;
 import picocli.CommandLine;
@@ -29,6 +31,7 @@ import picocli.CommandLine.Spec;
       "  kills      the same while a process is killed",
       "  writes     writes per second, against etcd",
       "  growth     what hosts hold, by number of posts",
+      "  reading    pages per second, against PostgreSQL, and at an observer",
       "  costs      what a post costs, beside the least that is possible here",
       "  replay     a real trace, and the primary killed in the middle",
       "  faults     what every fault costs in every part: this takes hours"
@@ -61,7 +64,7 @@ final class EvaluationMain implements Callable<Integer> {
   @Option(
       names = "--experiments",
       split = ",",
-      defaultValue = "latency,followers,kills,writes,growth",
+      defaultValue = "latency,followers,kills,writes,growth,reading",
       paramLabel = "NAME",
       description = "Which of them (${DEFAULT-VALUE}).")
   private List<String> chosen;
@@ -76,8 +79,23 @@ final class EvaluationMain implements Callable<Integer> {
   @Option(
       names = "--posts",
       paramLabel = "N",
-      description = "How far hosts grow (3,000,000), or how much is posted in a row (100,000).")
+      description =
+          "How far hosts grow (3,000,000; for reading 2,000,000),"
+              + " or how much is posted in a row (100,000).")
   private Integer posts;
+
+  @Option(
+      names = "--people",
+      defaultValue = "12000",
+      paramLabel = "N",
+      description = "How many people read (${DEFAULT-VALUE}). A frontend caches 10,000.")
+  private int people;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "DIR",
+      description = "Another built Parley, which reading measures on the same data.")
+  private Path baseline;
 
   @Option(names = "--trace", paramLabel = "FILE", description = "What is replayed.")
   private Path trace;
@@ -111,6 +129,7 @@ final class EvaluationMain implements Callable<Integer> {
     experiments.put("kills", (hosts, report) -> Kills.run(hosts, report, seconds));
     experiments.put("writes", (hosts, report) -> Writes.againstEtcd(hosts, report, seconds));
     experiments.put("growth", (hosts, report) -> Writes.growth(hosts, report, largest));
+    experiments.put("reading", this::reading);
     experiments.put("costs", (hosts, report) -> Costs.run(hosts, report, inARow));
     experiments.put("replay", (hosts, report) -> replay(hosts));
     List<String> names = new ArrayList<>(experiments.keySet());
@@ -123,6 +142,9 @@ final class EvaluationMain implements Callable<Integer> {
           spec.commandLine(),
           "experiments are %s, --posts is at least %,d for growth, and --seconds positive"
               .formatted(names, Writes.SMALLEST));
+    }
+    if (chosen.contains("reading")) {
+      readingPlan(); // Refuses wrong options before any experiment runs.
     }
     Report report = new Report(folder, new Progress());
     boolean good = true;
@@ -140,6 +162,25 @@ final class EvaluationMain implements Callable<Integer> {
       }
     }
     return good ? 0 : 1;
+  }
+
+  private Reading.Plan readingPlan() {
+    try {
+      return new Reading.Plan(
+          home.toAbsolutePath(),
+          Optional.ofNullable(baseline).map(Path::toAbsolutePath),
+          people,
+          posts == null ? 2_000_000 : posts,
+          (int) Math.ceil(seconds));
+    } catch (IllegalArgumentException e) {
+      throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+  }
+
+  private void reading(LocalCluster hosts, Report report) throws IOException, InterruptedException {
+    Reading.Result result = Reading.run(hosts, readingPlan(), report.progress());
+    report.add("reading", result.pages());
+    report.add("reading-observer", result.observer());
   }
 
   private void replay(LocalCluster hosts) throws IOException, InterruptedException {

@@ -1,0 +1,124 @@
+package parley.acceptance.evaluation.reading;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import parley.acceptance.cluster.HostProbe;
+import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.ProgressWait;
+import parley.acceptance.cluster.ServiceProcess;
+
+/**
+ * Hosts that hold a {@link Dataset}. Each start begins from a copy of the loaded data, so no build
+ * sees the posts of another one's measurements. For one thread.
+ */
+final class LoadedCluster {
+  static final int OBSERVER = LocalCluster.COUNT + 1;
+
+  // Idle hosts use less. Merging an index takes a whole processor.
+  private static final double IDLE_MS_PER_SECOND = 500;
+  private static final ProgressWait PATIENCE =
+      new ProgressWait(Duration.ofMinutes(5)).lookingEvery(Duration.ofMillis(100));
+
+  private final LocalCluster hosts;
+  private final Workspace copies;
+
+  LoadedCluster(LocalCluster hosts, Workspace copies) {
+    this.hosts = hosts;
+    this.copies = copies;
+  }
+
+  /**
+   * Stops the hosts, announces an observer, and raises the shares: all readers have one address.
+   */
+  void configure() throws IOException, InterruptedException {
+    hosts.stop();
+    Files.writeString(
+        hosts.conf().resolve("parley.conf"),
+        "share.calls=100000\nshares.per.address=10000\n",
+        StandardOpenOption.APPEND);
+    Files.writeString(
+        hosts.conf().resolve("zoo.cfg"),
+        "server.%s=%s:2888:3888:observer\n".formatted(OBSERVER, hosts.address(OBSERVER)),
+        StandardOpenOption.APPEND);
+    save();
+  }
+
+  /** Grows the data to so many posts. The hosts are stopped before and afterwards. */
+  void grow(Path build, Dataset data, int posts) throws IOException, InterruptedException {
+    start(build);
+    try (Producer producer = new Producer(hosts.timelineService(hosts.awaitPrimary()))) {
+      producer.register(OBSERVER);
+      data.grow(posts, producer);
+    }
+    awaitIdle();
+    hosts.stop();
+    save();
+  }
+
+  private void save() throws IOException, InterruptedException {
+    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      Workspace.delete(copy(host));
+      copies.run("mv", hosts.data(host), copy(host));
+    }
+  }
+
+  private Path copy(int host) {
+    return copies.path().resolve("data" + host);
+  }
+
+  /** Starts the stopped voters with a build. */
+  void start(Path build) throws IOException, InterruptedException {
+    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      Workspace.delete(hosts.data(host));
+      copies.run("cp -a", copy(host), hosts.data(host));
+      hosts.install(host, build);
+    }
+    copies.run("sync -f ."); // Otherwise the first commits wait for the copies.
+    hosts.start();
+    hosts.awaitServing();
+  }
+
+  /** Starts the observer, and waits until it has copied the data. */
+  void startObserver() throws IOException, InterruptedException {
+    long index = hosts.replicas().get(0).appliedIndex();
+    hosts.start(OBSERVER).orThrow();
+    try (HostProbe observer = hosts.probe(OBSERVER, Duration.ofSeconds(3))) {
+      PATIENCE.await(
+          "the observer has caught up",
+          () ->
+              observer.serves()
+                  && observer
+                      .replica()
+                      .filter(replica -> replica.appliedIndex() >= index)
+                      .isPresent());
+    }
+  }
+
+  /** Waits until no host catches up, merges its index or makes a class archive. */
+  void awaitIdle() {
+    hosts.awaitLevel();
+    PATIENCE.await(
+        "the hosts are idle",
+        () ->
+            onlyServicesRun()
+                && msPerSecond(1, process -> true) < IDLE_MS_PER_SECOND
+                && onlyServicesRun());
+  }
+
+  private boolean onlyServicesRun() {
+    return hosts.startedProcesses().size() == hosts.processes().size();
+  }
+
+  /** Measures the processor time of some processes for a while. */
+  double msPerSecond(int seconds, Predicate<ServiceProcess> which) throws InterruptedException {
+    ProcessorTime before = ProcessorTime.of(hosts);
+    TimeUnit.SECONDS.sleep(seconds);
+    ProcessorTime after = ProcessorTime.of(hosts);
+    return after.msSince(before, which) / after.secondsSince(before);
+  }
+}

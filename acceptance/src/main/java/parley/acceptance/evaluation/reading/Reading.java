@@ -1,0 +1,278 @@
+package parley.acceptance.evaluation.reading;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.Progress;
+import parley.acceptance.cluster.ServiceProcess;
+import parley.acceptance.cluster.Table;
+import parley.common.config.ProcessKind;
+
+/**
+ * The experiment {@code reading}: random signed-in readers load pages from one frontend, at two
+ * sizes of the data. The mix has 60 % home pages, 30 % profile pages and 10 % posts.
+ *
+ * <p>The frontend is that of a standby's host. Processor times are those of the servers on all
+ * hosts, without wrk and pgbench. For one thread.
+ */
+public final class Reading {
+  private static final int GROWTH = 10;
+  private static final int CONNECTIONS = 16;
+  private static final int MANY_CONNECTIONS = 128;
+  private static final int WARM_UP_SECONDS_MAX = 30;
+  private static final Predicate<ServiceProcess> VOTERS =
+      process -> process.host() != LoadedCluster.OBSERVER;
+
+  /**
+   * What is measured. Sizes that cannot fill a page cause an {@link IllegalArgumentException}.
+   *
+   * @param baseline another build, which must be able to open the data that {@code home} writes
+   * @param posts the larger size; the smaller one is a tenth
+   * @param seconds of each measurement
+   */
+  public record Plan(Path home, Optional<Path> baseline, int people, int posts, int seconds) {
+    public Plan {
+      if (people <= Dataset.FOLLOWEES || posts / GROWTH < people) {
+        throw new IllegalArgumentException(
+            "reading needs more than %d people and %d posts for each, but got --people %d --posts %d"
+                .formatted(Dataset.FOLLOWEES, GROWTH, people, posts));
+      }
+      if (baseline.filter(build -> !Files.isDirectory(build.resolve("scripts"))).isPresent()) {
+        throw new IllegalArgumentException(
+            "--baseline " + baseline.get() + " has no scripts/; name a built Parley");
+      }
+    }
+  }
+
+  /** The tables for three voters beside PostgreSQL, and for an observer at the smaller size. */
+  public record Result(Table pages, Table observer) {}
+
+  /** Home pages come first, because the mixes add posts without likes and replies. */
+  private enum Workload {
+    HOME("home, Mastodon's API", "mastodon", "home"),
+    PAGE_HOME("home, the page's API", "page", "home"),
+    MIX("mix, Mastodon's API", "mastodon", "mix"),
+    PAGE_MIX("mix, the page's API", "page", "mix"),
+    KILL("mix, Mastodon's API, primary killed", "mastodon", "mix");
+
+    final String label;
+    final String api;
+    final String requests;
+
+    Workload(String label, String api, String requests) {
+      this.label = label;
+      this.api = api;
+      this.requests = requests;
+    }
+  }
+
+  private record Sample(Pages pages, ProcessorTime before, ProcessorTime after) {
+    double msPerPage(Predicate<ServiceProcess> which) {
+      return after.msSince(before, which) / pages.count();
+    }
+  }
+
+  private final Table pageTable =
+      new Table(
+          "posts",
+          "server",
+          "pages",
+          "a second",
+          "processor ms for each",
+          "of frontends",
+          "of replicas",
+          "99 %, ms",
+          "slowest, ms",
+          "bytes",
+          "errors");
+  private final Table observerTable =
+      new Table(
+          "connections",
+          "home pages a second",
+          "99 %, ms",
+          "observer's processor ms for each",
+          "voters'",
+          "voters' above idle",
+          "voters' ms a second",
+          "when idle",
+          "errors");
+  private final LocalCluster hosts;
+  private final Plan plan;
+  private final Progress progress;
+  private final Workspace folder;
+  private final LoadedCluster cluster;
+  private final Dataset data;
+  // With one seed, each run would find the readers of the run before in the caches.
+  private int nextSeed;
+
+  private Reading(LocalCluster hosts, Plan plan, Progress progress, Workspace folder) {
+    this.hosts = hosts;
+    this.plan = plan;
+    this.progress = progress;
+    this.folder = folder;
+    cluster = new LoadedCluster(hosts, folder);
+    data = new Dataset(plan.people, plan.posts);
+  }
+
+  /**
+   * Measures running hosts, and leaves them stopped. The tables count failed and short pages.
+   *
+   * @throws IOException if a tool or a host fails
+   */
+  public static Result run(LocalCluster hosts, Plan plan, Progress progress)
+      throws IOException, InterruptedException {
+    try (Workspace folder = Workspace.create()) {
+      return new Reading(hosts, plan, progress, folder).measure();
+    }
+  }
+
+  private Result measure() throws IOException, InterruptedException {
+    Path postgres =
+        Postgres.find()
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "reading needs PostgreSQL; install Debian's postgresql and wrk"));
+    progress.say(
+        "share.calls and shares.per.address are raised, since all readers have one address");
+    cluster.configure();
+    for (int posts : List.of(plan.posts / GROWTH, plan.posts)) {
+      cluster.grow(plan.home, data, posts);
+      progress.say("loaded %,d people and %,d posts", plan.people, posts);
+      if (plan.baseline.isPresent()) {
+        measureBuild("baseline", plan.baseline.get());
+      }
+      measureBuild("Parley", plan.home);
+      measurePostgres(postgres);
+      if (posts < plan.posts) {
+        measureObserver();
+      }
+    }
+    return new Result(pageTable, observerTable);
+  }
+
+  private void measureBuild(String server, Path build) throws IOException, InterruptedException {
+    cluster.start(build);
+    int host = hosts.awaitPrimary() % LocalCluster.COUNT + 1;
+    warmUp(host);
+    for (Workload workload : Workload.values()) {
+      if (workload != Workload.KILL) {
+        read(host, workload, CONNECTIONS, 1);
+      }
+      Sample sample = read(host, workload, CONNECTIONS, plan.seconds);
+      row(
+          server,
+          workload.label,
+          sample.pages,
+          sample.msPerPage(process -> true),
+          sample.msPerPage(process -> process.processKind() == ProcessKind.FRONTEND),
+          sample.msPerPage(process -> process.processKind() == ProcessKind.TIMELINE_SERVICE));
+    }
+    hosts.stop();
+  }
+
+  private void measureObserver() throws IOException, InterruptedException {
+    cluster.start(plan.home);
+    cluster.startObserver();
+    warmUp(LoadedCluster.OBSERVER);
+    double idle = cluster.msPerSecond(plan.seconds, VOTERS);
+    for (int connections : List.of(CONNECTIONS, MANY_CONNECTIONS)) {
+      Sample sample = read(LoadedCluster.OBSERVER, Workload.HOME, connections, plan.seconds);
+      double rate = sample.pages.perSecond();
+      double voters = sample.msPerPage(VOTERS);
+      observerTable.row(
+          connections,
+          rate,
+          sample.pages.latencyMs(0.99),
+          sample.msPerPage(VOTERS.negate()),
+          voters,
+          voters - idle / rate,
+          voters * rate,
+          idle,
+          sample.pages.errors().size());
+      progress.say("observer, %d connections: %,.0f a second", connections, rate);
+    }
+    hosts.stop(LoadedCluster.OBSERVER).orThrow();
+    hosts.stop();
+  }
+
+  /** Reads a number of pages, because the JVM compiles by calls and not by time. */
+  private void warmUp(int host) throws IOException, InterruptedException {
+    int pages = 0;
+    for (int second = 0; second < WARM_UP_SECONDS_MAX && pages < plan.people / 4; second++) {
+      pages += read(host, Workload.HOME, CONNECTIONS, 1).pages.count();
+    }
+    cluster.awaitIdle();
+  }
+
+  private void measurePostgres(Path programs) throws IOException, InterruptedException {
+    try (Postgres postgres = new Postgres(programs, data)) {
+      postgres.start();
+      for (String query : Postgres.QUERIES) {
+        postgres.read(query, CONNECTIONS, 1);
+        double before = postgres.processorMs();
+        Pages pages = postgres.read(query, CONNECTIONS, plan.seconds);
+        double ms = (postgres.processorMs() - before) / pages.count();
+        row("PostgreSQL", "home, " + query, pages, ms, Double.NaN, Double.NaN);
+      }
+    }
+  }
+
+  private Sample read(int host, Workload workload, int connections, int seconds)
+      throws IOException, InterruptedException {
+    String origin = "http://" + hosts.web(host);
+    URI firstUser = URI.create(origin + "/v1/users/" + Dataset.name(0));
+    long firstId = new ObjectMapper().readTree(firstUser.toURL()).required("id").asLong();
+    String command =
+        "wrk -t %s -c %s -d %s --timeout 60 -s".formatted(connections, connections, seconds);
+    ProcessorTime before = ProcessorTime.of(hosts);
+    CommandRun wrk =
+        folder.start(
+            command,
+            folder.extract("pages.lua"),
+            origin,
+            workload.api,
+            workload.requests,
+            plan.people,
+            firstId,
+            data.profilePostsMin(),
+            nextSeed++);
+    if (workload == Workload.KILL) {
+      TimeUnit.MILLISECONDS.sleep(TimeUnit.SECONDS.toMillis(seconds) / 3);
+      hosts.killPrimary();
+    }
+    String output = Workspace.output(wrk);
+    ProcessorTime after = ProcessorTime.of(hosts);
+    Pages pages = Pages.ofWrk(output, after.secondsSince(before));
+    if (!pages.errors().isEmpty()) {
+      progress.say(
+          "%,d pages failed, the first with %s", pages.errors().size(), pages.errors().get(0));
+    }
+    return new Sample(pages, before, after);
+  }
+
+  private void row(
+      String server, String label, Pages pages, double ms, double frontendsMs, double replicasMs) {
+    pageTable.row(
+        data.posts(),
+        server,
+        label,
+        pages.perSecond(),
+        ms,
+        frontendsMs,
+        replicasMs,
+        pages.latencyMs(0.99),
+        pages.latencyMs(1),
+        pages.bytes(),
+        pages.errors().size());
+    progress.say("%s, %s: %,.0f a second", server, label, pages.perSecond());
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Measures how fast pages are read, beside PostgreSQL with the same data.
+ *
+ * <p>In go three running hosts. Out come two tables. Begin with {@link
+ * parley.acceptance.evaluation.reading.Reading}. The resources of this package have the requests
+ * for wrk and the queries for pgbench.
+ */
+package parley.acceptance.evaluation.reading;
