@@ -13,6 +13,7 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.evaluation.reading.Reading;
+import parley.acceptance.evaluation.reading.Streams;
 import parley.acceptance.scenarios.FaultCosts;
 import parley.client.ReplicaStatus;
 import picocli.CommandLine;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Spec;
       "  writes     writes per second, against etcd",
       "  growth     what hosts hold, by number of posts",
       "  reading    pages per second, against PostgreSQL, and at an observer",
+      "  streams    15,000 live streams at one frontend, which is then killed",
       "  costs      what a post costs, beside the least that is possible here",
       "  replay     a real trace, and the primary killed in the middle",
       "  faults     what every fault costs in every part: this takes hours"
@@ -64,7 +66,7 @@ final class EvaluationMain implements Callable<Integer> {
   @Option(
       names = "--experiments",
       split = ",",
-      defaultValue = "latency,followers,kills,writes,growth,reading",
+      defaultValue = "latency,followers,kills,writes,growth,reading,streams",
       paramLabel = "NAME",
       description = "Which of them (${DEFAULT-VALUE}).")
   private List<String> chosen;
@@ -130,6 +132,9 @@ final class EvaluationMain implements Callable<Integer> {
     experiments.put("writes", (hosts, report) -> Writes.againstEtcd(hosts, report, seconds));
     experiments.put("growth", (hosts, report) -> Writes.growth(hosts, report, largest));
     experiments.put("reading", this::reading);
+    experiments.put(
+        "streams",
+        (hosts, report) -> report.add("streams", Streams.run(hosts, 15_000, report.progress())));
     experiments.put("costs", (hosts, report) -> Costs.run(hosts, report, inARow));
     experiments.put("replay", (hosts, report) -> replay(hosts));
     List<String> names = new ArrayList<>(experiments.keySet());

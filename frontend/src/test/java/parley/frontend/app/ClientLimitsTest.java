@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import parley.frontend.fake.FakeCluster;
 
 /** The limit of connections is the least of what heap, open files and operator allow. */
 class ClientLimitsTest {
@@ -21,6 +22,17 @@ class ClientLimitsTest {
     ClientLimits limits = new ClientLimits(heapMb << 20, files, wanted);
     assertThat(limits.newMemory().connectionsMax()).isEqualTo(expected);
     assertThat(limits.warning()).isEmpty();
+  }
+
+  @Test
+  void theSettingReachesMetricsAndStatus() throws Exception {
+    try (FakeCluster cluster = FakeCluster.with("frontendConnectionsMax", 100)) {
+      assertThat(cluster.browser(1).get("/metrics").body()).contains("parley_clients_limit 100.0");
+    }
+    try (FakeCluster cluster = FakeCluster.with("frontendConnectionsMax", 10_000_000)) {
+      assertThat(cluster.browser(1).get("/v1/cluster").body())
+          .contains("frontend.connections.max is 10000000, but");
+    }
   }
 
   @Test

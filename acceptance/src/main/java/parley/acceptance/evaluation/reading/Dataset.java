@@ -89,6 +89,10 @@ final class Dataset {
     return "reader" + user;
   }
 
+  static String token(int user) {
+    return name(user) + ".secret";
+  }
+
   /** Adds posts until there are so many. The first call also creates the users. */
   void grow(int size, Log log) throws IOException, InterruptedException {
     if (posts == 0) {
@@ -129,8 +133,7 @@ final class Dataset {
         .setDisplayName(displayName(user))
         .setPassword(PASSWORD)
         .setTimeMs(0);
-    byte[] digest =
-        Hashing.sha256().hashString(name(user) + ".secret", StandardCharsets.UTF_8).asBytes();
+    byte[] digest = Hashing.sha256().hashString(token(user), StandardCharsets.UTF_8).asBytes();
     Entry.Builder token = Entry.newBuilder();
     token
         .getAddTokenBuilder()
