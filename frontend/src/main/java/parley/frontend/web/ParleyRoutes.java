@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import parley.proto.v1.AddPictureRequest.Opening;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
@@ -108,10 +109,11 @@ final class ParleyRoutes {
   private ParleyRoutes() {}
 
   static void addTo(Router router) {
+    AtomicReference<Event> latest = new AtomicReference<>();
     for (Route route : ROUTES) {
       switch (route.call().getType()) {
         case UNARY -> router.add(route.path(), request -> answer(request, route.call()));
-        case SERVER_STREAMING -> router.add(route.path(), ParleyRoutes::watch);
+        case SERVER_STREAMING -> router.add(route.path(), request -> watch(request, latest));
         case CLIENT_STREAMING -> router.addStreamed(route.path(), "", ParleyRoutes::upload);
         default -> router.addStreamed(route.path(), "", PostStreamLines::answer);
       }
@@ -143,14 +145,27 @@ final class ParleyRoutes {
    * Answers with server-sent events. A client continues behind the id of the last one, which is a
    * cursor.
    */
-  private static CompletionStage<Response> watch(Request request) {
+  private static CompletionStage<Response> watch(Request request, AtomicReference<Event> latest) {
     WatchHomeTimelineRequest question = question(request, ParleyGrpc.getWatchHomeTimelineMethod());
     String last = request.header("last-event-id").orElse("");
     return request.stream(
         ParleyGrpc.getWatchHomeTimelineMethod(),
         last.isEmpty() ? question : question.toBuilder().setCursor(last).build(),
         "text/event-stream",
-        message -> CompletableFuture.completedStage(event(message)));
+        message -> CompletableFuture.completedStage(sharedEvent(message, latest)));
+  }
+
+  private record Event(WatchHomeTimelineResponse message, String text) {}
+
+  /** Prints a message once, when many streams get the same one in a row. */
+  private static String sharedEvent(
+      WatchHomeTimelineResponse message, AtomicReference<Event> latest) {
+    Event event = latest.get();
+    if (event == null || !event.message.equals(message)) {
+      event = new Event(message, event(message));
+      latest.set(event);
+    }
+    return event.text;
   }
 
   private static String event(WatchHomeTimelineResponse message) {
