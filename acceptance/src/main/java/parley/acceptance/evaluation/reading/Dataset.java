@@ -125,7 +125,7 @@ final class Dataset {
     }
   }
 
-  private static Stream<Entry.Builder> signUp(int user) {
+  static Stream<Entry.Builder> signUp(int user) {
     Entry.Builder create = Entry.newBuilder();
     create
         .getCreateUserBuilder()
@@ -156,7 +156,7 @@ final class Dataset {
         .limit(FOLLOWEES);
   }
 
-  private static Entry.Builder follow(int user, int other) {
+  static Entry.Builder follow(int user, int other) {
     Entry.Builder entry = Entry.newBuilder();
     entry.getFollowBuilder().setFollower(name(user)).setFollowee(name(other));
     return entry;

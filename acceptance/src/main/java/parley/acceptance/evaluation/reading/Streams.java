@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import parley.acceptance.cluster.HostUse;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
@@ -42,9 +43,10 @@ public final class Streams implements AutoCloseable {
   private static final int FRONTEND_MB = 1_280;
   private static final String AUTHOR = "author";
   private static final int OPENING_AT_ONCE = 200;
-  private static final int TIMED_POSTS = 9;
+  private static final int TIMED_POSTS = 5;
+  private static final int FOLLOWEES = 10;
   private static final int IDLE_S = 10;
-  private static final int POST_PAUSE_S = 2;
+  private static final int POST_PAUSE_S = 5;
   private static final ProgressWait PATIENCE = new ProgressWait(Duration.ofSeconds(90));
 
   private final LocalCluster hosts;
@@ -77,6 +79,16 @@ public final class Streams implements AutoCloseable {
    */
   public static Table run(LocalCluster hosts, int people, Progress progress)
       throws IOException, InterruptedException {
+    prepare(hosts, people);
+    Map<String, Number> pages = measure(hosts, Kind.PAGE, people, progress);
+    Map<String, Number> apps = measure(hosts, Kind.APP, people, progress);
+    Table table = new Table("%,d streams".formatted(people), "page", "Mastodon");
+    pages.forEach((name, figure) -> table.row(name, figure, apps.get(name)));
+    return table;
+  }
+
+  private static void prepare(LocalCluster hosts, int people)
+      throws IOException, InterruptedException {
     hosts.stop();
     Path conf = hosts.conf().resolve("parley.conf");
     Files.writeString(
@@ -91,11 +103,6 @@ public final class Streams implements AutoCloseable {
         StandardOpenOption.APPEND);
     hosts.start();
     createUsers(hosts, people);
-    Map<String, Number> pages = measure(hosts, Kind.PAGE, people, progress);
-    Map<String, Number> apps = measure(hosts, Kind.APP, people, progress);
-    Table table = new Table("%,d streams".formatted(people), "page", "Mastodon");
-    pages.forEach((name, figure) -> table.row(name, figure, apps.get(name)));
-    return table;
   }
 
   private static void createUsers(LocalCluster hosts, int people)
@@ -104,14 +111,18 @@ public final class Streams implements AutoCloseable {
     Entry.Builder create = Entry.newBuilder();
     create.getCreateUserBuilder().setName(AUTHOR);
     entries.add(create);
+    IntStream.range(0, people).boxed().flatMap(Dataset::signUp).forEach(entries::add);
     for (int user = 0; user < people; user++) {
       Entry.Builder follow = Entry.newBuilder();
       follow.getFollowBuilder().setFollower(Dataset.name(user)).setFollowee(AUTHOR);
       entries.add(follow);
+      for (int next = 1; next < FOLLOWEES; next++) {
+        entries.add(Dataset.follow(user, (user + next) % people));
+      }
     }
     try (Producer producer = new Producer(hosts.timelineService(hosts.awaitPrimary()))) {
       producer.register(LOADER);
-      new Dataset(people, 0).grow(0, producer);
+
       for (List<Entry.Builder> batch : Lists.partition(entries, 1_000)) {
         producer.append(batch);
       }
@@ -207,6 +218,11 @@ public final class Streams implements AutoCloseable {
               boolean areBack =
                   counts.broken.get() >= people
                       && counts.opened.get() - counts.broken.get() == people;
+              progress.say(
+                  "%,d streams are open; %,d attempts have failed; the last error: %s",
+                  counts.opened.get() - counts.broken.get(),
+                  counts.failedAttempts.get(),
+                  counts.lastError);
               long sent = System.nanoTime();
               post();
               postSeconds.add(secondsSince(sent));
