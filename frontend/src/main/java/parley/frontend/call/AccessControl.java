@@ -1,4 +1,5 @@
 package parley.frontend.call;
+import java.util.OptionalInt;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
@@ -73,7 +74,7 @@ public final class AccessControl implements AccessListener {
 
   private final Map<String, List<UserStream>> present = new HashMap<>();
 
-  private record Remembered(Principal.SignedIn caller, int changes) {}
+  private record Remembered(Principal.SignedIn caller, int id, int changes) {}
 
   /** A stream that acts in the name of a user. */
   public static final class UserStream {
@@ -203,7 +204,14 @@ public final class AccessControl implements AccessListener {
         || !ownNamesOnly() && !privateAccount.hasPassword();
   }
 
-  /** Returns whether the principal may learn names, posts and numbers of the community. */
+  /**
+ * Returns the user's id if the principal is this user, with a token that is known to be valid as of the newest applied index. Otherwise {@link #admits} must decide.
+ */
+public OptionalInt provenId(Principal principal, String user) {
+Remembered known = principal instanceof Principal.SignedIn caller && caller.name().equals(user) && caller.mayActAs(user) ? remembered.get(caller.token()) : null;
+return known != null && known.changes == changes(user) ? OptionalInt.of(known.id) : OptionalInt.empty(); }
+
+/** Returns whether the principal may learn names, posts and numbers of the community. */
   public boolean mayRead(Principal principal) {
     return principal.isMember() || !isClosed();
   }
@@ -281,7 +289,7 @@ public final class AccessControl implements AccessListener {
           }
           Principal.SignedIn caller =
               new Principal.SignedIn(user, digest, found.expiresMs(), privateAccount.standing());
-          remembered.put(digest, new Remembered(caller, changes(user)));
+          remembered.put(digest, new Remembered(caller, privateAccount.id(), changes(user)));
           then.accept(unlessExpired(caller));
         },
         () -> then.accept(ended));

@@ -1,4 +1,5 @@
 package parley.frontend.mastodon;
+import com.google.common.collect.Maps;
 
 import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
@@ -146,6 +147,8 @@ record AppRequest(Request http, WebSettings settings, String user) {
   Entities entities() {
     return new Entities(http.origin(), Map.of());
   }
+
+Entities entities(List<User> users) { return new Entities(http.origin(), Maps.uniqueIndex(users, User::getName)); }
 
   /**
    * Returns a text that the app has sent; empty if it has sent none, or null.

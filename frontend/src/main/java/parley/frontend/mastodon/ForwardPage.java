@@ -1,4 +1,5 @@
 package parley.frontend.mastodon;
+import parley.proto.v1.User;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,9 +10,12 @@ import java.util.stream.Stream;
 /**
  * A page of a list that {@code parley.v1} reads only forward. Apps also go back.
  *
- * @param next the token of the next page; empty on the last one
+ * @param users the users whom the items name; empty if they must still be read
+* @param next the token of the next page; empty on the last one
  */
-record ForwardPage<T>(List<T> items, String next) {
+record ForwardPage<T>(List<T> items, List<User> users, String next) { ForwardPage(List<T> items, String next) { this(items, List.of(), next); }
+
+
   /** The largest page of {@code parley.v1}. */
   static final int WIDEST = 1_000;
 

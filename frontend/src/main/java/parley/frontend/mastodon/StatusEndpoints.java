@@ -1,4 +1,5 @@
 package parley.frontend.mastodon;
+import com.google.common.collect.Lists;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -40,16 +41,16 @@ final class StatusEndpoints {
                 .setRange(pageLinks.range())
                 .setWithBoosts(true)
                 .setFewerReplies(true)
-                .setWithOwn(true)
+                .setWithOwn(true).setWithUsers(true)
                 .build())
         .thenCompose(
-            found -> answer(pageLinks, found.getPostsList(), !found.getNextPageToken().isEmpty()));
+            found -> answer(pageLinks, new ForwardPage<>(found.getPostsList(), found.getUsersList(), found.getNextPageToken())));
   }
 
   static CompletionStage<Response> everybodys(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
     if (request.flag("remote")) {
-      return answer(pageLinks, List.of(), false);
+      return answer(pageLinks, new ForwardPage<>(List.of(), ""));
     }
     return answer(
         pageLinks,
@@ -61,16 +62,13 @@ final class StatusEndpoints {
                         .setPageSize(size)
                         .setPageToken(token)
                         .setRange(pageLinks.range(token))
-                        .setViewer(request.viewer())
-                        .build())
-                .thenApply(
-                    found -> new ForwardPage<>(found.getPostsList(), found.getNextPageToken())));
+                        .setViewer(request.viewer()).setWithUsers(true).build()).thenApply(found -> new ForwardPage<>(found.getPostsList(), found.getUsersList(), found.getNextPageToken())));
   }
 
   static CompletionStage<Response> ofOneUser(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
     if (request.flag("pinned")) {
-      return answer(pageLinks, List.of(), false);
+      return answer(pageLinks, new ForwardPage<>(List.of(), ""));
     }
     return request
         .accountInPath()
@@ -95,19 +93,14 @@ final class StatusEndpoints {
                                         .setRange(pageLinks.range(token))
                                         .setViewer(request.viewer())
                                         .setWithBoosts(!request.flag("exclude_reblogs"))
-                                        .setWithoutReplies(request.flag("exclude_replies"))
-                                        .build())
-                                .thenApply(
-                                    found ->
-                                        new ForwardPage<>(
-                                            found.getPostsList(), found.getNextPageToken()))));
+                                        .setWithoutReplies(request.flag("exclude_replies")).setWithUsers(true).build()).thenApply(found -> new ForwardPage<>(found.getPostsList(), found.getUsersList(), found.getNextPageToken()))));
   }
 
   /** Lists the posts with a tag, or with several. */
   static CompletionStage<Response> tagged(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
     if (request.flag("remote")) {
-      return answer(pageLinks, List.of(), false);
+      return answer(pageLinks, new ForwardPage<>(List.of(), ""));
     }
     return answer(
         pageLinks,
@@ -139,25 +132,21 @@ final class StatusEndpoints {
                                 page.items().stream()
                                     .filter(post -> !isAlbum || post.getPicturesCount() > 0)
                                     .filter(post -> hasReplies || !answersAnother(post))
-                                    .toList(),
-                                page.next())),
+                                    .toList(), page.users(), page.next())),
             pageLinks.limit(),
             "")
-        .thenCompose(page -> answer(pageLinks, page.items(), !page.next().isEmpty()));
+        .thenCompose(page -> answer(pageLinks, page));
   }
 
   private static boolean answersAnother(Post post) {
     return !post.hasBoost() && !List.of("", post.getAuthor()).contains(post.getReplyToAuthor());
   }
 
-  private static CompletionStage<Response> answer(
-      PageLinks pageLinks, List<Post> posts, boolean more) {
-    List<Long> indexes = posts.stream().map(Entities::index).toList();
-    return pageLinks
-        .request()
-        .statuses(posts)
-        .thenApply(statuses -> pageLinks.answer(indexes, statuses, more));
-  }
+private static CompletionStage<Response> answer(PageLinks pageLinks, ForwardPage<Post> page) {
+AppRequest request = pageLinks.request();
+CompletionStage<Entities> users = page.users().isEmpty() ? request.naming(Entities.names(page.items())) : CompletableFuture.completedStage(request.entities(page.users()));
+List<Long> indexes = Lists.transform(page.items(), Entities::index);
+return users.thenApply(entities -> pageLinks.answer(indexes, entities.statuses(page.items()), !page.next().isEmpty())); }
 
   /** Finds the post to which the address in the query leads. */
   static CompletionStage<JsonArray> at(AppRequest request) {

@@ -43,7 +43,15 @@ public record PostQuery(
     }
   }
 
-  /** The authors of the wanted posts. */
+  /**
+ * Asks for counts and reactions together with the posts.
+ *
+ * @param viewer the user whose reactions are marked; empty for nobody
+ * @param isOwn whether the caller may act as the viewer
+ */
+public record Details(long asOfIndex, String viewer, boolean isOwn, boolean withProfiles) {}
+
+/** The authors of the wanted posts. */
   public sealed interface Whose {}
 
   /** All users. */
@@ -77,7 +85,7 @@ public record PostQuery(
         : new PostQuery(whose, behindIndex, index, oldest, filter);
   }
 
-  HistoryRequest request(Reader reader, int limit, long nowMs) {
+  HistoryRequest.Builder request(Reader reader, int limit, long nowMs) {
     HistoryRequest.Builder request =
         HistoryRequest.newBuilder()
             .setBehindIndex(behindIndex)
@@ -102,6 +110,6 @@ public record PostQuery(
     } else {
       request.setEverybody(true);
     }
-    return request.build();
+    return request;
   }
 }

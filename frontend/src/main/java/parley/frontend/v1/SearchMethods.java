@@ -78,8 +78,7 @@ final class SearchMethods {
               searched.query(
                   all ? new PostQuery.Everybody() : new PostQuery.Author(author.name()),
                   PostQuery.Filter.listed(words)),
-              size,
-              reply(call, searched));
+              size, false, page -> reply(call, searched).accept(page.posts(), page.next()));
         });
   }
 

@@ -1,4 +1,7 @@
 package parley.frontend.v1;
+import java.util.function.Consumer;
+import parley.frontend.v1.pages.TimelinePage;
+import java.util.function.IntConsumer;
 
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -67,15 +70,14 @@ final class TimelineMethods {
         (stretch, viewer) -> {
           PostQuery query = stretch.query(new PostQuery.Author(author.name()), filter);
           pages.read(
-              call, author, viewer, call.reader(), query, size, replyWithPosts(call, stretch));
+              call, author, viewer, call.reader(), query, size, request.getWithUsers(), replyWithPosts(call, stretch));
         });
   }
 
-  private static PostPage.Receiver replyWithPosts(
+  private static Consumer<TimelinePage> replyWithPosts(
       UnaryCall<?, ListPostsResponse> call, Stretch stretch) {
     ListPostsResponse.Builder page = ListPostsResponse.newBuilder();
-    return (posts, next) ->
-        call.reply(page.addAllPosts(posts).setNextPageToken(stretch.token(next)).build());
+    return found -> call.reply(page.addAllPosts(found.posts()).addAllUsers(found.users()).setNextPageToken(stretch.token(found.next())).build());
   }
 
   void listHomeTimeline(
@@ -89,8 +91,8 @@ final class TimelineMethods {
         request.getPageToken(),
         request.getRange(),
         stretch ->
-            readings.whenAdmitted(
-                call, user, account -> readHome(call, request, user, stretch, size, account)));
+            { IntConsumer read = id -> readHome(call, request, user, stretch, size, id);
+services.access().provenId(call.caller(), user.name()).ifPresentOrElse(read, () -> readings.whenAdmitted(call, user, account -> read.accept(account.id()))); });
   }
 
   private void readHome(
@@ -99,23 +101,24 @@ final class TimelineMethods {
       NamedUser user,
       Stretch stretch,
       int size,
-      PrivateAccount privateAccount) {
+      int userId) {
     PostQuery.Filter filter =
         new PostQuery.Filter(
             "", request.getWithBoosts(), request.getWithOwn(), request.getFewerReplies(), false);
     ListHomeTimelineResponse.Builder page =
         ListHomeTimelineResponse.newBuilder()
             .setCursor(ResumeToken.CURSOR.of(stretch.cluster(), stretch.asOf()))
-            .setReadIndex(privateAccount.readIndex());
+            ;
     pages.read(
         call,
         user,
-        new Viewer(user.name(), privateAccount.id(), true),
+        new Viewer(user.name(), userId, true),
         call.reader().withoutMutedBy(user.name()),
         stretch.query(new PostQuery.Followees(user.name(), false, stretch.asOf()), filter),
-        size,
-        (posts, next) ->
-            call.reply(page.addAllPosts(posts).setNextPageToken(stretch.token(next)).build()));
+        size, request.getWithUsers(), found -> {
+page.addAllPosts(found.posts()).addAllUsers(found.users()).setNextPageToken(stretch.token(found.next()));
+LongConsumer reply = readIndex -> call.reply(page.setReadIndex(readIndex).build());
+found.readIndex().ifPresentOrElse(reply, () -> readings.whenAdmitted(call, user, account -> reply.accept(account.readIndex()))); });
   }
 
   void markRead(UnaryCall<?, MarkReadResponse> call, MarkReadRequest request) throws InvalidInput {
@@ -191,14 +194,13 @@ final class TimelineMethods {
           PostQuery query = stretch.query(new PostQuery.Everybody(), PostQuery.Filter.listed(""));
           Reader reader = viewer.reader(call);
           pages.read(
-              call, NamedUser.NOBODY, viewer, reader, query, size, replyWithAll(call, stretch));
+              call, NamedUser.NOBODY, viewer, reader, query, size, request.getWithUsers(), replyWithAll(call, stretch));
         });
   }
 
-  private static PostPage.Receiver replyWithAll(
+  private static Consumer<TimelinePage> replyWithAll(
       UnaryCall<?, ListPublicTimelineResponse> call, Stretch stretch) {
     ListPublicTimelineResponse.Builder page = ListPublicTimelineResponse.newBuilder();
-    return (posts, next) ->
-        call.reply(page.addAllPosts(posts).setNextPageToken(stretch.token(next)).build());
+    return found -> call.reply(page.addAllPosts(found.posts()).addAllUsers(found.users()).setNextPageToken(stretch.token(found.next())).build());
   }
 }

@@ -41,14 +41,14 @@ final class HistoryQuery {
     user = graph.id(request.hasReader() ? request.getReader() : request.getAuthor());
   }
 
-  HistoryReply answer() {
+  HistoryReply.Builder answer() {
     if (request.getEverybody()) {
-      return posts(Optional.empty()).build();
+      return posts(Optional.empty());
     }
     if (!visibility.knows(user)) {
-      return HistoryReply.newBuilder().setUnknownUser(true).build();
+      return HistoryReply.newBuilder().setUnknownUser(true);
     }
-    return posts(Optional.of(authors())).setHasPassword(graph.account(user).hasPassword()).build();
+    return posts(Optional.of(authors())).setHasPassword(graph.account(user).hasPassword());
   }
 
   private HistoryReply.Builder posts(Optional<SocialGraph.Followees> authors) {

@@ -1,4 +1,5 @@
 package parley.timelineservice.rpc;
+import parley.timelineservice.state.Visibility;
 
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.ArrayDeque;
@@ -196,8 +197,8 @@ final class StoreCodec {
     return post.build();
   }
 
-  /** Converts the public facts of a user. Leaves out those that depend on a viewer. */
-  static Profile toProto(int id, SocialGraph.User user, Account account) {
+  /** Converts a user for a caller. Leaves out the facts that depend on a viewer. */
+  static Profile.Builder toProto(int id, SocialGraph graph, Visibility visibility) { SocialGraph.User user = graph.user(id); Account account = graph.account(id);
     Profile.Builder profile =
         Profile.newBuilder()
             .setId(id)
@@ -207,9 +208,9 @@ final class StoreCodec {
             .setHasPassword(account.hasPassword())
             .setCreatedMs(user.createdMs())
             .setFollowers(user.followers())
-            .setFollowees(user.followees());
+            .setFollowees(user.followees()).setPosts(graph.posts(id)).setStanding(visibility.standing(id).message()).setJoinReason(visibility.joinReason(id));
     Picture picture = account.profile().picture();
-    return (picture.isNone() ? profile : profile.setPicture(picture.message())).build();
+    return picture.isNone() ? profile : profile.setPicture(picture.message());
   }
 
   static CommunityReply.Invitation toProto(Invitations.Invitation invitation) {

@@ -63,6 +63,14 @@ final class TimelineQueries {
   }
 
   HistoryReply history(HistoryRequest request) {
+HistoryRequest.Details details = request.getDetails();
+if (details.getAppliedIndex() < 0) { throw RpcErrors.invalid("no command has an index as high as details.applied_index"); }
+requireApplied(details.getAppliedIndex());
+HistoryReply.Builder reply = posts(request);
+if (request.hasDetails() && !reply.getUnknownUser()) { new PageQuery(details, reads, admit(request.getCaller(), "", request.getNowMs())).addTo(reply); }
+return reply.build(); }
+
+private HistoryReply.Builder posts(HistoryRequest request) {
     requireLimit(request.getLimit(), MAX_POSTS);
     requireApplied(request.getUpToIndex());
     if (request.getBehindIndex() < 0) {
@@ -178,15 +186,13 @@ final class TimelineQueries {
     return ids.stream()
         .map(
             id ->
-                StoreCodec.toProto(id, graph.user(id), graph.account(id)).toBuilder()
-                    .setPosts(graph.posts(id))
+                StoreCodec.toProto(id, graph, visibility)
                     .setFollowedByViewer(follows(viewer, id))
                     .setFollowsViewer(follows(id, viewer))
                     .setMutedByViewer(visibility.isMuted(id))
                     .setMutedUntilMs(visibility.mutedUntilMs(id))
                     .setBlockedByViewer(visibility.isBlocked(id))
-                    .setStanding(visibility.standing(id).message())
-                    .setJoinReason(visibility.joinReason(id))
+                    
                     .build())
         .toList();
   }

@@ -1,4 +1,8 @@
 package parley.frontend.v1.pages;
+import java.util.OptionalLong;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import parley.proto.v1.User;
 
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
@@ -40,24 +44,24 @@ public final class PostPage {
   private final int size;
   private final Source source;
   private final boolean leavesOut;
-  private final Receiver then;
+  private final Consumer<TimelinePage> then;
 
   /** In the order of the search. */
   private final List<Post> posts = new ArrayList<>();
 
-  private PostQuery rest;
+  private final Map<String, User> users = new LinkedHashMap<>(); private boolean lacksUsers; private boolean lacksDetails; private long readIndex; private PostQuery rest;
 
   /** The index of the last post that was looked at, or of its boost. */
   private long last;
 
   private int bytes;
   private int asked = FIRST_POSTS / 2;
-  private int answers;
+  private int answers; private boolean hasBoosts;
 
   /**
    * @param leavesOut whether a replica may have to read many posts to find a few
    */
-  PostPage(int size, boolean leavesOut, Source source, Receiver then) {
+  PostPage(int size, boolean leavesOut, Source source, Consumer<TimelinePage> then) {
     this.size = size;
     this.leavesOut = leavesOut;
     this.source = source;
@@ -73,6 +77,11 @@ public final class PostPage {
 
   private void add(FoundPosts found) {
     answers++;
+lacksDetails |= found.details().isEmpty();
+found.details().ifPresent(details -> {
+readIndex = details.readIndex();
+lacksUsers |= details.profiles().isEmpty() && !found.posts().isEmpty();
+details.profiles().forEach(profile -> users.put(profile.name(), Profiles.encode(profile))); });
     List<IndexedPost> inOrder = rest.oldest() ? found.posts() : Lists.reverse(found.posts());
     int taken = 0;
     while (taken < inOrder.size() && !isFull()) {
@@ -98,26 +107,16 @@ public final class PostPage {
   /** Adds a post. If it appears twice, only the oldest appearance stays. */
   private void add(IndexedPost found) {
     Post post = PostMapping.encode(found);
-    last = found.index();
+    last = found.index(); hasBoosts |= post.hasBoost();
     bytes += post.getSerializedSize();
-    List<Post> near = posts.subList(Math.max(0, posts.size() - NEAR), posts.size());
-    if (!rest.oldest()) {
-      near.removeIf(newer -> newer.getIndex() == post.getIndex());
-    }
-    if (near.stream().noneMatch(older -> older.getIndex() == post.getIndex())) {
-      posts.add(post);
-    }
+    for (int i = Math.max(0, posts.size() - NEAR); hasBoosts && i < posts.size(); i++) {
+if (posts.get(i).getIndex() == post.getIndex()) { if (rest.oldest()) { return; } posts.remove(i--); } }
+posts.add(post);
   }
 
   private boolean isFull() {
     return posts.size() == size || bytes >= PageSize.BYTES_MAX;
   }
 
-  private void end(long next) {
-    if (rest.oldest()) {
-      then.accept(Lists.reverse(posts), 0);
-    } else {
-      then.accept(posts, next);
-    }
-  }
+private void end(long next) { then.accept(new TimelinePage(rest.oldest() ? Lists.reverse(posts) : posts, rest.oldest() ? 0 : next, lacksDetails || lacksUsers ? List.of() : users.values(), lacksDetails ? OptionalLong.empty() : OptionalLong.of(readIndex))); }
 }

@@ -111,7 +111,7 @@ public final class Profiles {
     return profiles.stream().map(Profiles::encode).toList();
   }
 
-  private static User encode(PublicProfile publicProfile) {
+  static User encode(PublicProfile publicProfile) {
     User.Builder user =
         User.newBuilder()
             .setName(publicProfile.name())
@@ -136,7 +136,7 @@ public final class Profiles {
     if (!publicProfile.own().picture().isNone()) {
       user.setPicture(PictureMethods.encode(publicProfile.own().picture()));
     }
-    if (publicProfile.createdMs() != 0) {
+    if (publicProfile.lastPostMs() != 0) { user.setLastPostTime(PostMapping.time(publicProfile.lastPostMs())); } if (publicProfile.createdMs() != 0) {
       user.setCreateTime(PostMapping.time(publicProfile.createdMs()));
     }
     return user.build();

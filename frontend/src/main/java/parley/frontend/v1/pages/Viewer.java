@@ -1,4 +1,5 @@
 package parley.frontend.v1.pages;
+import java.util.OptionalInt;
 
 import java.util.function.Consumer;
 import parley.frontend.call.AccessControl;
@@ -41,7 +42,7 @@ public record Viewer(String name, int id, boolean mayActAs) {
       then.accept(NOBODY);
       return;
     }
-    AccessControl access = services.access();
+    AccessControl access = services.access(); OptionalInt id = access.provenId(call.caller(), name); if (id.isPresent()) { then.accept(new Viewer(name, id.getAsInt(), true)); return; }
     Consumer<PrivateAccount> found =
         account ->
             then.accept(
