@@ -43,6 +43,7 @@
     <grpc.version>1.85.1</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
     <gson.version>2.14.0</gson.version>
+    <caffeine.version>3.2.2</caffeine.version>
     <agrona.version>2.2.4</agrona.version>
     <roaringBitmap.version>1.6.30</roaringBitmap.version>
     <acme4j.version>4.0.0</acme4j.version>
@@ -237,6 +238,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
       </dependency>
       <dependency>
         <groupId>org.agrona</groupId>

@@ -1,4 +1,5 @@
 package parley.released;
+import java.lang.reflect.Proxy;
 
 import com.google.common.base.Defaults;
 import com.google.common.reflect.ClassPath;
@@ -154,9 +155,14 @@ final class PublicApi {
       throws ReflectiveOperationException {
     List<Object> arguments = new ArrayList<>();
     for (Class<?> type : target.getParameterTypes()) {
-      Object blank = type.isRecord() ? create(type) : Defaults.defaultValue(type);
+      Object blank = blank(type);
       arguments.add(Stream.of(given).filter(type::isInstance).findFirst().orElse(blank));
     }
     return arguments.toArray();
   }
+
+
+private static Object blank(Class<?> type) throws ReflectiveOperationException {
+if (type.isInterface()) { return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> Defaults.defaultValue(method.getReturnType())); }
+return type.isRecord() ? create(type) : Defaults.defaultValue(type); }
 }

@@ -46,7 +46,7 @@ import parley.proto.v1.User;
  * @param user the user whose token the app has sent; each call that needs the token checks it.
  *     Empty if there is none
  */
-record AppRequest(Request http, WebSettings settings, String user) {
+record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, String user) {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
   private static final Pattern ID = Pattern.compile("[1-9]\\d{0,17}");
   private static final Pattern NAME = Pattern.compile("[\\w.-]+");
@@ -63,13 +63,13 @@ record AppRequest(Request http, WebSettings settings, String user) {
 
   private static final String BEARER = "bearer ";
 
-  static AppRequest of(Request http, WebSettings settings) {
-    return new AppRequest(http, settings, bearer(http).map(AppRequest::user).orElse(""));
+  static AppRequest of(Request http, WebSettings settings, StatusRenderer renderer) {
+    return new AppRequest(http, settings, renderer, bearer(http).map(AppRequest::user).orElse(""));
   }
 
   /** Returns the same request with another token. */
   AppRequest with(String token) {
-    return new AppRequest(http.withAuthorization("Bearer " + token), settings, user(token));
+    return new AppRequest(http.withAuthorization("Bearer " + token), settings, renderer, user(token));
   }
 
   private static Optional<String> bearer(Request http) {

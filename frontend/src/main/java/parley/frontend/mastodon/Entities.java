@@ -1,4 +1,8 @@
 package parley.frontend.mastodon;
+import com.google.common.collect.Lists;
+import java.util.Set;
+import java.util.LinkedHashSet;
+import parley.frontend.web.JsonBytes;
 
 import static parley.frontend.mastodon.Json.object;
 
@@ -43,13 +47,9 @@ record Entities(String origin, Map<String, User> users) {
   /** Begins the key of a notification's group, which ends with its id. */
   static final String GROUP = "ungrouped-";
 
-  /** Always includes milliseconds, because some apps read no other form. */
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
 
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ISO_LOCAL_DATE.withZone(ZoneOffset.UTC);
+
+
 
   /** With these two permissions of Mastodon, apps offer the notifications for administrators. */
   private static final int MANAGE_REPORTS = 0x10;
@@ -99,14 +99,16 @@ record Entities(String origin, Map<String, User> users) {
   }
 
   /** Converts a user into an Account. */
-  JsonObject account(User user) {
+  JsonObject account(User user) { return object(accountFields(user)); }
+
+/** Returns the names and values of an Account. They depend only on the user and the origin. */
+Object[] accountFields(User user) {
     String avatar =
         user.hasPicture()
             ? address(user.getPicture()) + "/small"
             : origin + "/avatars/" + user.getName();
     // Apps know by the end of this address that there is no header. They show something else then.
-    String header = origin + "/headers/original/missing.png";
-    return object(
+    String header = origin + "/headers/original/missing.png"; return new Object[] {
         "id",
         id(user.getId()),
         "username",
@@ -164,7 +166,7 @@ record Entities(String origin, Map<String, User> users) {
         "emojis",
         List.of(),
         "roles",
-        isAdministrator(user) ? List.of(role(user)) : List.of());
+        isAdministrator(user) ? List.of(role(user)) : List.of()};
   }
 
   private static boolean isAdministrator(User user) {
@@ -338,7 +340,7 @@ record Entities(String origin, Map<String, User> users) {
     return Json.array(posts.stream().filter(this::isKnown).map(this::status).toList());
   }
 
-  private boolean isKnown(Post post) {
+  boolean isKnown(Post post) {
     return users.containsKey(post.getAuthor()) && users.containsKey(bringer(post));
   }
 
@@ -346,30 +348,31 @@ record Entities(String origin, Map<String, User> users) {
    * Converts a post into a Status. A boost is a Status without a text, with the boosted one in it.
    */
   private JsonObject status(Post post) {
-    if (!post.hasBoost()) {
-      return status(post, null);
-    }
-    Post boost =
+    return post.hasBoost() ? status(boost(post), status(post, null)) : status(post, null); }
+
+/** Returns the empty post that stands for the boost of a post. */
+static Post boost(Post post) { return 
         Post.newBuilder()
             .setIndex(index(post))
             .setAuthor(bringer(post))
             .setCreateTime(post.getBoost().getTime())
             .addAllViewerReactions(post.getViewerReactionsList())
             .build();
-    return status(boost, status(post, null));
+    
   }
 
-  private JsonObject status(Post post, JsonObject boosted) {
-    String url = "%s/@%s/%d".formatted(origin, post.getAuthor(), post.getIndex());
+  private JsonObject status(Post post, JsonObject boosted) { JsonObject status = object(statusFields(post)); status.add("account", account(users.get(post.getAuthor()))); status.add("reblog", boosted); return status; }
+
+/** Returns the names and values of a Status, without {@code account} and {@code reblog}. They depend only on the post, the origin, and the ids of the answered and mentioned users. */
+Object[] statusFields(Post post) { String url = origin + "/@" + post.getAuthor() + "/" + post.getIndex();
     List<User> mentioned =
         post.getMentionsList().stream().map(users::get).filter(Objects::nonNull).toList();
     User answered = users.get(post.getReplyToAuthor());
     // The answered author is told of the post, so apps expect a mention, and begin answers with it.
-    Stream<User> toldOf =
-        Stream.concat(
-            Stream.ofNullable(answered).filter(user -> !user.getName().equals(post.getAuthor())),
-            mentioned.stream());
-    return object(
+    Set<User> toldOf = new LinkedHashSet<>();
+if (answered != null && !answered.getName().equals(post.getAuthor())) { toldOf.add(answered); }
+toldOf.addAll(mentioned);
+return new Object[] {
         "id",
         id(post.getIndex()),
         "created_at",
@@ -382,8 +385,6 @@ record Entities(String origin, Map<String, User> users) {
                 mentioned.stream().map(User::getName).filter(name::equalsIgnoreCase).findFirst()),
         "text",
         post.getText(),
-        "account",
-        account(users.get(post.getAuthor())),
         "visibility",
         post.getUnlisted() ? "unlisted" : "public",
         "url",
@@ -395,11 +396,11 @@ record Entities(String origin, Map<String, User> users) {
         "spoiler_text",
         post.getWarning(),
         "media_attachments",
-        post.getPicturesList().stream().map(this::attachment).toList(),
+        Lists.transform(post.getPicturesList(), this::attachment),
         "mentions",
-        toldOf.distinct().map(this::mention).toList(),
+        Lists.transform(List.copyOf(toldOf), this::mention),
         "tags",
-        post.getTagsList().stream().map(this::tag).toList(),
+        Lists.transform(post.getTagsList(), this::tag),
         "emojis",
         List.of(),
         "reblogs_count",
@@ -408,8 +409,7 @@ record Entities(String origin, Map<String, User> users) {
         post.getLikeCount(),
         "replies_count",
         post.getReplyCount(),
-        "reblog",
-        boosted,
+        
         "in_reply_to_id",
         post.getReplyTo() == 0 ? null : id(post.getReplyTo()),
         "in_reply_to_account_id",
@@ -434,8 +434,7 @@ record Entities(String origin, Map<String, User> users) {
         false,
         "muted",
         false,
-        "filtered",
-        List.of());
+        "filtered", List.of()};
   }
 
   /** Returns the boosted Status, or this one if it is no boost. */
@@ -661,16 +660,15 @@ record Entities(String origin, Map<String, User> users) {
   }
 
   private static String date(Timestamp time) {
-    return DATE.format(Instant.ofEpochMilli(Timestamps.toMillis(time)));
+    return time(time).substring(0, "2026-12-31".length());
   }
 
   static String time(Timestamp time) {
     return time(Timestamps.toMillis(time));
   }
 
-  static String time(long ms) {
-    return TIME.format(Instant.ofEpochMilli(ms));
-  }
+  /** Always includes milliseconds, because some apps read no other form. */
+static String time(long ms) { return JsonBytes.time(ms); }
 
   /** Ids are texts, because JavaScript would round numbers beyond 2^53. */
   private static String id(long id) {

@@ -30,7 +30,7 @@ final class Html {
     return html.append(escape(text.substring(end)))
         .append("</p>")
         .toString()
-        .replaceAll("\r\n|\r|\n", "<br />");
+        .replace("\r\n", "\n").replace('\r', '\n').replace("\n", "<br />");
   }
 
   /**

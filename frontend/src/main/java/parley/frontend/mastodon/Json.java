@@ -1,4 +1,7 @@
 package parley.frontend.mastodon;
+import java.io.IOException;
+import parley.frontend.web.JsonBytes;
+import com.fasterxml.jackson.core.JsonGenerator;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -53,4 +56,16 @@ final class Json {
     }
     return new JsonPrimitive((String) value);
   }
+
+
+/** Writes the same {@link #object} in UTF-8, without a tree. */
+static byte[] bytes(Object... fields) { return JsonBytes.of(json -> { json.writeStartObject();
+for (int i = 0; i < fields.length; i += 2) { json.writeFieldName((String) fields[i]); write(fields[i + 1], json); }
+json.writeEndObject(); }); }
+
+private static void write(Object value, JsonGenerator json) throws IOException {
+if (value instanceof String text) { json.writeString(text); }
+else if (value instanceof List<?> list) { json.writeStartArray(); for (Object each : list) { write(each, json); } json.writeEndArray(); }
+else if (value instanceof JsonElement tree) { json.writeRawValue(tree.toString()); }
+else { json.writeObject(value); } }
 }

@@ -53,7 +53,7 @@ public final class MastodonApi {
 
   private final Router router;
   private final LongSupplier clusterMs;
-  private final WebSettings settings;
+  private final WebSettings settings; private final StatusRenderer renderer = new StatusRenderer();
 
   private MastodonApi(Router router, LongSupplier clusterMs, WebSettings settings) {
     this.router = router;
@@ -256,7 +256,7 @@ public final class MastodonApi {
 
   private CompletionStage<Response> answer(
       Request http, Function<AppRequest, CompletionStage<Response>> handler) {
-    AppRequest request = AppRequest.of(http, settings);
+    AppRequest request = AppRequest.of(http, settings, renderer);
     try {
       return handler.apply(request).exceptionally(why -> refusal(request, why));
     } catch (RuntimeException e) {

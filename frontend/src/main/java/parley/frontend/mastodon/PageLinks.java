@@ -1,4 +1,6 @@
 package parley.frontend.mastodon;
+import java.util.Arrays;
+import java.util.StringJoiner;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -25,7 +27,8 @@ record PageLinks(AppRequest request, int limit) {
   /** A search ends after so many results, because each page reads all results before it again. */
   private static final int RESULTS_MAX = 2_000;
 
-  private static final Pattern TOKEN = Pattern.compile("\\d{1,200}");
+  private static final byte[] EMPTY_LIST = {'[', ']'};
+private static final Pattern TOKEN = Pattern.compile("\\d{1,200}");
 
   /**
    * Reads the size of the page.
@@ -103,14 +106,14 @@ record PageLinks(AppRequest request, int limit) {
    * @param indexes the indexes in the answer of {@code parley.v1}, newest first
    * @param more whether there are older ones
    */
-  Response answer(List<Long> indexes, JsonElement elements, boolean more) {
-    if (indexes.isEmpty()) {
-      return Response.json(elements);
-    }
+  Response answer(List<Long> indexes, JsonElement elements, boolean more) { return answer(indexes, Response.json(elements), more); }
+
+/** Does the same for a page that is rendered already. */
+Response answer(List<Long> indexes, Response page, boolean more) { if (indexes.isEmpty()) { return page; }
     String newer = link(NEWER, Long.toString(indexes.get(0)), "prev");
     String older = link(OLDER, Long.toString(indexes.get(indexes.size() - 1)), "next");
     // Put the next page first, because toot reads only the first link.
-    return linked(elements, more || has(NEWER) ? older + ", " + newer : newer);
+    return linked(page, more || has(NEWER) ? older + ", " + newer : newer);
   }
 
   /**
@@ -124,15 +127,12 @@ record PageLinks(AppRequest request, int limit) {
     }
     // Some libraries fail if a page has no links.
     String newer = link(NEWER, Long.toString(id.applyAsLong(page.items().get(0))), "prev");
-    return linked(
-        elements,
-        page.next().isEmpty() ? newer : link(OLDER, number(page.next()), "next") + ", " + newer);
+    return linked(Response.json(elements), page.next().isEmpty() ? newer : link(OLDER, number(page.next()), "next") + ", " + newer);
   }
 
-  private static Response linked(JsonElement elements, String links) {
-    Response answer = Response.json(elements);
+  private static Response linked(Response answer, String links) {
     // If there is a link, Mastodon.py reads the first item without a check for an empty list.
-    return elements instanceof JsonArray list && list.isEmpty()
+    return Arrays.equals(answer.body(), EMPTY_LIST)
         ? answer
         : answer.with("link", links);
   }
@@ -141,15 +141,9 @@ record PageLinks(AppRequest request, int limit) {
     Map<String, List<String>> query = new TreeMap<>(request.http().query());
     query.keySet().removeAll(List.of(OLDER, NEWER, NEWEST, "access_token"));
     query.put(parameter, List.of(id));
-    String parameters =
-        query.entrySet().stream()
-            .flatMap(
-                each ->
-                    each.getValue().stream()
-                        .map(value -> escape(each.getKey()) + "=" + escape(value)))
-            .collect(Collectors.joining("&"));
-    return "<%s%s?%s>; rel=\"%s\""
-        .formatted(request.http().origin(), request.http().path(), parameters, rel);
+    StringJoiner link = new StringJoiner("&", "<" + request.http().origin() + request.http().path() + "?", ">; rel=\"" + rel + "\"");
+query.forEach((name, values) -> values.forEach(value -> link.add(escape(name) + "=" + escape(value))));
+return link.toString();
   }
 
   private static String escape(String value) {

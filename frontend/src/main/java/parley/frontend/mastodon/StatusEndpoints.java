@@ -146,7 +146,7 @@ private static CompletionStage<Response> answer(PageLinks pageLinks, ForwardPage
 AppRequest request = pageLinks.request();
 CompletionStage<Entities> users = page.users().isEmpty() ? request.naming(Entities.names(page.items())) : CompletableFuture.completedStage(request.entities(page.users()));
 List<Long> indexes = Lists.transform(page.items(), Entities::index);
-return users.thenApply(entities -> pageLinks.answer(indexes, entities.statuses(page.items()), !page.next().isEmpty())); }
+return users.thenApply(entities -> pageLinks.answer(indexes, Response.json(request.renderer().render(entities, page.items())), !page.next().isEmpty())); }
 
   /** Finds the post to which the address in the query leads. */
   static CompletionStage<JsonArray> at(AppRequest request) {

@@ -1,4 +1,5 @@
 package parley.frontend.web;
+import java.nio.charset.StandardCharsets;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
@@ -16,20 +17,13 @@ import java.util.stream.Collectors;
 
 /** Converts protobuf messages to and from JSON, and sets fields from addresses. */
 final class JsonMessages {
-  private static final JsonFormat.Printer PRINTER =
-      JsonFormat.printer().omittingInsignificantWhitespace().alwaysPrintFieldsWithNoPresence();
+
 
   private static final Pattern UNKNOWN_FIELD = Pattern.compile("Cannot find field: (\\S+) in ");
 
   private JsonMessages() {}
 
-  static String print(MessageOrBuilder message) {
-    try {
-      return PRINTER.print(message);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("a message that JSON cannot express", e);
-    }
-  }
+static String print(MessageOrBuilder message) { return new String(ProtoJson.bytes(message), StandardCharsets.UTF_8); }
 
   /** Sets the fields that the JSON has. */
   static void read(String json, Message.Builder message) {

@@ -199,7 +199,7 @@ final class ParleyRoutes {
     }
     return request
         .call(call, question(request, call))
-        .thenApply(reply -> Response.json(JsonMessages.print(reply)));
+        .thenApply(reply -> Response.json(ProtoJson.bytes(reply)));
   }
 
   /**
