@@ -1,5 +1,4 @@
 package parley.released;
-import java.lang.reflect.Proxy;
 
 import com.google.common.base.Defaults;
 import com.google.common.reflect.ClassPath;
@@ -9,6 +8,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -161,8 +161,13 @@ final class PublicApi {
     return arguments.toArray();
   }
 
-
-private static Object blank(Class<?> type) throws ReflectiveOperationException {
-if (type.isInterface()) { return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> Defaults.defaultValue(method.getReturnType())); }
-return type.isRecord() ? create(type) : Defaults.defaultValue(type); }
+  private static Object blank(Class<?> type) throws ReflectiveOperationException {
+    if (type.isInterface()) {
+      return Proxy.newProxyInstance(
+          type.getClassLoader(),
+          new Class<?>[] {type},
+          (proxy, method, arguments) -> Defaults.defaultValue(method.getReturnType()));
+    }
+    return type.isRecord() ? create(type) : Defaults.defaultValue(type);
+  }
 }

@@ -29,6 +29,15 @@ final class EntryBounds {
     return Arrays.copyOf(bounds, entries + 1);
   }
 
+  /** Returns the offset after some entries, of which the first begins at {@code start}. */
+  static int skip(byte[] bytes, int start, int entries) {
+    int at = start;
+    for (int i = 0; i < entries; i++) {
+      at = end(bytes, at);
+    }
+    return at;
+  }
+
   private static int end(byte[] bytes, int start) {
     if (bytes[start] != TAG) {
       throw new MalformedEntries(

@@ -163,8 +163,8 @@ public final class EntryCodec {
 
   /** Returns the entries of a batch from one position on, and before another. */
   public static byte[] part(byte[] bytes, int from, int before) {
-    int[] bounds = EntryBounds.of(bytes);
-    return Arrays.copyOfRange(bytes, bounds[from], bounds[before]);
+    int start = EntryBounds.skip(bytes, 0, from);
+    return Arrays.copyOfRange(bytes, start, EntryBounds.skip(bytes, start, before - from));
   }
 
   /**

@@ -1,5 +1,4 @@
 package parley.frontend.call;
-import java.util.OptionalInt;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
@@ -12,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -205,13 +205,22 @@ public final class AccessControl implements AccessListener {
   }
 
   /**
- * Returns the user's id if the principal is this user, with a token that is known to be valid as of the newest applied index. Otherwise {@link #admits} must decide.
- */
-public OptionalInt provenId(Principal principal, String user) {
-Remembered known = principal instanceof Principal.SignedIn caller && caller.name().equals(user) && caller.mayActAs(user) ? remembered.get(caller.token()) : null;
-return known != null && known.changes == changes(user) ? OptionalInt.of(known.id) : OptionalInt.empty(); }
+   * Returns the user's id if the principal is this user, with a token that is known to be valid as
+   * of the newest applied index. Otherwise {@link #admits} must decide.
+   */
+  public OptionalInt provenId(Principal principal, String user) {
+    Remembered known =
+        principal instanceof Principal.SignedIn caller
+                && caller.name().equals(user)
+                && caller.mayActAs(user)
+            ? remembered.get(caller.token())
+            : null;
+    return known != null && known.changes == changes(user)
+        ? OptionalInt.of(known.id)
+        : OptionalInt.empty();
+  }
 
-/** Returns whether the principal may learn names, posts and numbers of the community. */
+  /** Returns whether the principal may learn names, posts and numbers of the community. */
   public boolean mayRead(Principal principal) {
     return principal.isMember() || !isClosed();
   }

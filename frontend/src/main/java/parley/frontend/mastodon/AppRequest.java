@@ -1,7 +1,7 @@
 package parley.frontend.mastodon;
-import com.google.common.collect.Maps;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.gson.JsonArray;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -69,7 +69,8 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
 
   /** Returns the same request with another token. */
   AppRequest with(String token) {
-    return new AppRequest(http.withAuthorization("Bearer " + token), settings, renderer, user(token));
+    return new AppRequest(
+        http.withAuthorization("Bearer " + token), settings, renderer, user(token));
   }
 
   private static Optional<String> bearer(Request http) {
@@ -148,7 +149,9 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
     return new Entities(http.origin(), Map.of());
   }
 
-Entities entities(List<User> users) { return new Entities(http.origin(), Maps.uniqueIndex(users, User::getName)); }
+  Entities entities(List<User> users) {
+    return new Entities(http.origin(), Maps.uniqueIndex(users, User::getName));
+  }
 
   /**
    * Returns a text that the app has sent; empty if it has sent none, or null.

@@ -1,11 +1,8 @@
 package parley.frontend.mastodon;
-import com.google.common.collect.Lists;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import parley.frontend.web.JsonBytes;
 
 import static parley.frontend.mastodon.Json.object;
 
+import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -13,16 +10,15 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import parley.frontend.pictures.PictureSize;
+import parley.frontend.web.JsonBytes;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Picture;
 import parley.proto.v1.Post;
@@ -46,10 +42,6 @@ record Entities(String origin, Map<String, User> users) {
 
   /** Begins the key of a notification's group, which ends with its id. */
   static final String GROUP = "ungrouped-";
-
-
-
-
 
   /** With these two permissions of Mastodon, apps offer the notifications for administrators. */
   private static final int MANAGE_REPORTS = 0x10;
@@ -99,74 +91,78 @@ record Entities(String origin, Map<String, User> users) {
   }
 
   /** Converts a user into an Account. */
-  JsonObject account(User user) { return object(accountFields(user)); }
+  JsonObject account(User user) {
+    return object(accountFields(user));
+  }
 
-/** Returns the names and values of an Account. They depend only on the user and the origin. */
-Object[] accountFields(User user) {
+  /** Returns the names and values of an Account. They depend only on the user and the origin. */
+  Object[] accountFields(User user) {
     String avatar =
         user.hasPicture()
             ? address(user.getPicture()) + "/small"
             : origin + "/avatars/" + user.getName();
     // Apps know by the end of this address that there is no header. They show something else then.
-    String header = origin + "/headers/original/missing.png"; return new Object[] {
-        "id",
-        id(user.getId()),
-        "username",
-        user.getName(),
-        "acct",
-        user.getName(),
-        "display_name",
-        user.getDisplayName(),
-        // Only administrators get a reason to join, and apps have no other place for it.
-        "note",
-        Html.of(
-            user.getJoinReason().isEmpty()
-                ? user.getAbout()
-                : (user.getJoinReason() + "\n\n" + user.getAbout()).strip(),
-            origin,
-            Optional::of),
-        "url",
-        url(user),
-        "uri",
-        url(user),
-        "avatar",
-        avatar,
-        "avatar_static",
-        avatar,
-        "header",
-        header,
-        "header_static",
-        header,
-        "created_at",
-        time(user.getCreateTime()),
-        "last_status_at",
-        user.hasLastPostTime() ? date(user.getLastPostTime()) : null,
-        "followers_count",
-        user.getFollowerCount(),
-        "following_count",
-        user.getFolloweeCount(),
-        "statuses_count",
-        user.getPostCount(),
-        "locked",
-        false,
-        "bot",
-        false,
-        "group",
-        false,
-        "discoverable",
-        true,
-        "indexable",
-        true,
-        "noindex",
-        false,
-        "hide_collections",
-        false,
-        "fields",
-        List.of(),
-        "emojis",
-        List.of(),
-        "roles",
-        isAdministrator(user) ? List.of(role(user)) : List.of()};
+    String header = origin + "/headers/original/missing.png";
+    return new Object[] {
+      "id",
+      id(user.getId()),
+      "username",
+      user.getName(),
+      "acct",
+      user.getName(),
+      "display_name",
+      user.getDisplayName(),
+      // Only administrators get a reason to join, and apps have no other place for it.
+      "note",
+      Html.of(
+          user.getJoinReason().isEmpty()
+              ? user.getAbout()
+              : (user.getJoinReason() + "\n\n" + user.getAbout()).strip(),
+          origin,
+          Optional::of),
+      "url",
+      url(user),
+      "uri",
+      url(user),
+      "avatar",
+      avatar,
+      "avatar_static",
+      avatar,
+      "header",
+      header,
+      "header_static",
+      header,
+      "created_at",
+      time(user.getCreateTime()),
+      "last_status_at",
+      user.hasLastPostTime() ? date(user.getLastPostTime()) : null,
+      "followers_count",
+      user.getFollowerCount(),
+      "following_count",
+      user.getFolloweeCount(),
+      "statuses_count",
+      user.getPostCount(),
+      "locked",
+      false,
+      "bot",
+      false,
+      "group",
+      false,
+      "discoverable",
+      true,
+      "indexable",
+      true,
+      "noindex",
+      false,
+      "hide_collections",
+      false,
+      "fields",
+      List.of(),
+      "emojis",
+      List.of(),
+      "roles",
+      isAdministrator(user) ? List.of(role(user)) : List.of()
+    };
   }
 
   private static boolean isAdministrator(User user) {
@@ -348,93 +344,104 @@ Object[] accountFields(User user) {
    * Converts a post into a Status. A boost is a Status without a text, with the boosted one in it.
    */
   private JsonObject status(Post post) {
-    return post.hasBoost() ? status(boost(post), status(post, null)) : status(post, null); }
-
-/** Returns the empty post that stands for the boost of a post. */
-static Post boost(Post post) { return 
-        Post.newBuilder()
-            .setIndex(index(post))
-            .setAuthor(bringer(post))
-            .setCreateTime(post.getBoost().getTime())
-            .addAllViewerReactions(post.getViewerReactionsList())
-            .build();
-    
+    return post.hasBoost() ? status(boost(post), status(post, null)) : status(post, null);
   }
 
-  private JsonObject status(Post post, JsonObject boosted) { JsonObject status = object(statusFields(post)); status.add("account", account(users.get(post.getAuthor()))); status.add("reblog", boosted); return status; }
+  /** Returns the empty post that stands for the boost of a post. */
+  static Post boost(Post post) {
+    return Post.newBuilder()
+        .setIndex(index(post))
+        .setAuthor(bringer(post))
+        .setCreateTime(post.getBoost().getTime())
+        .addAllViewerReactions(post.getViewerReactionsList())
+        .build();
+  }
 
-/** Returns the names and values of a Status, without {@code account} and {@code reblog}. They depend only on the post, the origin, and the ids of the answered and mentioned users. */
-Object[] statusFields(Post post) { String url = origin + "/@" + post.getAuthor() + "/" + post.getIndex();
+  private JsonObject status(Post post, JsonObject boosted) {
+    JsonObject status = object(statusFields(post));
+    status.add("account", account(users.get(post.getAuthor())));
+    status.add("reblog", boosted);
+    return status;
+  }
+
+  /**
+   * Returns the names and values of a Status, without {@code account} and {@code reblog}. They
+   * depend only on the post, the origin, and the ids of the answered and mentioned users.
+   */
+  Object[] statusFields(Post post) {
+    String url = origin + "/@" + post.getAuthor() + "/" + post.getIndex();
     List<User> mentioned =
         post.getMentionsList().stream().map(users::get).filter(Objects::nonNull).toList();
     User answered = users.get(post.getReplyToAuthor());
     // The answered author is told of the post, so apps expect a mention, and begin answers with it.
     Set<User> toldOf = new LinkedHashSet<>();
-if (answered != null && !answered.getName().equals(post.getAuthor())) { toldOf.add(answered); }
-toldOf.addAll(mentioned);
-return new Object[] {
-        "id",
-        id(post.getIndex()),
-        "created_at",
-        time(post.getCreateTime()),
-        "content",
-        Html.of(
-            post.getText(),
-            origin,
-            name ->
-                mentioned.stream().map(User::getName).filter(name::equalsIgnoreCase).findFirst()),
-        "text",
-        post.getText(),
-        "visibility",
-        post.getUnlisted() ? "unlisted" : "public",
-        "url",
-        url,
-        "uri",
-        url,
-        "sensitive",
-        post.getSensitive() || !post.getWarning().isEmpty(),
-        "spoiler_text",
-        post.getWarning(),
-        "media_attachments",
-        Lists.transform(post.getPicturesList(), this::attachment),
-        "mentions",
-        Lists.transform(List.copyOf(toldOf), this::mention),
-        "tags",
-        Lists.transform(post.getTagsList(), this::tag),
-        "emojis",
-        List.of(),
-        "reblogs_count",
-        post.getBoostCount(),
-        "favourites_count",
-        post.getLikeCount(),
-        "replies_count",
-        post.getReplyCount(),
-        
-        "in_reply_to_id",
-        post.getReplyTo() == 0 ? null : id(post.getReplyTo()),
-        "in_reply_to_account_id",
-        answered == null ? null : id(answered.getId()),
-        "poll",
-        null,
-        "card",
-        null,
-        "application",
-        null,
-        "language",
-        post.getLanguage().isEmpty() ? null : post.getLanguage(),
-        "edited_at",
-        post.hasEditTime() ? time(post.getEditTime()) : null,
-        "favourited",
-        post.getViewerReactionsList().contains(Reaction.LIKE),
-        "reblogged",
-        post.getViewerReactionsList().contains(Reaction.BOOST),
-        "bookmarked",
-        post.getViewerReactionsList().contains(Reaction.BOOKMARK),
-        "pinned",
-        false,
-        "muted",
-        false,
-        "filtered", List.of()};
+    if (answered != null && !answered.getName().equals(post.getAuthor())) {
+      toldOf.add(answered);
+    }
+    toldOf.addAll(mentioned);
+    return new Object[] {
+      "id",
+      id(post.getIndex()),
+      "created_at",
+      time(post.getCreateTime()),
+      "content",
+      Html.of(
+          post.getText(),
+          origin,
+          name -> mentioned.stream().map(User::getName).filter(name::equalsIgnoreCase).findFirst()),
+      "text",
+      post.getText(),
+      "visibility",
+      post.getUnlisted() ? "unlisted" : "public",
+      "url",
+      url,
+      "uri",
+      url,
+      "sensitive",
+      post.getSensitive() || !post.getWarning().isEmpty(),
+      "spoiler_text",
+      post.getWarning(),
+      "media_attachments",
+      Lists.transform(post.getPicturesList(), this::attachment),
+      "mentions",
+      Lists.transform(List.copyOf(toldOf), this::mention),
+      "tags",
+      Lists.transform(post.getTagsList(), this::tag),
+      "emojis",
+      List.of(),
+      "reblogs_count",
+      post.getBoostCount(),
+      "favourites_count",
+      post.getLikeCount(),
+      "replies_count",
+      post.getReplyCount(),
+      "in_reply_to_id",
+      post.getReplyTo() == 0 ? null : id(post.getReplyTo()),
+      "in_reply_to_account_id",
+      answered == null ? null : id(answered.getId()),
+      "poll",
+      null,
+      "card",
+      null,
+      "application",
+      null,
+      "language",
+      post.getLanguage().isEmpty() ? null : post.getLanguage(),
+      "edited_at",
+      post.hasEditTime() ? time(post.getEditTime()) : null,
+      "favourited",
+      post.getViewerReactionsList().contains(Reaction.LIKE),
+      "reblogged",
+      post.getViewerReactionsList().contains(Reaction.BOOST),
+      "bookmarked",
+      post.getViewerReactionsList().contains(Reaction.BOOKMARK),
+      "pinned",
+      false,
+      "muted",
+      false,
+      "filtered",
+      List.of()
+    };
   }
 
   /** Returns the boosted Status, or this one if it is no boost. */
@@ -668,7 +675,9 @@ return new Object[] {
   }
 
   /** Always includes milliseconds, because some apps read no other form. */
-static String time(long ms) { return JsonBytes.time(ms); }
+  static String time(long ms) {
+    return JsonBytes.time(ms);
+  }
 
   /** Ids are texts, because JavaScript would round numbers beyond 2^53. */
   private static String id(long id) {

@@ -1,20 +1,22 @@
 package parley.frontend.mastodon;
-import parley.proto.v1.User;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import parley.proto.v1.User;
 
 /**
  * A page of a list that {@code parley.v1} reads only forward. Apps also go back.
  *
  * @param users the users whom the items name; empty if they must still be read
-* @param next the token of the next page; empty on the last one
+ * @param next the token of the next page; empty on the last one
  */
-record ForwardPage<T>(List<T> items, List<User> users, String next) { ForwardPage(List<T> items, String next) { this(items, List.of(), next); }
-
+record ForwardPage<T>(List<T> items, List<User> users, String next) {
+  ForwardPage(List<T> items, String next) {
+    this(items, List.of(), next);
+  }
 
   /** The largest page of {@code parley.v1}. */
   static final int WIDEST = 1_000;

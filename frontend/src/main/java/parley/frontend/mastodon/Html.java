@@ -30,7 +30,9 @@ final class Html {
     return html.append(escape(text.substring(end)))
         .append("</p>")
         .toString()
-        .replace("\r\n", "\n").replace('\r', '\n').replace("\n", "<br />");
+        .replace("\r\n", "\n")
+        .replace('\r', '\n')
+        .replace("\n", "<br />");
   }
 
   /**

@@ -1,14 +1,14 @@
 package parley.frontend.mastodon;
-import java.io.IOException;
-import parley.frontend.web.JsonBytes;
-import com.fasterxml.jackson.core.JsonGenerator;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import java.io.IOException;
 import java.util.List;
+import parley.frontend.web.JsonBytes;
 
 /** Creates JSON in the form in which it will look. */
 final class Json {
@@ -57,15 +57,32 @@ final class Json {
     return new JsonPrimitive((String) value);
   }
 
+  /** Writes the same {@link #object} in UTF-8, without a tree. */
+  static byte[] bytes(Object... fields) {
+    return JsonBytes.of(
+        json -> {
+          json.writeStartObject();
+          for (int i = 0; i < fields.length; i += 2) {
+            json.writeFieldName((String) fields[i]);
+            write(fields[i + 1], json);
+          }
+          json.writeEndObject();
+        });
+  }
 
-/** Writes the same {@link #object} in UTF-8, without a tree. */
-static byte[] bytes(Object... fields) { return JsonBytes.of(json -> { json.writeStartObject();
-for (int i = 0; i < fields.length; i += 2) { json.writeFieldName((String) fields[i]); write(fields[i + 1], json); }
-json.writeEndObject(); }); }
-
-private static void write(Object value, JsonGenerator json) throws IOException {
-if (value instanceof String text) { json.writeString(text); }
-else if (value instanceof List<?> list) { json.writeStartArray(); for (Object each : list) { write(each, json); } json.writeEndArray(); }
-else if (value instanceof JsonElement tree) { json.writeRawValue(tree.toString()); }
-else { json.writeObject(value); } }
+  private static void write(Object value, JsonGenerator json) throws IOException {
+    if (value instanceof String text) {
+      json.writeString(text);
+    } else if (value instanceof List<?> list) {
+      json.writeStartArray();
+      for (Object each : list) {
+        write(each, json);
+      }
+      json.writeEndArray();
+    } else if (value instanceof JsonElement tree) {
+      json.writeRawValue(tree.toString());
+    } else {
+      json.writeObject(value);
+    }
+  }
 }

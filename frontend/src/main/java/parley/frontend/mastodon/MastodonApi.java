@@ -53,7 +53,8 @@ public final class MastodonApi {
 
   private final Router router;
   private final LongSupplier clusterMs;
-  private final WebSettings settings; private final StatusRenderer renderer = new StatusRenderer();
+  private final WebSettings settings;
+  private final StatusRenderer renderer = new StatusRenderer();
 
   private MastodonApi(Router router, LongSupplier clusterMs, WebSettings settings) {
     this.router = router;

@@ -1,20 +1,19 @@
 package parley.frontend.mastodon;
-import java.util.Arrays;
-import java.util.StringJoiner;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import parley.frontend.web.Response;
 import parley.proto.v1.Range;
 
@@ -28,7 +27,7 @@ record PageLinks(AppRequest request, int limit) {
   private static final int RESULTS_MAX = 2_000;
 
   private static final byte[] EMPTY_LIST = {'[', ']'};
-private static final Pattern TOKEN = Pattern.compile("\\d{1,200}");
+  private static final Pattern TOKEN = Pattern.compile("\\d{1,200}");
 
   /**
    * Reads the size of the page.
@@ -106,10 +105,15 @@ private static final Pattern TOKEN = Pattern.compile("\\d{1,200}");
    * @param indexes the indexes in the answer of {@code parley.v1}, newest first
    * @param more whether there are older ones
    */
-  Response answer(List<Long> indexes, JsonElement elements, boolean more) { return answer(indexes, Response.json(elements), more); }
+  Response answer(List<Long> indexes, JsonElement elements, boolean more) {
+    return answer(indexes, Response.json(elements), more);
+  }
 
-/** Does the same for a page that is rendered already. */
-Response answer(List<Long> indexes, Response page, boolean more) { if (indexes.isEmpty()) { return page; }
+  /** Does the same for a page that is rendered already. */
+  Response answer(List<Long> indexes, Response page, boolean more) {
+    if (indexes.isEmpty()) {
+      return page;
+    }
     String newer = link(NEWER, Long.toString(indexes.get(0)), "prev");
     String older = link(OLDER, Long.toString(indexes.get(indexes.size() - 1)), "next");
     // Put the next page first, because toot reads only the first link.
@@ -127,23 +131,28 @@ Response answer(List<Long> indexes, Response page, boolean more) { if (indexes.i
     }
     // Some libraries fail if a page has no links.
     String newer = link(NEWER, Long.toString(id.applyAsLong(page.items().get(0))), "prev");
-    return linked(Response.json(elements), page.next().isEmpty() ? newer : link(OLDER, number(page.next()), "next") + ", " + newer);
+    return linked(
+        Response.json(elements),
+        page.next().isEmpty() ? newer : link(OLDER, number(page.next()), "next") + ", " + newer);
   }
 
   private static Response linked(Response answer, String links) {
     // If there is a link, Mastodon.py reads the first item without a check for an empty list.
-    return Arrays.equals(answer.body(), EMPTY_LIST)
-        ? answer
-        : answer.with("link", links);
+    return Arrays.equals(answer.body(), EMPTY_LIST) ? answer : answer.with("link", links);
   }
 
   private String link(String parameter, String id, String rel) {
     Map<String, List<String>> query = new TreeMap<>(request.http().query());
     query.keySet().removeAll(List.of(OLDER, NEWER, NEWEST, "access_token"));
     query.put(parameter, List.of(id));
-    StringJoiner link = new StringJoiner("&", "<" + request.http().origin() + request.http().path() + "?", ">; rel=\"" + rel + "\"");
-query.forEach((name, values) -> values.forEach(value -> link.add(escape(name) + "=" + escape(value))));
-return link.toString();
+    StringJoiner link =
+        new StringJoiner(
+            "&",
+            "<" + request.http().origin() + request.http().path() + "?",
+            ">; rel=\"" + rel + "\"");
+    query.forEach(
+        (name, values) -> values.forEach(value -> link.add(escape(name) + "=" + escape(value))));
+    return link.toString();
   }
 
   private static String escape(String value) {

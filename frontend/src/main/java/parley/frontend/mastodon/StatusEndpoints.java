@@ -1,6 +1,6 @@
 package parley.frontend.mastodon;
-import com.google.common.collect.Lists;
 
+import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
@@ -41,10 +41,15 @@ final class StatusEndpoints {
                 .setRange(pageLinks.range())
                 .setWithBoosts(true)
                 .setFewerReplies(true)
-                .setWithOwn(true).setWithUsers(true)
+                .setWithOwn(true)
+                .setWithUsers(true)
                 .build())
         .thenCompose(
-            found -> answer(pageLinks, new ForwardPage<>(found.getPostsList(), found.getUsersList(), found.getNextPageToken())));
+            found ->
+                answer(
+                    pageLinks,
+                    new ForwardPage<>(
+                        found.getPostsList(), found.getUsersList(), found.getNextPageToken())));
   }
 
   static CompletionStage<Response> everybodys(AppRequest request) {
@@ -62,7 +67,13 @@ final class StatusEndpoints {
                         .setPageSize(size)
                         .setPageToken(token)
                         .setRange(pageLinks.range(token))
-                        .setViewer(request.viewer()).setWithUsers(true).build()).thenApply(found -> new ForwardPage<>(found.getPostsList(), found.getUsersList(), found.getNextPageToken())));
+                        .setViewer(request.viewer())
+                        .setWithUsers(true)
+                        .build())
+                .thenApply(
+                    found ->
+                        new ForwardPage<>(
+                            found.getPostsList(), found.getUsersList(), found.getNextPageToken())));
   }
 
   static CompletionStage<Response> ofOneUser(AppRequest request) {
@@ -93,7 +104,15 @@ final class StatusEndpoints {
                                         .setRange(pageLinks.range(token))
                                         .setViewer(request.viewer())
                                         .setWithBoosts(!request.flag("exclude_reblogs"))
-                                        .setWithoutReplies(request.flag("exclude_replies")).setWithUsers(true).build()).thenApply(found -> new ForwardPage<>(found.getPostsList(), found.getUsersList(), found.getNextPageToken()))));
+                                        .setWithoutReplies(request.flag("exclude_replies"))
+                                        .setWithUsers(true)
+                                        .build())
+                                .thenApply(
+                                    found ->
+                                        new ForwardPage<>(
+                                            found.getPostsList(),
+                                            found.getUsersList(),
+                                            found.getNextPageToken()))));
   }
 
   /** Lists the posts with a tag, or with several. */
@@ -132,7 +151,9 @@ final class StatusEndpoints {
                                 page.items().stream()
                                     .filter(post -> !isAlbum || post.getPicturesCount() > 0)
                                     .filter(post -> hasReplies || !answersAnother(post))
-                                    .toList(), page.users(), page.next())),
+                                    .toList(),
+                                page.users(),
+                                page.next())),
             pageLinks.limit(),
             "")
         .thenCompose(page -> answer(pageLinks, page));
@@ -142,11 +163,20 @@ final class StatusEndpoints {
     return !post.hasBoost() && !List.of("", post.getAuthor()).contains(post.getReplyToAuthor());
   }
 
-private static CompletionStage<Response> answer(PageLinks pageLinks, ForwardPage<Post> page) {
-AppRequest request = pageLinks.request();
-CompletionStage<Entities> users = page.users().isEmpty() ? request.naming(Entities.names(page.items())) : CompletableFuture.completedStage(request.entities(page.users()));
-List<Long> indexes = Lists.transform(page.items(), Entities::index);
-return users.thenApply(entities -> pageLinks.answer(indexes, Response.json(request.renderer().render(entities, page.items())), !page.next().isEmpty())); }
+  private static CompletionStage<Response> answer(PageLinks pageLinks, ForwardPage<Post> page) {
+    AppRequest request = pageLinks.request();
+    CompletionStage<Entities> users =
+        page.users().isEmpty()
+            ? request.naming(Entities.names(page.items()))
+            : CompletableFuture.completedStage(request.entities(page.users()));
+    List<Long> indexes = Lists.transform(page.items(), Entities::index);
+    return users.thenApply(
+        entities ->
+            pageLinks.answer(
+                indexes,
+                Response.json(request.renderer().render(entities, page.items())),
+                !page.next().isEmpty()));
+  }
 
   /** Finds the post to which the address in the query leads. */
   static CompletionStage<JsonArray> at(AppRequest request) {

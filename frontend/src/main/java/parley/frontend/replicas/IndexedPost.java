@@ -9,7 +9,8 @@ import parley.log.Command;
  * @param index the index of the post, or of its boost
  * @param boost the boost that brings the post here; empty if the post is here by itself
  */
-public record IndexedPost(long index, Command.Post post, Optional<Command.React> boost, PostCounts counts) {
+public record IndexedPost(
+    long index, Command.Post post, Optional<Command.React> boost, PostCounts counts) {
   /** Creates a post at its own index. */
   public IndexedPost(long index, Command.Post post) {
     this(index, post, Optional.empty(), PostCounts.NONE);

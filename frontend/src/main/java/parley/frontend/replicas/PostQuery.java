@@ -44,14 +44,14 @@ public record PostQuery(
   }
 
   /**
- * Asks for counts and reactions together with the posts.
- *
- * @param viewer the user whose reactions are marked; empty for nobody
- * @param isOwn whether the caller may act as the viewer
- */
-public record Details(long asOfIndex, String viewer, boolean isOwn, boolean withProfiles) {}
+   * Asks for counts and reactions together with the posts.
+   *
+   * @param viewer the user whose reactions are marked; empty for nobody
+   * @param isOwn whether the caller may act as the viewer
+   */
+  public record Details(long asOfIndex, String viewer, boolean isOwn, boolean withProfiles) {}
 
-/** The authors of the wanted posts. */
+  /** The authors of the wanted posts. */
   public sealed interface Whose {}
 
   /** All users. */

@@ -18,7 +18,7 @@ import parley.log.Standing;
  * @param blockedByViewer whether the viewer blocks this user
  * @param standing as far as the reader may know it: for most readers, a suspended user is a member
  * @param joinReason why a waiting user wants to join; empty unless the reader is an administrator
-* @param lastPostMs the time of the newest post; 0 unless the profile comes with a page of posts
+ * @param lastPostMs the time of the newest post; 0 unless the profile comes with a page of posts
  */
 public record PublicProfile(
     long id,
@@ -35,4 +35,5 @@ public record PublicProfile(
     long mutedUntilMs,
     boolean blockedByViewer,
     Standing standing,
-    String joinReason, long lastPostMs) {}
+    String joinReason,
+    long lastPostMs) {}

@@ -1,6 +1,6 @@
 package parley.frontend.replicas;
-import com.google.common.collect.Lists;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,17 +51,32 @@ public final class ReaderQuestions {
       callback.onAnswer().accept(new FoundPosts(List.of(), true, 0, false, Optional.empty()));
       return;
     }
-    history(query.request(reader, limit, replicas.nowMs()).build(), callback); }
+    history(query.request(reader, limit, replicas.nowMs()).build(), callback);
+  }
 
-/** Reads from 1 to 1,024 posts with their details. */
-public void page(PostQuery query, int limit, PostQuery.Details details, ReplicaCallback<FoundPosts> callback) {
-history(query.request(reader, limit, replicas.nowMs()).setDetails(HistoryRequest.Details.newBuilder().setAppliedIndex(details.asOfIndex()).setViewer(details.viewer()).setIsOwn(details.isOwn()).setWithProfiles(details.withProfiles())).build(), callback); }
+  /** Reads from 1 to 1,024 posts with their details. */
+  public void page(
+      PostQuery query, int limit, PostQuery.Details details, ReplicaCallback<FoundPosts> callback) {
+    history(
+        query
+            .request(reader, limit, replicas.nowMs())
+            .setDetails(
+                HistoryRequest.Details.newBuilder()
+                    .setAppliedIndex(details.asOfIndex())
+                    .setViewer(details.viewer())
+                    .setIsOwn(details.isOwn())
+                    .setWithProfiles(details.withProfiles()))
+            .build(),
+        callback);
+  }
 
-private void history(HistoryRequest request, ReplicaCallback<FoundPosts> callback) {
+  private void history(HistoryRequest request, ReplicaCallback<FoundPosts> callback) {
     replicas.<HistoryRequest, HistoryReply>ask(
         request.getWords().isEmpty() ? replicas.reads : replicas.searches,
         reader,
-        callback, request.getLimit(), (replica, call) -> replica.history(request, call),
+        callback,
+        request.getLimit(),
+        (replica, call) -> replica.history(request, call),
         HistoryReply::getUnknownUser,
         reply ->
             callback
@@ -71,17 +86,25 @@ private void history(HistoryRequest request, ReplicaCallback<FoundPosts> callbac
                         reply.getPostsList().stream().map(ReaderQuestions::post).toList(),
                         !reply.getCut(),
                         reply.getGoOnAt(),
-                        reply.getHasPassword(), details(reply)))); }
+                        reply.getHasPassword(),
+                        details(reply))));
+  }
 
-private static Optional<FoundPosts.Details> details(HistoryReply reply) {
-List<PublicProfile> profiles = Lists.transform(reply.getProfilesList(), ReaderQuestions::profile);
-return reply.getHasDetails() ? Optional.of(new FoundPosts.Details(profiles, reply.getReadIndex())) : Optional.empty(); }
+  private static Optional<FoundPosts.Details> details(HistoryReply reply) {
+    List<PublicProfile> profiles =
+        Lists.transform(reply.getProfilesList(), ReaderQuestions::profile);
+    return reply.getHasDetails()
+        ? Optional.of(new FoundPosts.Details(profiles, reply.getReadIndex()))
+        : Optional.empty();
+  }
 
   private static IndexedPost post(parley.proto.store.IndexedPost found) {
     return new IndexedPost(
         found.getIndex(),
         EntryCodec.post(found.getPost()),
-        found.hasBoost() ? Optional.of(EntryCodec.react(found.getBoost())) : Optional.empty(), new PostCounts(found.getReplies(), found.getLikes(), found.getBoosts(), found.getViewerReactions()));
+        found.hasBoost() ? Optional.of(EntryCodec.react(found.getBoost())) : Optional.empty(),
+        new PostCounts(
+            found.getReplies(), found.getLikes(), found.getBoosts(), found.getViewerReactions()));
   }
 
   /** Asks the posting index. */
@@ -447,6 +470,7 @@ return reply.getHasDetails() ? Optional.of(new FoundPosts.Details(profiles, repl
         profile.getMutedUntilMs(),
         profile.getBlockedByViewer(),
         Standing.of(profile.getStandingValue()),
-        profile.getJoinReason(), profile.getLastPostMs());
+        profile.getJoinReason(),
+        profile.getLastPostMs());
   }
 }

@@ -78,7 +78,9 @@ final class SearchMethods {
               searched.query(
                   all ? new PostQuery.Everybody() : new PostQuery.Author(author.name()),
                   PostQuery.Filter.listed(words)),
-              size, false, page -> reply(call, searched).accept(page.posts(), page.next()));
+              size,
+              false,
+              page -> reply(call, searched).accept(page.posts(), page.next()));
         });
   }
 

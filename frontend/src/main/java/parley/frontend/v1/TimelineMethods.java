@@ -1,22 +1,20 @@
 package parley.frontend.v1;
-import java.util.function.Consumer;
-import parley.frontend.v1.pages.TimelinePage;
-import java.util.function.IntConsumer;
 
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PostQuery;
-import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
-import parley.frontend.v1.pages.PostPage;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.pages.TimelinePage;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
@@ -70,14 +68,26 @@ final class TimelineMethods {
         (stretch, viewer) -> {
           PostQuery query = stretch.query(new PostQuery.Author(author.name()), filter);
           pages.read(
-              call, author, viewer, call.reader(), query, size, request.getWithUsers(), replyWithPosts(call, stretch));
+              call,
+              author,
+              viewer,
+              call.reader(),
+              query,
+              size,
+              request.getWithUsers(),
+              replyWithPosts(call, stretch));
         });
   }
 
   private static Consumer<TimelinePage> replyWithPosts(
       UnaryCall<?, ListPostsResponse> call, Stretch stretch) {
     ListPostsResponse.Builder page = ListPostsResponse.newBuilder();
-    return found -> call.reply(page.addAllPosts(found.posts()).addAllUsers(found.users()).setNextPageToken(stretch.token(found.next())).build());
+    return found ->
+        call.reply(
+            page.addAllPosts(found.posts())
+                .addAllUsers(found.users())
+                .setNextPageToken(stretch.token(found.next()))
+                .build());
   }
 
   void listHomeTimeline(
@@ -90,9 +100,15 @@ final class TimelineMethods {
         ResumeToken.HOME_TIMELINE,
         request.getPageToken(),
         request.getRange(),
-        stretch ->
-            { IntConsumer read = id -> readHome(call, request, user, stretch, size, id);
-services.access().provenId(call.caller(), user.name()).ifPresentOrElse(read, () -> readings.whenAdmitted(call, user, account -> read.accept(account.id()))); });
+        stretch -> {
+          IntConsumer read = id -> readHome(call, request, user, stretch, size, id);
+          services
+              .access()
+              .provenId(call.caller(), user.name())
+              .ifPresentOrElse(
+                  read,
+                  () -> readings.whenAdmitted(call, user, account -> read.accept(account.id())));
+        });
   }
 
   private void readHome(
@@ -107,18 +123,28 @@ services.access().provenId(call.caller(), user.name()).ifPresentOrElse(read, () 
             "", request.getWithBoosts(), request.getWithOwn(), request.getFewerReplies(), false);
     ListHomeTimelineResponse.Builder page =
         ListHomeTimelineResponse.newBuilder()
-            .setCursor(ResumeToken.CURSOR.of(stretch.cluster(), stretch.asOf()))
-            ;
+            .setCursor(ResumeToken.CURSOR.of(stretch.cluster(), stretch.asOf()));
     pages.read(
         call,
         user,
         new Viewer(user.name(), userId, true),
         call.reader().withoutMutedBy(user.name()),
         stretch.query(new PostQuery.Followees(user.name(), false, stretch.asOf()), filter),
-        size, request.getWithUsers(), found -> {
-page.addAllPosts(found.posts()).addAllUsers(found.users()).setNextPageToken(stretch.token(found.next()));
-LongConsumer reply = readIndex -> call.reply(page.setReadIndex(readIndex).build());
-found.readIndex().ifPresentOrElse(reply, () -> readings.whenAdmitted(call, user, account -> reply.accept(account.readIndex()))); });
+        size,
+        request.getWithUsers(),
+        found -> {
+          page.addAllPosts(found.posts())
+              .addAllUsers(found.users())
+              .setNextPageToken(stretch.token(found.next()));
+          LongConsumer reply = readIndex -> call.reply(page.setReadIndex(readIndex).build());
+          found
+              .readIndex()
+              .ifPresentOrElse(
+                  reply,
+                  () ->
+                      readings.whenAdmitted(
+                          call, user, account -> reply.accept(account.readIndex())));
+        });
   }
 
   void markRead(UnaryCall<?, MarkReadResponse> call, MarkReadRequest request) throws InvalidInput {
@@ -194,13 +220,25 @@ found.readIndex().ifPresentOrElse(reply, () -> readings.whenAdmitted(call, user,
           PostQuery query = stretch.query(new PostQuery.Everybody(), PostQuery.Filter.listed(""));
           Reader reader = viewer.reader(call);
           pages.read(
-              call, NamedUser.NOBODY, viewer, reader, query, size, request.getWithUsers(), replyWithAll(call, stretch));
+              call,
+              NamedUser.NOBODY,
+              viewer,
+              reader,
+              query,
+              size,
+              request.getWithUsers(),
+              replyWithAll(call, stretch));
         });
   }
 
   private static Consumer<TimelinePage> replyWithAll(
       UnaryCall<?, ListPublicTimelineResponse> call, Stretch stretch) {
     ListPublicTimelineResponse.Builder page = ListPublicTimelineResponse.newBuilder();
-    return found -> call.reply(page.addAllPosts(found.posts()).addAllUsers(found.users()).setNextPageToken(stretch.token(found.next())).build());
+    return found ->
+        call.reply(
+            page.addAllPosts(found.posts())
+                .addAllUsers(found.users())
+                .setNextPageToken(stretch.token(found.next()))
+                .build());
   }
 }

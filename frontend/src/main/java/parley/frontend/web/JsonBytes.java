@@ -1,42 +1,58 @@
 package parley.frontend.web;
-import java.time.ZoneOffset;
-import java.io.UncheckedIOException;
-import java.io.IOException;
-import java.time.LocalDateTime;
-import java.io.ByteArrayOutputStream;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+
 /** Writes JSON in UTF-8 without building a tree. Any thread may call. */
 public final class JsonBytes {
-  private static final JsonFactory FACTORY = JsonFactory.builder().enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8).build();
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder().enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8).build();
 
   /** Writes one JSON value. */
-  public interface Content { void writeTo(JsonGenerator json) throws IOException; }
+  public interface Content {
+    void writeTo(JsonGenerator json) throws IOException;
+  }
 
   private JsonBytes() {}
 
   /** Returns the bytes that the content writes. */
   public static byte[] of(Content content) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
-    try (JsonGenerator json = FACTORY.createGenerator(bytes)) { content.writeTo(json); } catch (IOException e) { throw new UncheckedIOException("a value has no form in JSON", e); }
+    try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
+      content.writeTo(json);
+    } catch (IOException e) {
+      throw new UncheckedIOException("a value has no form in JSON", e);
+    }
     return bytes.toByteArray();
   }
 
-  /** Formats a time in UTC with milliseconds, several times as fast as DateTimeFormatter.
+  /**
+   * Formats a time in UTC with milliseconds, several times as fast as DateTimeFormatter.
    *
-   * @param ms since 1970, in one of the years 1 to 9999 */
+   * @param ms since 1970, in one of the years 1 to 9999
+   */
   public static String time(long ms) {
     LocalDateTime time = LocalDateTime.ofEpochSecond(Math.floorDiv(ms, 1_000), 0, ZoneOffset.UTC);
     char[] text = "0000-00-00T00:00:00.000Z".toCharArray();
-    putDigits(text, 3, time.getYear()); putDigits(text, 6, time.getMonthValue()); putDigits(text, 9, time.getDayOfMonth());
-    putDigits(text, 12, time.getHour()); putDigits(text, 15, time.getMinute()); putDigits(text, 18, time.getSecond()); putDigits(text, 22, Math.floorMod(ms, 1_000));
+    putDigits(text, 3, time.getYear());
+    putDigits(text, 6, time.getMonthValue());
+    putDigits(text, 9, time.getDayOfMonth());
+    putDigits(text, 12, time.getHour());
+    putDigits(text, 15, time.getMinute());
+    putDigits(text, 18, time.getSecond());
+    putDigits(text, 22, Math.floorMod(ms, 1_000));
     return new String(text);
   }
 
   private static void putDigits(char[] text, int last, int number) {
-    for (int at = last, rest = number; rest > 0 && at >= 0; at--, rest /= 10) { text[at] = (char) ('0' + rest % 10); }
+    for (int at = last, rest = number; rest > 0 && at >= 0; at--, rest /= 10) {
+      text[at] = (char) ('0' + rest % 10);
+    }
   }
 }

@@ -1,5 +1,4 @@
 package parley.frontend.web;
-import java.nio.charset.StandardCharsets;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
@@ -9,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -18,12 +18,13 @@ import java.util.stream.Collectors;
 /** Converts protobuf messages to and from JSON, and sets fields from addresses. */
 final class JsonMessages {
 
-
   private static final Pattern UNKNOWN_FIELD = Pattern.compile("Cannot find field: (\\S+) in ");
 
   private JsonMessages() {}
 
-static String print(MessageOrBuilder message) { return new String(ProtoJson.bytes(message), StandardCharsets.UTF_8); }
+  static String print(MessageOrBuilder message) {
+    return new String(ProtoJson.bytes(message), StandardCharsets.UTF_8);
+  }
 
   /** Sets the fields that the JSON has. */
   static void read(String json, Message.Builder message) {

@@ -1,24 +1,39 @@
 package parley.frontend.web;
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.util.Map;
-import com.google.protobuf.Timestamp;
-import com.google.protobuf.MessageOrBuilder;
-import java.io.IOException;
-import com.google.protobuf.Descriptors.Descriptor;
-import java.util.concurrent.ConcurrentHashMap;
-import com.google.protobuf.util.Timestamps;
-import com.google.protobuf.ByteString;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.MessageOrBuilder;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
 /**
- * Writes the messages of {@code parley.v1} in protobuf's JSON mapping, with default values. {@code JsonFormat} gives the same result at several times the cost ({@code ProtoJsonTest}). Any thread may call.
+ * Writes the messages of {@code parley.v1} in protobuf's JSON mapping, with default values. {@code
+ * JsonFormat} gives the same result at several times the cost ({@code ProtoJsonTest}). Any thread
+ * may call.
  */
 final class ProtoJson {
-  private record Field(FieldDescriptor descriptor, FieldDescriptor.Type type, SerializedString name, boolean isRepeated, boolean isOptional) {
-    Field(FieldDescriptor field) { this(field, field.getType(), new SerializedString(field.getJsonName()), field.isRepeated(), field.hasPresence()); }
+  private record Field(
+      FieldDescriptor descriptor,
+      FieldDescriptor.Type type,
+      SerializedString name,
+      boolean isRepeated,
+      boolean isOptional) {
+    Field(FieldDescriptor field) {
+      this(
+          field,
+          field.getType(),
+          new SerializedString(field.getJsonName()),
+          field.isRepeated(),
+          field.hasPresence());
+    }
   }
 
   private static final int NANOS_PER_MS = 1_000_000;
@@ -26,14 +41,20 @@ final class ProtoJson {
 
   private ProtoJson() {}
 
-  static byte[] bytes(MessageOrBuilder message) { return JsonBytes.of(json -> writeMessage(message, json)); }
+  static byte[] bytes(MessageOrBuilder message) {
+    return JsonBytes.of(json -> writeMessage(message, json));
+  }
 
-  private static Field[] fields(Descriptor type) { return type.getFields().stream().sorted().map(Field::new).toArray(Field[]::new); }
+  private static Field[] fields(Descriptor type) {
+    return type.getFields().stream().sorted().map(Field::new).toArray(Field[]::new);
+  }
 
-  private static void writeMessage(MessageOrBuilder message, JsonGenerator json) throws IOException {
+  private static void writeMessage(MessageOrBuilder message, JsonGenerator json)
+      throws IOException {
     if (message instanceof Timestamp time) {
       boolean isInMs = time.getNanos() != 0 && time.getNanos() % NANOS_PER_MS == 0;
-      json.writeString(isInMs ? JsonBytes.time(Timestamps.toMillis(time)) : Timestamps.toString(time));
+      json.writeString(
+          isInMs ? JsonBytes.time(Timestamps.toMillis(time)) : Timestamps.toString(time));
       return;
     }
     json.writeStartObject();
@@ -41,7 +62,9 @@ final class ProtoJson {
       if (field.isRepeated) {
         json.writeFieldName(field.name);
         json.writeStartArray();
-        for (int i = 0; i < message.getRepeatedFieldCount(field.descriptor); i++) { writeValue(field, message.getRepeatedField(field.descriptor, i), json); }
+        for (int i = 0; i < message.getRepeatedFieldCount(field.descriptor); i++) {
+          writeValue(field, message.getRepeatedField(field.descriptor, i), json);
+        }
         json.writeEndArray();
       } else if (!field.isOptional || message.hasField(field.descriptor)) {
         json.writeFieldName(field.name);

@@ -57,9 +57,11 @@ public record Response(
   }
 
   /** Creates an answer from JSON in UTF-8. */
-public static Response json(byte[] json) { return of("application/json", json); }
+  public static Response json(byte[] json) {
+    return of("application/json", json);
+  }
 
-/** Creates an answer from a JSON object or array. */
+  /** Creates an answer from a JSON object or array. */
   public static Response json(JsonElement json) {
     return json(json.toString());
   }

@@ -126,6 +126,7 @@ public final class FakeStore implements AutoCloseable {
   private final Set<String> untold = new HashSet<>();
   private boolean withholdsSettings;
   private boolean full;
+  private volatile boolean ignoresDetails;
   private long timeMs;
   private int format = EntryCodec.FORMAT;
 
@@ -348,6 +349,11 @@ public final class FakeStore implements AutoCloseable {
   /** From now on profiles are those of an older release, which has no numbers of posts. */
   public synchronized void countNoPosts() {
     countsPosts = false;
+  }
+
+  /** Sets whether replicas ignore requests for a page's details, as those of release 0.3 do. */
+  public synchronized void ignoreDetails(boolean ignores) {
+    ignoresDetails = ignores;
   }
 
   /** From now on no replica tells this reader's home timeline. */
@@ -762,9 +768,13 @@ public final class FakeStore implements AutoCloseable {
       return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(
           real.startCall(this, headers)) {
         @Override
+        @SuppressWarnings("unchecked") // An altered request keeps its type.
         public void onMessage(Q message) {
-          request = message;
-          super.onMessage(message);
+          request =
+              ignoresDetails && message instanceof HistoryRequest history
+                  ? (Q) history.toBuilder().clearDetails().build()
+                  : message;
+          super.onMessage(request);
         }
 
         @Override

@@ -1,42 +1,44 @@
 package parley.timelineservice.rpc;
-import java.util.TreeSet;
-import parley.proto.store.HistoryReply;
-import parley.timelineservice.state.TimelineReads;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.Arrays;
-import java.util.List;
-import parley.timelineservice.state.Visibility;
-import parley.proto.store.HistoryRequest;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.SortedSet;
-import parley.timelineservice.state.SocialGraph;
-import java.util.LinkedHashSet;
-import parley.log.PostingKind;
-import com.google.common.primitives.Longs;
-import org.agrona.collections.LongArrayList;
-import parley.log.More;
-import parley.log.Command;
 
-import static parley.log.PostingKind.REPLIES;
-import static parley.log.PostingKind.LIKES;
-import static parley.log.PostingKind.LIKES_ENDED;
+import static parley.log.PostingKind.BOOKMARKED;
 import static parley.log.PostingKind.BOOSTS;
 import static parley.log.PostingKind.BOOSTS_ENDED;
-import static parley.log.PostingKind.BOOKMARKED;
-import static parley.log.PostingKind.MY_LIKES;
-import static parley.log.PostingKind.MY_BOOSTS;
+import static parley.log.PostingKind.LIKES;
+import static parley.log.PostingKind.LIKES_ENDED;
 import static parley.log.PostingKind.MY_BOOKMARKS;
+import static parley.log.PostingKind.MY_BOOSTS;
+import static parley.log.PostingKind.MY_LIKES;
 import static parley.log.PostingKind.POSTS;
+import static parley.log.PostingKind.REPLIES;
 
+import com.google.common.primitives.Longs;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.agrona.collections.LongArrayList;
+import parley.log.Command;
+import parley.log.Command.React;
+import parley.log.More;
+import parley.log.PostingKind;
+import parley.proto.store.HistoryReply;
+import parley.proto.store.HistoryRequest;
 import parley.proto.store.IndexedPost;
 import parley.proto.store.Profile;
-import parley.log.Command.React;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
+
 /**
- * Adds counts, the viewer's reactions and profiles to the posts of a {@link HistoryQuery}, so that a page needs only one call. For one thread and one request.
+ * Adds counts, the viewer's reactions and profiles to the posts of a {@link HistoryQuery}, so that
+ * a page needs only one call. For one thread and one request.
  */
 final class PageQuery {
   private static final int PROFILES_MAX = 200;
@@ -46,24 +48,44 @@ final class PageQuery {
   private final SocialGraph graph;
   private final Visibility visibility;
 
-  /** @param visibility of the caller, without mutes: they choose posts, and hide nothing in them */
+  /**
+   * @param visibility of the caller, without mutes: they choose posts, and hide nothing in them
+   */
   PageQuery(HistoryRequest.Details request, TimelineReads reads, Visibility visibility) {
-    this.request = request; this.reads = reads; this.graph = reads.graph(); this.visibility = visibility; }
+    this.request = request;
+    this.reads = reads;
+    this.graph = reads.graph();
+    this.visibility = visibility;
+  }
 
   void addTo(HistoryReply.Builder reply) {
     List<IndexedPost> posts = reply.getPostsList();
     long[] indexes = new long[posts.size()];
-    Arrays.setAll(indexes, i -> posts.get(i).hasBoost() ? posts.get(i).getBoost().getIndex() : posts.get(i).getIndex());
+    Arrays.setAll(
+        indexes,
+        i ->
+            posts.get(i).hasBoost() ? posts.get(i).getBoost().getIndex() : posts.get(i).getIndex());
     int viewer = graph.id(request.getViewer());
     int[] replies = lengths(REPLIES, indexes);
     int[] likes = count(LIKES, LIKES_ENDED, indexes);
     int[] boosts = count(BOOSTS, BOOSTS_ENDED, indexes);
-    Map<Long, Integer> reactions = viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, indexes, likes, boosts);
+    Map<Long, Integer> reactions =
+        viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, indexes, likes, boosts);
     for (int i = 0; i < indexes.length; i++) {
-      reply.setPosts(i, posts.get(i).toBuilder().setReplies(replies[i]).setLikes(likes[i]).setBoosts(boosts[i]).setViewerReactions(reactions.getOrDefault(indexes[i], 0)));
+      reply.setPosts(
+          i,
+          posts.get(i).toBuilder()
+              .setReplies(replies[i])
+              .setLikes(likes[i])
+              .setBoosts(boosts[i])
+              .setViewerReactions(reactions.getOrDefault(indexes[i], 0)));
     }
-    if (request.getWithProfiles()) { addProfiles(reply); }
-    if (request.getIsOwn()) { reply.setReadIndex(graph.account(viewer).read().timeline()); }
+    if (request.getWithProfiles()) {
+      addProfiles(reply);
+    }
+    if (request.getIsOwn()) {
+      reply.setReadIndex(graph.account(viewer).read().timeline());
+    }
     reply.setHasDetails(true);
   }
 
@@ -76,21 +98,36 @@ final class PageQuery {
   private int[] count(PostingKind begun, PostingKind ended, long[] posts) {
     int[] counts = lengths(begun, posts);
     LongArrayList reacted = new LongArrayList();
-    for (int i = 0; i < posts.length; i++) { if (counts[i] > 0) { reacted.addLong(posts[i]); } }
+    for (int i = 0; i < posts.length; i++) {
+      if (counts[i] > 0) {
+        reacted.addLong(posts[i]);
+      }
+    }
     int[] ends = lengths(ended, reacted.toLongArray());
-    for (int i = 0, next = 0; i < posts.length; i++) { if (counts[i] > 0) { counts[i] -= ends[next++]; } }
+    for (int i = 0, next = 0; i < posts.length; i++) {
+      if (counts[i] > 0) {
+        counts[i] -= ends[next++];
+      }
+    }
     return counts;
   }
 
   /** Returns the viewer's reactions as bits, by post. Asks only for those that can exist. */
   private Map<Long, Integer> reactions(int viewer, long[] posts, int[] likes, int[] boosts) {
     long oldest = posts.length == 0 ? request.getAppliedIndex() : Longs.min(posts);
-    boolean hasBookmarks = request.getIsOwn() && !newest(new long[] {BOOKMARKED.key(viewer)}, oldest).isEmpty();
+    boolean hasBookmarks =
+        request.getIsOwn() && !newest(new long[] {BOOKMARKED.key(viewer)}, oldest).isEmpty();
     LongArrayList keys = new LongArrayList();
     for (int i = 0; i < posts.length; i++) {
-      if (likes[i] > 0) { keys.addLong(MY_LIKES.mine(viewer, posts[i])); }
-      if (boosts[i] > 0) { keys.addLong(MY_BOOSTS.mine(viewer, posts[i])); }
-      if (hasBookmarks) { keys.addLong(MY_BOOKMARKS.mine(viewer, posts[i])); }
+      if (likes[i] > 0) {
+        keys.addLong(MY_LIKES.mine(viewer, posts[i]));
+      }
+      if (boosts[i] > 0) {
+        keys.addLong(MY_BOOSTS.mine(viewer, posts[i]));
+      }
+      if (hasBookmarks) {
+        keys.addLong(MY_BOOKMARKS.mine(viewer, posts[i]));
+      }
     }
     Map<Long, Integer> reactions = new HashMap<>();
     for (Command command : shown(newest(keys.toLongArray(), oldest))) {
@@ -114,30 +151,42 @@ final class PageQuery {
     }
     named.addAll(authors);
     named.remove("");
-    if (named.size() > PROFILES_MAX) { return; }
+    if (named.size() > PROFILES_MAX) {
+      return;
+    }
     Map<String, Profile.Builder> profiles = new LinkedHashMap<>();
     LongArrayList keys = new LongArrayList();
     for (String name : named) {
       int id = graph.id(name);
       if (visibility.knows(id)) {
         profiles.put(name, StoreCodec.toProto(id, graph, visibility));
-        if (authors.contains(name)) { keys.addLong(POSTS.key(id)); }
+        if (authors.contains(name)) {
+          keys.addLong(POSTS.key(id));
+        }
       }
     }
-    for (Command last : shown(newest(keys.toLongArray(), 0))) { profiles.get(last.user()).setLastPostMs(last.timeMs()); }
+    for (Command last : shown(newest(keys.toLongArray(), 0))) {
+      profiles.get(last.user()).setLastPostMs(last.timeMs());
+    }
     profiles.values().forEach(reply::addProfiles);
   }
 
   /** Returns the newest index of each list that has one after this index. */
   private SortedSet<Long> newest(long[] keys, long afterIndex) {
     SortedSet<Long> indexes = new TreeSet<>();
-    reads.lists(new TimelineReads.Lists(keys, afterIndex, request.getAppliedIndex(), 1, false)).forEach(indexes::addAll);
+    reads
+        .lists(new TimelineReads.Lists(keys, afterIndex, request.getAppliedIndex(), 1, false))
+        .forEach(indexes::addAll);
     return indexes;
   }
 
   private List<Command> shown(SortedSet<Long> indexes) {
     List<Command> commands = new ArrayList<>();
-    for (TimelineReads.IndexedEntry found : reads.commands(indexes)) { if (visibility.shows(found.index(), found.entry())) { commands.add(found.entry().command()); } }
+    for (TimelineReads.IndexedEntry found : reads.commands(indexes)) {
+      if (visibility.shows(found.index(), found.entry())) {
+        commands.add(found.entry().command());
+      }
+    }
     return commands;
   }
 }

@@ -1,5 +1,4 @@
 package parley.timelineservice.rpc;
-import parley.timelineservice.state.Visibility;
 
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.ArrayDeque;
@@ -33,6 +32,7 @@ import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Invitations;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
 
 /** Converts the messages between frontends and replicas to protobuf and back. */
 final class StoreCodec {
@@ -198,7 +198,9 @@ final class StoreCodec {
   }
 
   /** Converts a user for a caller. Leaves out the facts that depend on a viewer. */
-  static Profile.Builder toProto(int id, SocialGraph graph, Visibility visibility) { SocialGraph.User user = graph.user(id); Account account = graph.account(id);
+  static Profile.Builder toProto(int id, SocialGraph graph, Visibility visibility) {
+    SocialGraph.User user = graph.user(id);
+    Account account = graph.account(id);
     Profile.Builder profile =
         Profile.newBuilder()
             .setId(id)
@@ -208,7 +210,10 @@ final class StoreCodec {
             .setHasPassword(account.hasPassword())
             .setCreatedMs(user.createdMs())
             .setFollowers(user.followers())
-            .setFollowees(user.followees()).setPosts(graph.posts(id)).setStanding(visibility.standing(id).message()).setJoinReason(visibility.joinReason(id));
+            .setFollowees(user.followees())
+            .setPosts(graph.posts(id))
+            .setStanding(visibility.standing(id).message())
+            .setJoinReason(visibility.joinReason(id));
     Picture picture = account.profile().picture();
     return picture.isNone() ? profile : profile.setPicture(picture.message());
   }

@@ -63,14 +63,20 @@ final class TimelineQueries {
   }
 
   HistoryReply history(HistoryRequest request) {
-HistoryRequest.Details details = request.getDetails();
-if (details.getAppliedIndex() < 0) { throw RpcErrors.invalid("no command has an index as high as details.applied_index"); }
-requireApplied(details.getAppliedIndex());
-HistoryReply.Builder reply = posts(request);
-if (request.hasDetails() && !reply.getUnknownUser()) { new PageQuery(details, reads, admit(request.getCaller(), "", request.getNowMs())).addTo(reply); }
-return reply.build(); }
+    HistoryRequest.Details details = request.getDetails();
+    if (details.getAppliedIndex() < 0) {
+      throw RpcErrors.invalid("no command has an index as high as details.applied_index");
+    }
+    requireApplied(details.getAppliedIndex());
+    HistoryReply.Builder reply = posts(request);
+    if (request.hasDetails() && !reply.getUnknownUser()) {
+      new PageQuery(details, reads, admit(request.getCaller(), "", request.getNowMs()))
+          .addTo(reply);
+    }
+    return reply.build();
+  }
 
-private HistoryReply.Builder posts(HistoryRequest request) {
+  private HistoryReply.Builder posts(HistoryRequest request) {
     requireLimit(request.getLimit(), MAX_POSTS);
     requireApplied(request.getUpToIndex());
     if (request.getBehindIndex() < 0) {
@@ -192,7 +198,6 @@ private HistoryReply.Builder posts(HistoryRequest request) {
                     .setMutedByViewer(visibility.isMuted(id))
                     .setMutedUntilMs(visibility.mutedUntilMs(id))
                     .setBlockedByViewer(visibility.isBlocked(id))
-                    
                     .build())
         .toList();
   }

@@ -44,11 +44,15 @@ final class NameTable {
 
   /** Lowers ASCII letters only. For other letters the rules differ between versions of Java. */
   static String lowerCase(String name) {
-    if (name.chars().noneMatch(c -> c >= 'A' && c <= 'Z')) {
+    int first = 0;
+    while (first < name.length() && (name.charAt(first) < 'A' || name.charAt(first) > 'Z')) {
+      first++;
+    }
+    if (first == name.length()) {
       return name;
     }
     StringBuilder lower = new StringBuilder(name);
-    for (int i = 0; i < lower.length(); i++) {
+    for (int i = first; i < lower.length(); i++) {
       char c = lower.charAt(i);
       lower.setCharAt(i, c >= 'A' && c <= 'Z' ? (char) (c + 'a' - 'A') : c);
     }

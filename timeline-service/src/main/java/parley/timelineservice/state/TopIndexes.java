@@ -2,13 +2,15 @@ package parley.timelineservice.state;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
 /** Collects the highest few, or the lowest few, of all indexes that are offered. */
 public final class TopIndexes {
 
-  private final TreeSet<Long> indexes = new TreeSet<>();
+  /** The best first: the indexes, or their negations if the highest are wanted. */
+  private long[] ranks = new long[1];
+
+  private int size;
   private final int limit;
   private final boolean lowest;
   private final LongPredicate hidden;
@@ -41,19 +43,28 @@ public final class TopIndexes {
 
   /** Returns whether this index could still be among them. */
   public boolean wants(long index) {
-    return indexes.size() < limit
-        || limit > 0 && (lowest ? index < indexes.last() : index > indexes.first());
+    return size < limit || limit > 0 && rank(index) < ranks[size - 1];
   }
 
   /** Takes the index if it is among them so far. */
   public void offer(long index) {
-    if (wants(index) && !hidden.test(index) && indexes.add(index) && indexes.size() > limit) {
-      if (lowest) {
-        indexes.pollLast();
-      } else {
-        indexes.pollFirst();
-      }
+    if (!wants(index) || hidden.test(index)) {
+      return;
     }
+    int at = ~Arrays.binarySearch(ranks, 0, size, rank(index));
+    if (at >= 0) {
+      size = Math.min(size + 1, limit);
+      if (size > ranks.length) {
+        ranks = Arrays.copyOf(ranks, 4 * ranks.length);
+      }
+      System.arraycopy(ranks, at, ranks, at + 1, size - 1 - at);
+      ranks[at] = rank(index);
+    }
+  }
+
+  /** Is its own inverse. */
+  private long rank(long index) {
+    return lowest ? index : -index;
   }
 
   /** Offers the indexes of a list that come after one index, up to another. */
@@ -75,11 +86,19 @@ public final class TopIndexes {
 
   /** Returns all of them, lowest first. */
   public List<Long> ascending() {
-    return List.copyOf(indexes);
+    return list(!lowest);
   }
 
   /** Returns all of them: the highest first, or the lowest first if the lowest are wanted. */
   public List<Long> inOrder() {
-    return List.copyOf(lowest ? indexes : indexes.descendingSet());
+    return list(false);
+  }
+
+  private List<Long> list(boolean worstFirst) {
+    Long[] indexes = new Long[size];
+    for (int i = 0; i < size; i++) {
+      indexes[i] = rank(ranks[worstFirst ? size - 1 - i : i]);
+    }
+    return List.of(indexes);
   }
 }

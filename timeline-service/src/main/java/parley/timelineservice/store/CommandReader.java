@@ -1,5 +1,7 @@
 package parley.timelineservice.store;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.List;
 import parley.log.Command;
 import parley.log.Entry;
@@ -20,6 +22,11 @@ final class CommandReader {
     List<EffectiveSlot> from(long index, boolean up, long maxBytes);
   }
 
+  private static final int HEAP_SHARE = 20;
+  private static final long CACHE_BYTES_MAX = 64L << 20;
+  private static final int ENTRY_BYTES = 350;
+
+  private final Cache<Long, Entry> posts;
   private final Slots slots;
   private final EditedPosts edited;
   private final Removals removals;
@@ -28,11 +35,36 @@ final class CommandReader {
   /** The slot that was read last, since neighbouring commands are often wanted together. */
   private EffectiveSlot slot;
 
-  CommandReader(Slots slots, EditedPosts edited, SocialGraph graph, Removals removals) {
+  /**
+   * @param posts from {@link #newCache}; all readers of a timeline share it
+   */
+  CommandReader(
+      Cache<Long, Entry> posts,
+      Slots slots,
+      EditedPosts edited,
+      SocialGraph graph,
+      Removals removals) {
+    this.posts = posts;
     this.slots = slots;
     this.edited = edited;
     this.removals = removals;
     lasting = new LastingCommands(graph, removals);
+  }
+
+  /**
+   * Creates a cache of decoded posts by index. It needs no invalidation: each read still checks for
+   * removals, and an edited post bypasses it.
+   */
+  static Cache<Long, Entry> newCache() {
+    return Caffeine.newBuilder()
+        .executor(Runnable::run)
+        .maximumWeight(Math.min(CACHE_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE))
+        .weigher((Long index, Entry entry) -> bytes((Command.Post) entry.command()))
+        .build();
+  }
+
+  private static int bytes(Command.Post post) {
+    return ENTRY_BYTES + Character.BYTES * post.text().length() + post.more().size();
   }
 
   /** Returns the command at an applied index, or null if it was removed. */
@@ -43,12 +75,21 @@ final class CommandReader {
 
   /** Returns the entry of that command. */
   Entry entryAt(long index) {
+    Entry cached = posts.getIfPresent(index);
+    if (cached != null && !edited.has(index)) {
+      return lasting.has(index, cached) ? cached : null;
+    }
     if (slot == null || index < slot.firstIndex() || index > slot.lastIndex()) {
       slot = slots.from(index, true, 0).get(0);
     }
     Entry entry = newest(slot, index, slot.entryAt(index));
     if (!lasting.has(index, entry)) {
       return null;
+    }
+    if (entry.command() instanceof Command.Post
+        && !entry.isAdministration()
+        && !edited.has(index)) {
+      posts.put(index, entry);
     }
     boolean isDeedWithoutText = entry.isAdministration() && removals.hasText(index);
     return isDeedWithoutText ? slot.withoutTexts(index).entryAt(index) : entry;

@@ -4,10 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.timelineservice.state.Removals;
-import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads.Found;
 import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.timelineservice.state.TimelineReads.Selection;
@@ -49,15 +49,14 @@ final class PostSearch {
   PostSearch(
       Selection wanted,
       CommandReader.Slots slots,
-      EditedPosts edited,
-      SocialGraph graph,
+      Supplier<CommandReader> readers,
       Removals removals) {
     this.wanted = wanted;
     this.slots = slots;
     this.removals = removals;
     this.up = wanted.oldest();
-    commands = new CommandReader(slots, edited, graph, removals);
-    boosted = new CommandReader(slots, edited, graph, removals);
+    commands = readers.get();
+    boosted = readers.get();
   }
 
   Found byEverybody() {
@@ -144,7 +143,7 @@ final class PostSearch {
   }
 
   private void offer(IndexedPost post) {
-    if (wanted.filter().stream().allMatch(filter -> filter.test(post))) {
+    if (wanted.filter().isEmpty() || wanted.filter().get().test(post)) {
       if (up) {
         found.addLast(post);
       } else {

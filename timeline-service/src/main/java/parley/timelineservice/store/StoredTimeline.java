@@ -1,17 +1,17 @@
 package parley.timelineservice.store;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.LongPredicate;
-import java.util.stream.IntStream;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -45,6 +45,7 @@ public final class StoredTimeline implements TimelineReads {
   private final EditedPosts edited;
   private final SocialGraph graph;
   private final Removals removals;
+  private final Cache<Long, Entry> posts = CommandReader.newCache();
 
   private volatile long appliedSlot;
   private volatile long appliedIndex;
@@ -170,7 +171,7 @@ public final class StoredTimeline implements TimelineReads {
       return new Found(List.of(), 0);
     }
     requireApplied(wanted.upToIndex());
-    PostSearch search = new PostSearch(wanted, this::slotsFrom, edited, graph, removals);
+    PostSearch search = new PostSearch(wanted, this::slotsFrom, this::newReader, removals);
     return wanted.authors().isEmpty()
         ? search.byEverybody()
         : search.bySome((behind, upTo, into) -> offerPosts(wanted, behind, upTo, into));
@@ -178,39 +179,38 @@ public final class StoredTimeline implements TimelineReads {
 
   private void offerPosts(Selection wanted, long behindIndex, long upToIndex, TopIndexes into) {
     SocialGraph.Followees authors = wanted.authors().orElseThrow();
-    List<PostingKind> kinds =
-        wanted.withBoosts()
-            ? List.of(PostingKind.POSTS, PostingKind.BOOSTED)
-            : List.of(PostingKind.POSTS);
-    long[] keys =
-        kinds.stream()
-            .flatMapToLong(kind -> Arrays.stream(authors.ids()).mapToLong(kind::key))
-            .toArray();
+    int count = authors.ids().length;
+    long[] keys = new long[wanted.withBoosts() ? 2 * count : count];
     long[] behind = new long[keys.length];
     for (int i = 0; i < keys.length; i++) {
-      behind[i] = Math.max(behindIndex, authors.since()[i % authors.ids().length]);
+      keys[i] = (i < count ? PostingKind.POSTS : PostingKind.BOOSTED).key(authors.ids()[i % count]);
+      behind[i] = Math.max(behindIndex, authors.since()[i % count]);
     }
     postings.parts().search(keys, behind, upToIndex, position -> into);
   }
 
   @Override
   public List<List<Long>> lists(Lists wanted) {
-    if (Arrays.stream(wanted.keys())
-        .anyMatch(key -> PostingKind.REPLIES.has(key) || PostingKind.DELETED_REPLIES.has(key))) {
-      postings.removedAuthors().update(postings.parts());
-    }
-    List<TopIndexes> found =
-        Arrays.stream(wanted.keys()).mapToObj(key -> top(wanted, hidden(key))).toList();
+    long[] keys = wanted.keys();
     if (wanted.upToIndex() <= wanted.behindIndex() || wanted.limit() == 0) {
-      return found.stream().map(TopIndexes::inOrder).toList();
+      return Collections.nCopies(keys.length, List.of());
     }
     requireApplied(wanted.upToIndex());
-    long[] behind = new long[wanted.keys().length];
+    List<TopIndexes> found = new ArrayList<>(keys.length);
+    for (long key : keys) {
+      if (PostingKind.REPLIES.has(key) || PostingKind.DELETED_REPLIES.has(key)) {
+        postings.removedAuthors().update(postings.parts());
+      }
+      found.add(top(wanted, hidden(key)));
+    }
+    long[] behind = new long[keys.length];
     Arrays.fill(behind, wanted.behindIndex());
-    postings.parts().search(wanted.keys(), behind, wanted.upToIndex(), found::get);
-    return IntStream.range(0, found.size())
-        .mapToObj(i -> withEdited(wanted, wanted.keys()[i], found.get(i).inOrder()))
-        .toList();
+    postings.parts().search(keys, behind, wanted.upToIndex(), found::get);
+    List<List<Long>> lists = new ArrayList<>(keys.length);
+    for (int i = 0; i < keys.length; i++) {
+      lists.add(withEdited(wanted, keys[i], found.get(i).inOrder()));
+    }
+    return lists;
   }
 
   private static TopIndexes top(Lists wanted, LongPredicate hidden) {
@@ -259,13 +259,13 @@ public final class StoredTimeline implements TimelineReads {
 
   @Override
   public int[] lengths(long[] keys, long upToIndex) {
-    long[] replies = Arrays.stream(keys).filter(PostingKind.REPLIES::has).toArray();
-    Iterator<List<Long>> shown =
-        lists(new Lists(replies, 0, upToIndex, REPLIES_COUNTED_MAX, false)).iterator();
     int[] lengths = postings.parts().count(keys, upToIndex);
     for (int i = 0; i < keys.length; i++) {
-      if (PostingKind.REPLIES.has(keys[i])) {
-        lengths[i] = shown.next().size();
+      if (lengths[i] > 0 && PostingKind.REPLIES.has(keys[i])) {
+        lengths[i] =
+            lists(new Lists(new long[] {keys[i]}, 0, upToIndex, REPLIES_COUNTED_MAX, false))
+                .get(0)
+                .size();
       }
     }
     return lengths;
@@ -273,7 +273,7 @@ public final class StoredTimeline implements TimelineReads {
 
   @Override
   public List<IndexedEntry> commands(SortedSet<Long> indexes) {
-    CommandReader reader = new CommandReader(this::slotsFrom, edited, graph, removals);
+    CommandReader reader = newReader();
     List<IndexedEntry> found = new ArrayList<>();
     for (long index : indexes.subSet(1L, appliedIndex + 1)) {
       Entry entry = reader.entryAt(index);
@@ -288,6 +288,10 @@ public final class StoredTimeline implements TimelineReads {
   public Command withoutTexts(long index) {
     requireApplied(index);
     return slotsFrom(index, true, 0).get(0).withoutTexts(index).entryAt(index).command();
+  }
+
+  private CommandReader newReader() {
+    return new CommandReader(posts, this::slotsFrom, edited, graph, removals);
   }
 
   private List<EffectiveSlot> slotsFrom(long index, boolean up, long maxBytes) {

@@ -1,7 +1,7 @@
 package parley.frontend.v1.pages;
-import java.util.OptionalLong;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -128,14 +128,30 @@ public final class Pages {
       Viewer viewer,
       Reader reader,
       PostQuery query,
-      int size, boolean withUsers, Consumer<TimelinePage> then) { PostQuery.Details wanted = new PostQuery.Details(services.timeline().appliedIndex(), viewer.name(), viewer.mayActAs(), withUsers);
+      int size,
+      boolean withUsers,
+      Consumer<TimelinePage> then) {
+    PostQuery.Details wanted =
+        new PostQuery.Details(
+            services.timeline().appliedIndex(), viewer.name(), viewer.mayActAs(), withUsers);
     ReaderQuestions questions = services.replicas().as(reader);
     PostPage.Source source =
         (rest, limit, page) -> questions.page(rest, limit, wanted, user.callback(call, page));
-    Consumer<TimelinePage> found = page -> {
-if (page.readIndex().isPresent()) { then.accept(page); } else {
-// A replica of release 0.3 or older has answered.
-addDetails(call, viewer, page.posts(), page.next(), (posts, next) -> then.accept(new TimelinePage(posts, next, List.of(), OptionalLong.empty()))); } };
+    Consumer<TimelinePage> found =
+        page -> {
+          if (page.readIndex().isPresent()) {
+            then.accept(page);
+          } else {
+            // A replica of release 0.3 or older has answered.
+            addDetails(
+                call,
+                viewer,
+                page.posts(),
+                page.next(),
+                (posts, next) ->
+                    then.accept(new TimelinePage(posts, next, List.of(), OptionalLong.empty())));
+          }
+        };
     // Blocks hide posts from a signed-in user, even if the request names no viewer.
     boolean mayMeetBlocks =
         call.caller() instanceof Principal.SignedIn

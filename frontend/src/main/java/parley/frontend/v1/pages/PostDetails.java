@@ -88,7 +88,8 @@ public final class PostDetails {
     return post -> {
       ToIntFunction<PostingKind> count = kind -> found.length(kind.key(post.getIndex()));
       Post.Builder detailed =
-          post.toBuilder().clearViewerReactions()
+          post.toBuilder()
+              .clearViewerReactions()
               .setReplyCount(count.applyAsInt(REPLIES))
               .setLikeCount(count.applyAsInt(LIKES) - count.applyAsInt(LIKES_ENDED))
               .setBoostCount(count.applyAsInt(BOOSTS) - count.applyAsInt(BOOSTS_ENDED));

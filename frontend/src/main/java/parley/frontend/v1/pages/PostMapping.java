@@ -100,15 +100,22 @@ public final class PostMapping {
     return encoded.build();
   }
 
-  /** Converts a post of the log. If it was read without its counts, {@link PostDetails} adds them. */
+  /**
+   * Converts a post of the log. If it was read without its counts, {@link PostDetails} adds them.
+   */
   public static Post encode(IndexedPost placed) {
     Command.Post post = placed.post();
     Post.Builder encoded =
         more(post).toBuilder()
             .setAuthor(post.author())
             .setText(post.text())
-            .setIndex(placed.postIndex()).setReplyCount(placed.counts().replies()).setLikeCount(placed.counts().likes()).setBoostCount(placed.counts().boosts());
-for (int bits = placed.counts().viewerReactions(); bits != 0; bits &= bits - 1) { encoded.addViewerReactionsValue(Integer.numberOfTrailingZeros(bits)); }
+            .setIndex(placed.postIndex())
+            .setReplyCount(placed.counts().replies())
+            .setLikeCount(placed.counts().likes())
+            .setBoostCount(placed.counts().boosts());
+    for (int bits = placed.counts().viewerReactions(); bits != 0; bits &= bits - 1) {
+      encoded.addViewerReactionsValue(Integer.numberOfTrailingZeros(bits));
+    }
     if (post.timeMs() != 0) {
       encoded.setCreateTime(time(post.timeMs()));
     }

@@ -1,17 +1,17 @@
 package parley.frontend.v1.pages;
-import java.util.OptionalLong;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import parley.proto.v1.User;
 
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostQuery;
 import parley.proto.v1.Post;
+import parley.proto.v1.User;
 
 /**
  * Reads one page of posts. It often needs several answers of a replica, because posts are long, or
@@ -49,14 +49,19 @@ public final class PostPage {
   /** In the order of the search. */
   private final List<Post> posts = new ArrayList<>();
 
-  private final Map<String, User> users = new LinkedHashMap<>(); private boolean lacksUsers; private boolean lacksDetails; private long readIndex; private PostQuery rest;
+  private final Map<String, User> users = new LinkedHashMap<>();
+  private boolean lacksUsers;
+  private boolean lacksDetails;
+  private long readIndex;
+  private PostQuery rest;
 
   /** The index of the last post that was looked at, or of its boost. */
   private long last;
 
   private int bytes;
   private int asked = FIRST_POSTS / 2;
-  private int answers; private boolean hasBoosts;
+  private int answers;
+  private boolean hasBoosts;
 
   /**
    * @param leavesOut whether a replica may have to read many posts to find a few
@@ -77,11 +82,17 @@ public final class PostPage {
 
   private void add(FoundPosts found) {
     answers++;
-lacksDetails |= found.details().isEmpty();
-found.details().ifPresent(details -> {
-readIndex = details.readIndex();
-lacksUsers |= details.profiles().isEmpty() && !found.posts().isEmpty();
-details.profiles().forEach(profile -> users.put(profile.name(), Profiles.encode(profile))); });
+    lacksDetails |= found.details().isEmpty();
+    found
+        .details()
+        .ifPresent(
+            details -> {
+              readIndex = details.readIndex();
+              lacksUsers |= details.profiles().isEmpty() && !found.posts().isEmpty();
+              details
+                  .profiles()
+                  .forEach(profile -> users.put(profile.name(), Profiles.encode(profile)));
+            });
     List<IndexedPost> inOrder = rest.oldest() ? found.posts() : Lists.reverse(found.posts());
     int taken = 0;
     while (taken < inOrder.size() && !isFull()) {
@@ -107,16 +118,30 @@ details.profiles().forEach(profile -> users.put(profile.name(), Profiles.encode(
   /** Adds a post. If it appears twice, only the oldest appearance stays. */
   private void add(IndexedPost found) {
     Post post = PostMapping.encode(found);
-    last = found.index(); hasBoosts |= post.hasBoost();
+    last = found.index();
+    hasBoosts |= post.hasBoost();
     bytes += post.getSerializedSize();
     for (int i = Math.max(0, posts.size() - NEAR); hasBoosts && i < posts.size(); i++) {
-if (posts.get(i).getIndex() == post.getIndex()) { if (rest.oldest()) { return; } posts.remove(i--); } }
-posts.add(post);
+      if (posts.get(i).getIndex() == post.getIndex()) {
+        if (rest.oldest()) {
+          return;
+        }
+        posts.remove(i--);
+      }
+    }
+    posts.add(post);
   }
 
   private boolean isFull() {
     return posts.size() == size || bytes >= PageSize.BYTES_MAX;
   }
 
-private void end(long next) { then.accept(new TimelinePage(rest.oldest() ? Lists.reverse(posts) : posts, rest.oldest() ? 0 : next, lacksDetails || lacksUsers ? List.of() : users.values(), lacksDetails ? OptionalLong.empty() : OptionalLong.of(readIndex))); }
+  private void end(long next) {
+    then.accept(
+        new TimelinePage(
+            rest.oldest() ? Lists.reverse(posts) : posts,
+            rest.oldest() ? 0 : next,
+            lacksDetails || lacksUsers ? List.of() : users.values(),
+            lacksDetails ? OptionalLong.empty() : OptionalLong.of(readIndex)));
+  }
 }

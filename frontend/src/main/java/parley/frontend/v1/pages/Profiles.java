@@ -136,7 +136,10 @@ public final class Profiles {
     if (!publicProfile.own().picture().isNone()) {
       user.setPicture(PictureMethods.encode(publicProfile.own().picture()));
     }
-    if (publicProfile.lastPostMs() != 0) { user.setLastPostTime(PostMapping.time(publicProfile.lastPostMs())); } if (publicProfile.createdMs() != 0) {
+    if (publicProfile.lastPostMs() != 0) {
+      user.setLastPostTime(PostMapping.time(publicProfile.lastPostMs()));
+    }
+    if (publicProfile.createdMs() != 0) {
       user.setCreateTime(PostMapping.time(publicProfile.createdMs()));
     }
     return user.build();

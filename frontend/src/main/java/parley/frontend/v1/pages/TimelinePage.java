@@ -1,10 +1,11 @@
 package parley.frontend.v1.pages;
-import java.util.OptionalLong;
-import java.util.Collection;
-import parley.proto.v1.User;
-import java.util.List;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalLong;
 import parley.proto.v1.Post;
+import parley.proto.v1.User;
+
 /**
  * A page of posts with their counts and reactions.
  *
@@ -13,4 +14,5 @@ import parley.proto.v1.Post;
  * @param users the users whom the posts name; empty if replicas did not send all of them
  * @param readIndex how far the viewer has read the home timeline; empty if a replica did not tell
  */
-public record TimelinePage(List<Post> posts, long next, Collection<User> users, OptionalLong readIndex) {}
+public record TimelinePage(
+    List<Post> posts, long next, Collection<User> users, OptionalLong readIndex) {}

@@ -1,6 +1,6 @@
 package parley.frontend.v1.pages;
-import java.util.OptionalInt;
 
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.FrontendServices;
@@ -42,7 +42,12 @@ public record Viewer(String name, int id, boolean mayActAs) {
       then.accept(NOBODY);
       return;
     }
-    AccessControl access = services.access(); OptionalInt id = access.provenId(call.caller(), name); if (id.isPresent()) { then.accept(new Viewer(name, id.getAsInt(), true)); return; }
+    AccessControl access = services.access();
+    OptionalInt id = access.provenId(call.caller(), name);
+    if (id.isPresent()) {
+      then.accept(new Viewer(name, id.getAsInt(), true));
+      return;
+    }
     Consumer<PrivateAccount> found =
         account ->
             then.accept(

@@ -72,7 +72,7 @@ final class MemoryPostings implements PostingPart, PostingPart.Lists {
   }
 
   @Override
-  public Lists lists() {
+  public Lists lists(BlockCache cache) {
     return this;
   }
 

@@ -31,6 +31,16 @@ final class PostingBlock {
     index = firstIndex - 1;
   }
 
+  int offset() {
+    return at;
+  }
+
+  /** Moves a new reader to a later list, whose indexes begin at this {@link #offset}. */
+  void skipTo(long listKey, int offset) {
+    key = listKey;
+    at = offset;
+  }
+
   /** Goes to the next index of the list. Returns false at its end. */
   boolean nextIndex() {
     long difference = isInList ? readVarint() : 0;

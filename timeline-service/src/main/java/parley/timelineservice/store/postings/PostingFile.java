@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +76,14 @@ final class PostingFile implements PostingPart {
     }
   }
 
+  private static final AtomicLong NEXT_BLOCK_ID = new AtomicLong();
+
+  /**
+   * The id of block 0 in the {@link BlockCache}. A file that is rewritten keeps its name, but gets
+   * new ids.
+   */
+  private final long firstBlockId;
+
   private final Folder folder;
   private final String name;
   private final FileChannel file;
@@ -133,6 +144,7 @@ final class PostingFile implements PostingPart {
     file = folder.openForReading(name);
     try {
       int blocks = Math.toIntExact(file.size() / BLOCK);
+      firstBlockId = NEXT_BLOCK_ID.getAndAdd(blocks);
       end = End.read(read(blocks - 1, ByteBuffer.allocate(BLOCK)));
       if (end.keyRule() != PostingKeys.VERSION || end.incarnation() != incarnation) {
         throw new IOException("its last block is not of this release and this data folder");
@@ -224,14 +236,6 @@ final class PostingFile implements PostingPart {
     file.close();
   }
 
-  /**
-   * Returns a number by which keys are sorted for a search: by id, then by kind. All lists of one
-   * post then need one block of the filter. The posts of many users need each block once.
-   */
-  static long order(long key) {
-    return Long.rotateLeft(key, Byte.SIZE);
-  }
-
   /** Returns the last block of lists that begins at or before this posting, or -1. */
   private int blockOf(long key, long index) {
     int low = 0;
@@ -255,8 +259,8 @@ final class PostingFile implements PostingPart {
   }
 
   @Override
-  public Lists lists() {
-    return new FileLists();
+  public Lists lists(BlockCache cache) {
+    return new FileLists(cache);
   }
 
   @Override
@@ -289,41 +293,40 @@ final class PostingFile implements PostingPart {
     };
   }
 
+  private BlockCache.Block load(int number) {
+    ByteBuffer bytes = ByteBuffer.allocate(BLOCK);
+    readOrReport(number, bytes);
+    return number < end.listBlocks()
+        ? BlockCache.Block.ofLists(bytes.array())
+        : BlockCache.Block.ofFilter(bytes.array());
+  }
+
   private final class FileLists implements Lists {
-    private final ByteBuffer filter = ByteBuffer.allocate(BLOCK);
-    private int filterNumber = -1;
-    private final ByteBuffer bytes = ByteBuffer.allocate(BLOCK);
-    private int blockNumber = -1;
+    private final BlockCache cache;
+    private final Function<Long, BlockCache.Block> load = id -> load((int) (id - firstBlockId));
     private PostingBlock block;
 
     /** The indexes of one list in this block, ascending. */
-    private long[] indexes;
+    private long[] indexes = new long[16];
 
     private int count;
 
+    FileLists(BlockCache cache) {
+      this.cache = cache;
+    }
+
     private boolean mayHold(long key) {
-      int number = PostingFilter.block(key, end.filterBlocks());
-      if (number != filterNumber) {
-        readOrReport(end.listBlocks() + number, filter);
-        filterNumber = number;
-      }
-      return PostingFilter.mayHold(filter.array(), CHECKSUM, key);
+      int number = end.listBlocks() + PostingFilter.block(key, end.filterBlocks());
+      return PostingFilter.mayHold(cache.get(firstBlockId + number, load).bytes(), CHECKSUM, key);
     }
 
     private void read(int number, long key) {
-      if (block == null) {
-        indexes = new long[PAYLOAD];
-      }
-      if (number != blockNumber || block.key >= key) {
-        block = readLists(number, bytes);
-        blockNumber = number;
-      }
+      block = cache.get(firstBlockId + number, load).seek(key, end.firstIndex());
       count = 0;
-      boolean isThere = true;
-      while (block.key < key && isThere) {
-        isThere = block.nextKey();
-      }
       while (block.key == key && block.nextIndex()) {
+        if (count == indexes.length) {
+          indexes = Arrays.copyOf(indexes, 4 * count);
+        }
         indexes[count++] = block.index;
       }
     }
@@ -353,8 +356,8 @@ final class PostingFile implements PostingPart {
 
     @Override
     public int count(long key, long upToIndex) {
-      int number = blockOf(key, upToIndex);
-      if (number < 0 || !mayHold(key)) {
+      int number = mayHold(key) ? blockOf(key, upToIndex) : -1;
+      if (number < 0) {
         return 0;
       }
       read(number, key);

@@ -69,7 +69,7 @@ public final class PostingIndex implements AutoCloseable {
     }
 
     @Override
-    public Lists lists() {
+    public Lists lists(BlockCache cache) {
       throw new TimelineReads.Incomplete();
     }
 

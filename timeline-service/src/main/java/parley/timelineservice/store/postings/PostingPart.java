@@ -27,12 +27,12 @@ interface PostingPart extends Closeable {
   long keysMax();
 
   /** Begins a search by one thread. */
-  Lists lists();
+  Lists lists(BlockCache cache);
 
   /** Returns a cursor for all postings. The part must not change any more. */
   Cursor cursor();
 
-  /** Searches lists. This is fastest if keys come in the order of {@link PostingFile#order}. */
+  /** Searches lists. */
   interface Lists {
     /**
      * Offers the indexes of a list that come after one index, up to another, while they are wanted.

@@ -2,13 +2,11 @@ package parley.timelineservice.store.postings;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import parley.log.PostingKind;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TopIndexes;
@@ -20,6 +18,7 @@ import parley.timelineservice.state.TopIndexes;
 public final class PostingParts {
 
   private volatile List<PostingPart> parts;
+  private final BlockCache cache = new BlockCache();
 
   /** Searches hold the read lock, so that no file is closed while they use it. */
   private final ReadWriteLock searches = new ReentrantReadWriteLock();
@@ -49,21 +48,16 @@ public final class PostingParts {
   public void search(
       long[] keys, long[] behindIndexes, long upToIndex, IntFunction<TopIndexes> into) {
     boolean up = keys.length > 0 && into.apply(0).isLowest();
-    int[] order = IntStream.range(0, keys.length).toArray();
-    boolean isSorted = false;
+
     searches.readLock().lock();
     try {
-      List<PostingPart> nearestFirst = new ArrayList<>(parts);
-      if (!up) {
-        Collections.reverse(nearestFirst);
-      }
-      nearestFirst.removeIf(part -> part.firstIndex() > upToIndex);
-      for (PostingPart part : nearestFirst) {
-        if (part instanceof PostingFile && !isSorted) {
-          order = sorted(keys);
-          isSorted = true;
+      List<PostingPart> all = parts;
+      for (int i = 0; i < all.size(); i++) {
+        PostingPart part = all.get(up ? i : all.size() - 1 - i);
+        if (part.firstIndex() > upToIndex) {
+          continue;
         }
-        boolean isWanted = offer(part, keys, order, behindIndexes, upToIndex, into);
+        boolean isWanted = offer(part, keys, behindIndexes, upToIndex, into);
         if (!isWanted && !up) {
           return; // Older parts are not wanted either.
         }
@@ -74,21 +68,20 @@ public final class PostingParts {
   }
 
   /** Returns whether the part may have indexes that are wanted. */
-  private static boolean offer(
+  private boolean offer(
       PostingPart part,
       long[] keys,
-      int[] order,
       long[] behindIndexes,
       long upToIndex,
       IntFunction<TopIndexes> into) {
     long last = Math.min(part.lastIndex(), upToIndex);
     PostingPart.Lists lists = null;
-    for (int i : order) {
+    for (int i = 0; i < keys.length; i++) {
       TopIndexes top = into.apply(i);
       long behind = Math.max(behindIndexes[i], PostingKind.behind(keys[i]));
       long first = Math.max(part.firstIndex(), behind + 1);
       if (first <= last && top.wants(top.isLowest() ? first : last)) {
-        lists = lists == null ? part.lists() : lists;
+        lists = lists == null ? part.lists(cache) : lists;
         lists.offer(keys[i], behindIndexes[i], upToIndex, top);
       }
     }
@@ -102,14 +95,16 @@ public final class PostingParts {
    */
   public int[] count(long[] keys, long upToIndex) {
     int[] counts = new int[keys.length];
-    int[] order = sorted(keys);
+    long[] behind = new long[keys.length];
+    Arrays.setAll(behind, i -> PostingKind.behind(keys[i]));
     searches.readLock().lock();
     try {
       for (PostingPart part : parts) {
+        long last = part.firstIndex() <= upToIndex ? part.lastIndex() : 0;
         PostingPart.Lists lists = null;
-        for (int i : order) {
-          if (part.firstIndex() <= upToIndex && part.lastIndex() > PostingKind.behind(keys[i])) {
-            lists = lists == null ? part.lists() : lists;
+        for (int i = 0; i < keys.length; i++) {
+          if (last > behind[i]) {
+            lists = lists == null ? part.lists(cache) : lists;
             counts[i] += lists.count(keys[i], upToIndex);
           }
         }
@@ -118,14 +113,6 @@ public final class PostingParts {
       searches.readLock().unlock();
     }
     return counts;
-  }
-
-  private static int[] sorted(long[] keys) {
-    return IntStream.range(0, keys.length)
-        .boxed()
-        .sorted(Comparator.comparingLong(i -> PostingFile.order(keys[i])))
-        .mapToInt(Integer::intValue)
-        .toArray();
   }
 
   /** Adds a part after all others, without waiting for searches. */

@@ -15,6 +15,16 @@ import java.util.OptionalLong;
  */
 final class SlotsTable {
 
+  private static final String PAGE =
+      """
+      SELECT s.slot, s.first_index, s.effective_count, s.ineffective, l.entries_at,
+        l.entries_length
+      FROM slots s LEFT JOIN log l ON l.slot = s.slot
+      WHERE s.first_index %s ? ORDER BY s.first_index %s LIMIT ?\
+      """;
+  private static final String PAGE_UP = PAGE.formatted(">=", "");
+  private static final String PAGE_DOWN = PAGE.formatted("<=", "DESC");
+
   private SlotsTable() {}
 
   /**
@@ -27,6 +37,13 @@ final class SlotsTable {
   static List<EffectiveSlot> read(
       Connection connection, BatchFile file, long fromIndex, boolean up, long maxBytes)
       throws SQLException {
+    if (maxBytes == 0) {
+      // Searching downward finds a single slot with one query.
+      List<EffectiveSlot> one = page(connection, file, fromIndex, false, 1);
+      if (!one.isEmpty() && one.get(0).lastIndex() >= fromIndex) {
+        return one;
+      }
+    }
     List<EffectiveSlot> slots = new ArrayList<>();
     long bytes = 0;
     long from = up ? firstIndexAtOrBelow(connection, fromIndex) : fromIndex;
@@ -103,15 +120,7 @@ final class SlotsTable {
   private static List<EffectiveSlot> page(
       Connection connection, BatchFile file, long fromIndex, boolean up, int limit)
       throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            """
-            SELECT s.slot, s.first_index, s.effective_count, s.ineffective, l.entries_at,
-              l.entries_length
-            FROM slots s LEFT JOIN log l ON l.slot = s.slot
-            WHERE s.first_index %s ? ORDER BY s.first_index %s LIMIT ?\
-            """
-                .formatted(up ? ">=" : "<=", up ? "" : "DESC"))) {
+    try (PreparedStatement select = connection.prepareStatement(up ? PAGE_UP : PAGE_DOWN)) {
       select.setLong(1, fromIndex);
       select.setInt(2, limit);
       List<EffectiveSlot> page = new ArrayList<>();
