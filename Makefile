@@ -11,8 +11,8 @@ VERSION = $(shell sed -n 's|^ *<parley.release>\(.*\)</parley.release>|\1|p' pom
 export PATH := $(PATH):/usr/sbin:/sbin
 # Made for other programs, they keep some JVMs from starting, and print lines into the output of others.
 unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
-# Maven lives too briefly for the second compiler to pay. A larger heap and code cache save collections.
-export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:ReservedCodeCacheSize=160m
+# Maven lives too briefly for the second compiler to pay. Each compilation loads Error Prone anew, which would fill a small code cache. A larger heap and code cache save collections.
+export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m -XX:ReservedCodeCacheSize=160m
 
 .DEFAULT_GOAL := build
 .PHONY: build run test lint verify system operations evaluation chaos simulate bench replay faults fuzz crash dist packages clean help

@@ -3,6 +3,8 @@ package parley.frontend.delivery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -256,10 +258,18 @@ class FanoutTest {
       drain(sessions, 50);
       answerSeats();
     }
+    // A deleted message is named twice: by itself and by its deletion.
+    Multiset<Long> mentions = HashMultiset.create();
+    log.forEach(event -> mentions.add(((Messaged) event).message()));
     for (Session session : sessions) {
       List<Long> needed =
           LongStream.rangeClosed(session.subscription.startIndex() + 1, log.size())
-              .filter(index -> isNeeded((Messaged) log.get((int) index - 1), index, session.user))
+              .filter(
+                  index ->
+                      isNeeded(
+                          (Messaged) log.get((int) index - 1),
+                          mentions.count(index) > 1,
+                          session.user))
               .boxed()
               .toList();
       assertThat(session.messages).isSorted().doesNotHaveDuplicates().containsAll(needed);
@@ -268,9 +278,8 @@ class FanoutTest {
   }
 
   /** A session may lack messages that are deleted, and those of a talk that its user has left. */
-  private boolean isNeeded(Messaged message, long index, int user) {
-    boolean isDeleted =
-        log.stream().anyMatch(e -> e instanceof Messaged m && m != message && m.message() == index);
+  private boolean isNeeded(Messaged message, boolean isDeleted, int user) {
+
     return message.isLeavingOf(user) || talks.get(message.talk()).contains(user) && !isDeleted;
   }
 

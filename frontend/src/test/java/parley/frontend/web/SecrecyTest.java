@@ -2,6 +2,7 @@ package parley.frontend.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static parley.frontend.fake.Simulation.runUntil;
 import static parley.frontend.fake.Simulation.runUntilAsserted;
 
 import com.google.common.collect.Iterables;
@@ -361,6 +362,6 @@ class SecrecyTest {
   }
 
   private static void awaitAll(List<Asked> streams, Predicate<Asked> isThere) {
-    runUntilAsserted(() -> assertThat(streams).filteredOn(isThere.negate()).isEmpty());
+    streams.forEach(stream -> runUntil(() -> stream, isThere));
   }
 }
