@@ -48,7 +48,7 @@ public final class ReplicaReader {
   private final FrontendLoop loop;
   private final Replicas replicas;
   private final TimelineTail tail;
-  final Queue reads = new Queue(UNDER_WAY_MAX);
+  final PageBatches pages; final Queue reads = new Queue(UNDER_WAY_MAX);
 
   /**
    * Searches for words have a queue of their own. A replica runs few at a time, and refuses others.
@@ -61,7 +61,7 @@ public final class ReplicaReader {
   public ReplicaReader(FrontendLoop loop, Replicas replicas, TimelineTail tail) {
     this.loop = loop;
     this.replicas = replicas;
-    this.tail = tail;
+    this.tail = tail; this.pages = new PageBatches(loop, this);
   }
 
   /**
@@ -164,7 +164,13 @@ public final class ReplicaReader {
     new Question<>(queue, reader, callback, weight, method, isUnknownUser, then).ask();
   }
 
-  static final class Queue {
+  /** Asks a replica without a retry. The question must name its readers itself. */
+<Q, A> void askOnce(ReplicaCallback<A> callback, int weight, BiConsumer<StoreGrpc.StoreStub, LoopCall<Q, A>> method, Runnable onFailure) {
+Question<Q, A> question = new Question<>(reads, Reader.of("", onFailure), callback, weight, method, reply -> false, callback.onAnswer());
+question.onFailure = onFailure;
+question.ask(); }
+
+static final class Queue {
     private final int underWayMax;
     private final ArrayDeque<Question<?, ?>> waiting = new ArrayDeque<>();
     private int underWay;
@@ -199,7 +205,7 @@ public final class ReplicaReader {
     private final BiConsumer<StoreGrpc.StoreStub, LoopCall<Q, A>> method;
     private final Predicate<A> isUnknownUser;
     private final Consumer<A> then;
-    private int attempt;
+    private int attempt; private Runnable onFailure = this::retry;
 
     Question(
         Queue queue,
@@ -263,8 +269,7 @@ public final class ReplicaReader {
         }
       } else if (!status.isOk() || reply == null) {
         LOG.debug("a question was not answered: {}", status);
-        attempt++;
-        loop.after(RETRY_MS + loop.random().nextInt(RETRY_MS), this::ask);
+        onFailure.run();
       } else if (isWanted()) {
         if (isUnknownUser.test(reply)) {
           callback.onUnknownUser().run();
@@ -277,7 +282,9 @@ public final class ReplicaReader {
       queue.askNext();
     }
 
-    private int hostForAttempt() {
+    private void retry() { attempt++; loop.after(RETRY_MS + loop.random().nextInt(RETRY_MS), this::ask); }
+
+private int hostForAttempt() {
       List<Integer> hosts = new ArrayList<>();
       hosts.add(tail.host());
       for (int host : replicas.hosts()) {

@@ -1,4 +1,6 @@
 package parley.frontend.fake;
+import java.util.Optional;
+import parley.proto.store.HistoriesRequest;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.LinkedHashMultimap;
@@ -125,7 +127,7 @@ public final class FakeStore implements AutoCloseable {
   private boolean countsPosts = true;
   private final Set<String> untold = new HashSet<>();
   private boolean withholdsSettings;
-  private boolean full;
+  private boolean full; private final Map<String, Runnable> beforeNext = new HashMap<>();
   private volatile boolean ignoresDetails;
   private long timeMs;
   private int format = EntryCodec.FORMAT;
@@ -356,7 +358,10 @@ public final class FakeStore implements AutoCloseable {
     ignoresDetails = ignores;
   }
 
-  /** From now on no replica tells this reader's home timeline. */
+  /** Lets something happen just before a replica answers the next call of a method. */
+public synchronized void beforeNext(String method, Runnable event) { beforeNext.put(method, event); }
+
+/** From now on no replica tells this reader's home timeline. */
   public synchronized void withholdHistoryOf(String reader) {
     untold.add(reader);
   }
@@ -780,11 +785,13 @@ public final class FakeStore implements AutoCloseable {
         @Override
         public void onHalfClose() {
           synchronized (FakeStore.this) {
-            calls.add(getMethodDescriptor().getBareMethodName());
+            String method = getMethodDescriptor().getBareMethodName(); calls.add(method); Optional.ofNullable(beforeNext.remove(method)).ifPresent(Runnable::run);
             if (request instanceof HistoryRequest history && untold.contains(history.getReader())
                 || request instanceof CommunityRequest && withholdsSettings) {
               Question.this.close(Status.FAILED_PRECONDITION, new Metadata());
-            } else {
+            } else if (request instanceof HistoriesRequest && (ignoresDetails || !untold.isEmpty() || historyCut < Integer.MAX_VALUE)) {
+// These faults apply to single requests, to which the frontend falls back.
+Question.this.close(Status.UNIMPLEMENTED, new Metadata()); } else {
               super.onHalfClose();
             }
           }

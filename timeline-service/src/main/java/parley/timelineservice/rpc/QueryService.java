@@ -1,4 +1,6 @@
 package parley.timelineservice.rpc;
+import parley.proto.store.HistoriesRequest;
+import parley.proto.store.HistoriesReply;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -37,7 +39,9 @@ class QueryService extends StoreGrpc.StoreImplBase {
     answer((ServerCallStreamObserver<HistoryReply>) responses, () -> queries.history(request));
   }
 
-  @Override
+  @Override public void histories(HistoriesRequest request, StreamObserver<HistoriesReply> responses) { answer((ServerCallStreamObserver<HistoriesReply>) responses, () -> queries.histories(request)); }
+
+@Override
   public void lookup(LookupRequest request, StreamObserver<LookupReply> responses) {
     answer((ServerCallStreamObserver<LookupReply>) responses, () -> queries.lookup(request));
   }
