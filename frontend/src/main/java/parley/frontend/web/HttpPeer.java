@@ -129,7 +129,7 @@ final class HttpPeer {
 
   /** Returns the values of a proxy's header; none if the peer cannot be a proxy. */
   private List<String> forwarded(HttpHeaders request, String name) {
-    if (!mayBeProxy) {
+    if (!mayBeProxy || !request.contains(name)) {
       return List.of();
     }
     return request.getAll(name).stream()

@@ -1,4 +1,7 @@
 package parley.frontend.web;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
+import io.grpc.netty.shaded.io.netty.util.AsciiString;
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -65,7 +68,12 @@ public final class Web implements AutoCloseable {
   private final InProcessServer services;
   private final StaticFiles files;
   private final Router router = new Router(this::file);
-  private final Map<String, String> headers;
+  private final HttpHeaders headers = new DefaultHttpHeaders();
+
+/** The header is formatted once a second. */
+private record DateHeader(long seconds, AsciiString text) {}
+
+private volatile DateHeader date = new DateHeader(-1, AsciiString.EMPTY_STRING);
   private final Set<InetAddress> proxies;
   private final LongSupplier clusterMs;
   private volatile boolean serving;
@@ -90,8 +98,7 @@ public final class Web implements AutoCloseable {
     this.files = new StaticFiles(settings);
     this.proxies = settings.proxies();
     this.clusterMs = clusterMs;
-    this.headers =
-        Map.of(
+    Map<String, String> common = Map.of(
             POLICY,
             policy(hosts),
             "x-content-type-options",
@@ -107,7 +114,7 @@ public final class Web implements AutoCloseable {
             "*",
             "access-control-expose-headers",
             EXPOSED);
-    router.add("GET /livez", request -> done(Response.text("text/plain", "ok\n")));
+    common.forEach((name, value) -> headers.add(AsciiString.of(name), AsciiString.of(value))); router.add("GET /livez", request -> done(Response.text("text/plain", "ok\n")));
     router.add("GET /readyz", request -> done(readiness()));
     ParleyRoutes.addTo(router);
     PictureRoutes.addTo(router, pictures, platform);
@@ -151,9 +158,10 @@ public final class Web implements AutoCloseable {
 
   /** Adds the headers that all answers have, and then those of this answer. */
   void addHeaders(Response response, HttpHeaders to) {
-    headers.forEach(to::set);
+    to.add(headers);
     long nowMs = clusterMs.getAsLong();
-    (nowMs == 0 ? response : response.sentAt(nowMs)).headers().forEach(to::set);
+    if (nowMs != 0) { DateHeader now = date; if (now.seconds != nowMs / 1_000) { now = new DateHeader(nowMs / 1_000, AsciiString.of(Response.date(nowMs))); date = now; } to.set(HttpHeaderNames.DATE, now.text); }
+response.headers().forEach(to::set);
   }
 
   Channel parley(HttpRequestCalls calls) {
