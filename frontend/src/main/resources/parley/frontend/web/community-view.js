@@ -90,7 +90,7 @@ function requestRow(user) {
     'article',
     { class: 'case', 'data-user': user.name, tabindex: '-1' },
     h('header', {}, nameLink(user.name), user.createTime && timeOf(user.createTime)),
-    words.length ? words.map(text => contentOf({ text })) : h('p', { class: 'muted' }, 'They gave no reason.'),
+    words.length ? words.flatMap(text => contentOf({ text })) : h('p', { class: 'muted' }, 'They gave no reason.'),
     user.outcome ?? buttons,
   );
 }
