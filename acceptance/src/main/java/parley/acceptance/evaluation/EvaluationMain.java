@@ -88,10 +88,11 @@ final class EvaluationMain implements Callable<Integer> {
 
   @Option(
       names = "--people",
-      defaultValue = "12000",
       paramLabel = "N",
-      description = "How many people read (${DEFAULT-VALUE}). A frontend caches 10,000.")
-  private int people;
+      description =
+          "How many people read (12,000, or a tenth of --posts if that is less). A frontend caches"
+              + " 10,000.")
+  private Integer people;
 
   @Option(
       names = "--baseline",
@@ -170,12 +171,13 @@ final class EvaluationMain implements Callable<Integer> {
   }
 
   private Reading.Plan readingPlan() {
+    int size = posts == null ? 2_000_000 : posts;
     try {
       return new Reading.Plan(
           home.toAbsolutePath(),
           Optional.ofNullable(baseline).map(Path::toAbsolutePath),
-          people,
-          posts == null ? 2_000_000 : posts,
+          people == null ? Math.min(12_000, size / 10) : people,
+          size,
           (int) Math.ceil(seconds));
     } catch (IllegalArgumentException e) {
       throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage(), e);

@@ -1,52 +1,87 @@
 package parley.frontend.replicas;
-import java.util.List;
-import parley.proto.store.HistoryRequest;
-import java.util.function.Consumer;
-import java.util.ArrayList;
-import parley.frontend.loop.FrontendLoop;
-import parley.proto.store.HistoryReply;
-import java.util.function.BooleanSupplier;
+
 import com.google.common.collect.Lists;
-import parley.proto.store.HistoriesRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import parley.frontend.loop.FrontendLoop;
 import parley.proto.store.HistoriesReply;
+import parley.proto.store.HistoriesRequest;
+import parley.proto.store.HistoryReply;
+import parley.proto.store.HistoryRequest;
 
 /**
- * Sends the small pages that one turn of the loop asks for in one call. One read confirmation releases many pages at once, and a call costs as much as a page. A batch is tried once: each page that it leaves unanswered is asked alone, with the usual retries and errors. Owned by the loop.
+ * Sends the small pages that one turn of the loop asks for in one call. One read confirmation
+ * releases many pages at once, and a call costs as much as a page. A batch is tried once: each page
+ * that it leaves unanswered is asked alone, with the usual retries and errors. Owned by the loop.
  */
 final class PageBatches {
   private static final int PAGES_MAX = 8;
   private static final int SMALL_POSTS = 64;
 
-  /** @param askAlone sends the same request by itself */
-  record Page(HistoryRequest request, BooleanSupplier isWanted, Consumer<HistoryReply> onReply, Runnable askAlone) {}
+  /**
+   * @param askAlone sends the same request by itself
+   */
+  record Page(
+      HistoryRequest request,
+      BooleanSupplier isWanted,
+      Consumer<HistoryReply> onReply,
+      Runnable askAlone) {}
 
   private final FrontendLoop loop;
   private final ReplicaReader replicas;
   private final Runnable flush = this::flush;
   private List<Page> waiting = new ArrayList<>();
 
-  PageBatches(FrontendLoop loop, ReplicaReader replicas) { this.loop = loop; this.replicas = replicas; }
-
-  void add(Page page) {
-    if (page.request.getLimit() > SMALL_POSTS || !page.request.getWords().isEmpty()) { page.askAlone.run(); } else { waiting.add(page); loop.atEndOfTurn(flush); }
+  PageBatches(FrontendLoop loop, ReplicaReader replicas) {
+    this.loop = loop;
+    this.replicas = replicas;
   }
 
-  private void flush() { List<Page> all = waiting; waiting = new ArrayList<>(); Lists.partition(all, PAGES_MAX).forEach(this::send); }
+  void add(Page page) {
+    if (page.request.getLimit() > SMALL_POSTS || !page.request.getWords().isEmpty()) {
+      page.askAlone.run();
+    } else {
+      waiting.add(page);
+      loop.atEndOfTurn(flush);
+    }
+  }
+
+  private void flush() {
+    List<Page> all = waiting;
+    waiting = new ArrayList<>();
+    Lists.partition(all, PAGES_MAX).forEach(this::send);
+  }
 
   private void send(List<Page> pages) {
-    if (pages.size() == 1) { pages.get(0).askAlone.run(); return; }
+    if (pages.size() == 1) {
+      pages.get(0).askAlone.run();
+      return;
+    }
     HistoriesRequest.Builder batch = HistoriesRequest.newBuilder();
     int posts = 0;
-    for (Page page : pages) { batch.addRequests(page.request); posts += page.request.getLimit(); }
+    for (Page page : pages) {
+      batch.addRequests(page.request);
+      posts += page.request.getLimit();
+    }
     replicas.<HistoriesRequest, HistoriesReply>askOnce(
-        new ReplicaCallback<>(() -> pages.stream().anyMatch(page -> page.isWanted.getAsBoolean()), reply -> distribute(pages, reply.getRepliesList())),
-        posts, (replica, call) -> replica.histories(batch.build(), call), () -> distribute(pages, List.of()));
+        new ReplicaCallback<>(
+            () -> pages.stream().anyMatch(page -> page.isWanted.getAsBoolean()),
+            reply -> distribute(pages, reply.getRepliesList())),
+        posts,
+        (replica, call) -> replica.histories(batch.build(), call),
+        () -> distribute(pages, List.of()));
   }
 
   private static void distribute(List<Page> pages, List<HistoryReply> replies) {
     for (int i = 0; i < pages.size(); i++) {
       Page page = pages.get(i);
-      if (i >= replies.size()) { page.askAlone.run(); } else if (page.isWanted.getAsBoolean()) { page.onReply.accept(replies.get(i)); }
+      if (i >= replies.size()) {
+        page.askAlone.run();
+      } else if (page.isWanted.getAsBoolean()) {
+        page.onReply.accept(replies.get(i));
+      }
     }
   }
 }

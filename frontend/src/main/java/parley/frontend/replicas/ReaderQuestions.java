@@ -57,12 +57,22 @@ public final class ReaderQuestions {
   /** Reads from 1 to 1,024 posts with their details. */
   public void page(
       PostQuery query, int limit, PostQuery.Details details, ReplicaCallback<FoundPosts> callback) {
-    HistoryRequest request = query.request(reader, limit, replicas.nowMs()).setDetails(
+    HistoryRequest request =
+        query
+            .request(reader, limit, replicas.nowMs())
+            .setDetails(
                 HistoryRequest.Details.newBuilder()
                     .setAppliedIndex(details.asOfIndex())
                     .setViewer(details.viewer())
                     .setIsOwn(details.isOwn())
-                    .setWithProfiles(details.withProfiles())).build(); replicas.pages.add(new PageBatches.Page(request, callback.isWanted(), reply -> deliver(reply, callback), () -> history(request, callback)));
+                    .setWithProfiles(details.withProfiles()))
+            .build();
+    replicas.pages.add(
+        new PageBatches.Page(
+            request,
+            callback.isWanted(),
+            reply -> deliver(reply, callback),
+            () -> history(request, callback)));
   }
 
   private void history(HistoryRequest request, ReplicaCallback<FoundPosts> callback) {
@@ -72,11 +82,25 @@ public final class ReaderQuestions {
         callback,
         request.getLimit(),
         (replica, call) -> replica.history(request, call),
-        reply -> false, reply -> deliver(reply, callback)); }
+        reply -> false,
+        reply -> deliver(reply, callback));
+  }
 
-private static void deliver(HistoryReply reply, ReplicaCallback<FoundPosts> callback) {
-if (reply.getUnknownUser()) { callback.onUnknownUser().run(); return; }
-callback.onAnswer().accept(new FoundPosts(reply.getPostsList().stream().map(ReaderQuestions::post).toList(), !reply.getCut(), reply.getGoOnAt(), reply.getHasPassword(), details(reply))); }
+  private static void deliver(HistoryReply reply, ReplicaCallback<FoundPosts> callback) {
+    if (reply.getUnknownUser()) {
+      callback.onUnknownUser().run();
+      return;
+    }
+    callback
+        .onAnswer()
+        .accept(
+            new FoundPosts(
+                reply.getPostsList().stream().map(ReaderQuestions::post).toList(),
+                !reply.getCut(),
+                reply.getGoOnAt(),
+                reply.getHasPassword(),
+                details(reply)));
+  }
 
   private static Optional<FoundPosts.Details> details(HistoryReply reply) {
     List<PublicProfile> profiles =

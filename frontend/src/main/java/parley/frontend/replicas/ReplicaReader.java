@@ -48,7 +48,8 @@ public final class ReplicaReader {
   private final FrontendLoop loop;
   private final Replicas replicas;
   private final TimelineTail tail;
-  final PageBatches pages; final Queue reads = new Queue(UNDER_WAY_MAX);
+  final PageBatches pages;
+  final Queue reads = new Queue(UNDER_WAY_MAX);
 
   /**
    * Searches for words have a queue of their own. A replica runs few at a time, and refuses others.
@@ -61,7 +62,8 @@ public final class ReplicaReader {
   public ReplicaReader(FrontendLoop loop, Replicas replicas, TimelineTail tail) {
     this.loop = loop;
     this.replicas = replicas;
-    this.tail = tail; this.pages = new PageBatches(loop, this);
+    this.tail = tail;
+    this.pages = new PageBatches(loop, this);
   }
 
   /**
@@ -165,12 +167,25 @@ public final class ReplicaReader {
   }
 
   /** Asks a replica without a retry. The question must name its readers itself. */
-<Q, A> void askOnce(ReplicaCallback<A> callback, int weight, BiConsumer<StoreGrpc.StoreStub, LoopCall<Q, A>> method, Runnable onFailure) {
-Question<Q, A> question = new Question<>(reads, Reader.of("", onFailure), callback, weight, method, reply -> false, callback.onAnswer());
-question.onFailure = onFailure;
-question.ask(); }
+  <Q, A> void askOnce(
+      ReplicaCallback<A> callback,
+      int weight,
+      BiConsumer<StoreGrpc.StoreStub, LoopCall<Q, A>> method,
+      Runnable onFailure) {
+    Question<Q, A> question =
+        new Question<>(
+            reads,
+            Reader.of("", onFailure),
+            callback,
+            weight,
+            method,
+            reply -> false,
+            callback.onAnswer());
+    question.onFailure = onFailure;
+    question.ask();
+  }
 
-static final class Queue {
+  static final class Queue {
     private final int underWayMax;
     private final ArrayDeque<Question<?, ?>> waiting = new ArrayDeque<>();
     private int underWay;
@@ -205,7 +220,8 @@ static final class Queue {
     private final BiConsumer<StoreGrpc.StoreStub, LoopCall<Q, A>> method;
     private final Predicate<A> isUnknownUser;
     private final Consumer<A> then;
-    private int attempt; private Runnable onFailure = this::retry;
+    private int attempt;
+    private Runnable onFailure = this::retry;
 
     Question(
         Queue queue,
@@ -282,9 +298,12 @@ static final class Queue {
       queue.askNext();
     }
 
-    private void retry() { attempt++; loop.after(RETRY_MS + loop.random().nextInt(RETRY_MS), this::ask); }
+    private void retry() {
+      attempt++;
+      loop.after(RETRY_MS + loop.random().nextInt(RETRY_MS), this::ask);
+    }
 
-private int hostForAttempt() {
+    private int hostForAttempt() {
       List<Integer> hosts = new ArrayList<>();
       hosts.add(tail.host());
       for (int host : replicas.hosts()) {

@@ -1,8 +1,8 @@
 package parley.frontend.web;
+
+import com.google.common.base.CharMatcher;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
-import com.google.common.base.CharMatcher;
-
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -37,9 +37,10 @@ final class HttpRequestCalls implements ClientInterceptor {
           "the hosts have not answered within %d s; look whether your change was made all the same, and try again"
               .formatted(DEADLINE_S));
 
-  private static final CharMatcher SURROGATE = CharMatcher.inRange(Character.MIN_SURROGATE, Character.MAX_SURROGATE);
+  private static final CharMatcher SURROGATE =
+      CharMatcher.inRange(Character.MIN_SURROGATE, Character.MAX_SURROGATE);
 
-private final HttpCaller httpCaller;
+  private final HttpCaller httpCaller;
   private final String authorization;
   private final ScheduledExecutorService timers;
   private final List<ClientCall<?, ?>> calls = new ArrayList<>();
@@ -101,12 +102,19 @@ private final HttpCaller httpCaller;
   private static void checkCharacters(Object value) {
     if (value instanceof Message message) {
       for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-boolean mayHaveText = field.getJavaType() == JavaType.STRING || field.getJavaType() == JavaType.MESSAGE && (field.isRepeated() || message.hasField(field));
-if (mayHaveText) { checkCharacters(message.getField(field)); } }
+        boolean mayHaveText =
+            field.getJavaType() == JavaType.STRING
+                || field.getJavaType() == JavaType.MESSAGE
+                    && (field.isRepeated() || message.hasField(field));
+        if (mayHaveText) {
+          checkCharacters(message.getField(field));
+        }
+      }
     } else if (value instanceof List<?> values) {
       values.forEach(HttpRequestCalls::checkCharacters);
     } else if (value instanceof String text
-        && SURROGATE.matchesAnyOf(text) && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+        && SURROGATE.matchesAnyOf(text)
+        && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
       throw Request.invalid("a text ends or begins in the middle of a character");
     }
   }

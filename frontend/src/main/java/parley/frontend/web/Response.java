@@ -127,9 +127,12 @@ public record Response(
    * @param ms milliseconds since 1970
    */
   public Response sentAt(long ms) {
-    return headers.containsKey(DATE) ? this : with(DATE, date(ms)); }
+    return headers.containsKey(DATE) ? this : with(DATE, date(ms));
+  }
 
-static String date(long ms) { return TIME.format(Instant.ofEpochMilli(ms)); }
+  static String date(long ms) {
+    return TIME.format(Instant.ofEpochMilli(ms));
+  }
 
   /**
    * Returns the same answer with a header, whose name must be in small letters. Replaces an earlier

@@ -53,7 +53,7 @@ public final class Router {
     boolean fits(String[] asked) {
       boolean fits = asked.length == path.length;
       // Routes differ most at their ends.
-for (int i = path.length - 1; fits && i >= 0; i--) {
+      for (int i = path.length - 1; fits && i >= 0; i--) {
         int brace = path[i].indexOf('{');
         fits =
             brace < 0
@@ -153,7 +153,10 @@ for (int i = path.length - 1; fits && i >= 0; i--) {
 
   /** Returns whether the body of such a request is read while it arrives. */
   boolean isStreamed(String method, String path, String type) {
-    if (method.equals("GET")) { return false; } String[] asked = split(path);
+    if (method.equals("GET")) {
+      return false;
+    }
+    String[] asked = split(path);
     return routes.stream()
         .filter(route -> route.method.equals(method) && route.fits(asked))
         .findFirst()

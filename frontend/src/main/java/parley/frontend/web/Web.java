@@ -1,14 +1,14 @@
 package parley.frontend.web;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpHeaders;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
-import io.grpc.netty.shaded.io.netty.util.AsciiString;
 
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaders;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
+import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
@@ -70,10 +70,10 @@ public final class Web implements AutoCloseable {
   private final Router router = new Router(this::file);
   private final HttpHeaders headers = new DefaultHttpHeaders();
 
-/** The header is formatted once a second. */
-private record DateHeader(long seconds, AsciiString text) {}
+  /** The header is formatted once a second. */
+  private record DateHeader(long seconds, AsciiString text) {}
 
-private volatile DateHeader date = new DateHeader(-1, AsciiString.EMPTY_STRING);
+  private volatile DateHeader date = new DateHeader(-1, AsciiString.EMPTY_STRING);
   private final Set<InetAddress> proxies;
   private final LongSupplier clusterMs;
   private volatile boolean serving;
@@ -98,7 +98,8 @@ private volatile DateHeader date = new DateHeader(-1, AsciiString.EMPTY_STRING);
     this.files = new StaticFiles(settings);
     this.proxies = settings.proxies();
     this.clusterMs = clusterMs;
-    Map<String, String> common = Map.of(
+    Map<String, String> common =
+        Map.of(
             POLICY,
             policy(hosts),
             "x-content-type-options",
@@ -114,7 +115,8 @@ private volatile DateHeader date = new DateHeader(-1, AsciiString.EMPTY_STRING);
             "*",
             "access-control-expose-headers",
             EXPOSED);
-    common.forEach((name, value) -> headers.add(AsciiString.of(name), AsciiString.of(value))); router.add("GET /livez", request -> done(Response.text("text/plain", "ok\n")));
+    common.forEach((name, value) -> headers.add(AsciiString.of(name), AsciiString.of(value)));
+    router.add("GET /livez", request -> done(Response.text("text/plain", "ok\n")));
     router.add("GET /readyz", request -> done(readiness()));
     ParleyRoutes.addTo(router);
     PictureRoutes.addTo(router, pictures, platform);
@@ -160,8 +162,15 @@ private volatile DateHeader date = new DateHeader(-1, AsciiString.EMPTY_STRING);
   void addHeaders(Response response, HttpHeaders to) {
     to.add(headers);
     long nowMs = clusterMs.getAsLong();
-    if (nowMs != 0) { DateHeader now = date; if (now.seconds != nowMs / 1_000) { now = new DateHeader(nowMs / 1_000, AsciiString.of(Response.date(nowMs))); date = now; } to.set(HttpHeaderNames.DATE, now.text); }
-response.headers().forEach(to::set);
+    if (nowMs != 0) {
+      DateHeader now = date;
+      if (now.seconds != nowMs / 1_000) {
+        now = new DateHeader(nowMs / 1_000, AsciiString.of(Response.date(nowMs)));
+        date = now;
+      }
+      to.set(HttpHeaderNames.DATE, now.text);
+    }
+    response.headers().forEach(to::set);
   }
 
   Channel parley(HttpRequestCalls calls) {

@@ -1,6 +1,4 @@
 package parley.frontend.fake;
-import java.util.Optional;
-import parley.proto.store.HistoriesRequest;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.LinkedHashMultimap;
@@ -29,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -51,6 +50,7 @@ import parley.proto.store.FollowRequest;
 import parley.proto.store.FrontendHello;
 import parley.proto.store.FrontendMessage;
 import parley.proto.store.GetPictureRequest;
+import parley.proto.store.HistoriesRequest;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.IsHeld;
@@ -127,7 +127,8 @@ public final class FakeStore implements AutoCloseable {
   private boolean countsPosts = true;
   private final Set<String> untold = new HashSet<>();
   private boolean withholdsSettings;
-  private boolean full; private final Map<String, Runnable> beforeNext = new HashMap<>();
+  private boolean full;
+  private final Map<String, Runnable> beforeNext = new HashMap<>();
   private volatile boolean ignoresDetails;
   private long timeMs;
   private int format = EntryCodec.FORMAT;
@@ -359,9 +360,11 @@ public final class FakeStore implements AutoCloseable {
   }
 
   /** Lets something happen just before a replica answers the next call of a method. */
-public synchronized void beforeNext(String method, Runnable event) { beforeNext.put(method, event); }
+  public synchronized void beforeNext(String method, Runnable event) {
+    beforeNext.put(method, event);
+  }
 
-/** From now on no replica tells this reader's home timeline. */
+  /** From now on no replica tells this reader's home timeline. */
   public synchronized void withholdHistoryOf(String reader) {
     untold.add(reader);
   }
@@ -785,13 +788,17 @@ public synchronized void beforeNext(String method, Runnable event) { beforeNext.
         @Override
         public void onHalfClose() {
           synchronized (FakeStore.this) {
-            String method = getMethodDescriptor().getBareMethodName(); calls.add(method); Optional.ofNullable(beforeNext.remove(method)).ifPresent(Runnable::run);
+            String method = getMethodDescriptor().getBareMethodName();
+            calls.add(method);
+            Optional.ofNullable(beforeNext.remove(method)).ifPresent(Runnable::run);
             if (request instanceof HistoryRequest history && untold.contains(history.getReader())
                 || request instanceof CommunityRequest && withholdsSettings) {
               Question.this.close(Status.FAILED_PRECONDITION, new Metadata());
-            } else if (request instanceof HistoriesRequest && (ignoresDetails || !untold.isEmpty() || historyCut < Integer.MAX_VALUE)) {
-// These faults apply to single requests, to which the frontend falls back.
-Question.this.close(Status.UNIMPLEMENTED, new Metadata()); } else {
+            } else if (request instanceof HistoriesRequest
+                && (ignoresDetails || !untold.isEmpty() || historyCut < Integer.MAX_VALUE)) {
+              // These faults apply to single requests, to which the frontend falls back.
+              Question.this.close(Status.UNIMPLEMENTED, new Metadata());
+            } else {
               super.onHalfClose();
             }
           }

@@ -1,57 +1,85 @@
 package parley.frontend.replicas;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import parley.frontend.fake.FakeCluster;
-import java.util.LinkedHashMap;
-import com.google.common.collect.Maps;
-import com.google.common.util.concurrent.Futures;
-import parley.log.CommunitySettings;
-import parley.proto.v1.ParleyGrpc;
-import java.util.concurrent.Future;
-import parley.proto.v1.ListPostsResponse;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.HashMap;
-import parley.frontend.fake.FakeStore;
-import io.grpc.Status;
-import org.junit.jupiter.api.AutoClose;
-import parley.frontend.fake.Simulation;
-import parley.log.Standing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static parley.frontend.fake.Simulation.finished;
+
+import com.google.common.collect.Maps;
+import com.google.common.util.concurrent.Futures;
+import io.grpc.Status;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.fake.Simulation;
+import parley.log.CommunitySettings;
+import parley.log.Standing;
+import parley.proto.v1.ListPostsResponse;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
+
 /** Pages that are read at the same time share calls, and each reader gets only the own result. */
 class PageBatchesTest {
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private final FakeStore store = cluster.store();
   private final Map<String, ParleyClient> clients = new LinkedHashMap<>();
 
-  @BeforeEach void post() {
-    for (int i = 0; i < 12; i++) { String name = "user" + i; clients.put(name, cluster.parleyClient(1, "Bearer " + store.signUp(name))); store.post(name, "by " + name); }
+  @BeforeEach
+  void post() {
+    for (int i = 0; i < 12; i++) {
+      String name = "user" + i;
+      clients.put(name, cluster.parleyClient(1, "Bearer " + store.signUp(name)));
+      store.post(name, "by " + name);
+    }
     store.setCommunity(true, CommunitySettings.Joiners.INVITED);
     beginAll().values().forEach(Simulation::finished);
   }
 
-  private Map<String, Future<ListPostsResponse>> beginAll() { return Maps.toMap(clients.keySet(), name -> clients.get(name).begin(ParleyGrpc.getListPostsMethod(), "author: '" + name + "'")); }
+  private Map<String, Future<ListPostsResponse>> beginAll() {
+    return Maps.toMap(
+        clients.keySet(),
+        name -> clients.get(name).begin(ParleyGrpc.getListPostsMethod(), "author: '" + name + "'"));
+  }
 
-  private static void assertOwn(String name, Future<ListPostsResponse> page) { assertThat(Futures.getUnchecked(finished(page)).getPostsList()).map(Post::getText).containsExactly("by " + name); }
+  private static void assertOwn(String name, Future<ListPostsResponse> page) {
+    assertThat(Futures.getUnchecked(finished(page)).getPostsList())
+        .map(Post::getText)
+        .containsExactly("by " + name);
+  }
 
-  private int calls() { return store.calls("History") + store.calls("Histories"); }
+  private int calls() {
+    return store.calls("History") + store.calls("Histories");
+  }
 
-  @Test void twelvePagesTakeThreeCalls() { int before = calls(); beginAll().forEach(PageBatchesTest::assertOwn); assertThat(calls() - before).isBetween(2, 3); }
+  @Test
+  void twelvePagesTakeThreeCalls() {
+    int before = calls();
+    beginAll().forEach(PageBatchesTest::assertOwn);
+    assertThat(calls() - before).isBetween(2, 3);
+  }
 
-  @Test void anOlderReplicaIsAskedForEachPage() { store.ignoreDetails(true); beginAll().forEach(PageBatchesTest::assertOwn); }
+  @Test
+  void anOlderReplicaIsAskedForEachPage() {
+    store.ignoreDetails(true);
+    beginAll().forEach(PageBatchesTest::assertOwn);
+  }
 
-  @Test void aReaderWhomOnlyTheReplicaRefusesCostsTheOthersNothing() {
+  @Test
+  void aReaderWhomOnlyTheReplicaRefusesCostsTheOthersNothing() {
     store.hold();
     Map<String, Future<ListPostsResponse>> pages = new HashMap<>(beginAll());
     Simulation.settle();
     store.stopTails(1, 2, 3);
     store.beforeNext("Histories", () -> store.setStanding("user4", Standing.SUSPENDED));
     store.release();
-    assertThat(Status.fromThrowable(catchThrowable(finished(pages.remove("user4"))::get)).getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
+    assertThat(Status.fromThrowable(catchThrowable(finished(pages.remove("user4"))::get)).getCode())
+        .isEqualTo(Status.Code.UNAUTHENTICATED);
     pages.forEach(PageBatchesTest::assertOwn);
   }
 }

@@ -1,6 +1,4 @@
 package parley.timelineservice.rpc;
-import parley.proto.store.HistoriesRequest;
-import parley.proto.store.HistoriesReply;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -13,6 +11,8 @@ import parley.proto.store.CommunityReply;
 import parley.proto.store.CommunityRequest;
 import parley.proto.store.FolloweesReply;
 import parley.proto.store.FolloweesRequest;
+import parley.proto.store.HistoriesReply;
+import parley.proto.store.HistoriesRequest;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.LookupReply;
@@ -39,9 +39,12 @@ class QueryService extends StoreGrpc.StoreImplBase {
     answer((ServerCallStreamObserver<HistoryReply>) responses, () -> queries.history(request));
   }
 
-  @Override public void histories(HistoriesRequest request, StreamObserver<HistoriesReply> responses) { answer((ServerCallStreamObserver<HistoriesReply>) responses, () -> queries.histories(request)); }
+  @Override
+  public void histories(HistoriesRequest request, StreamObserver<HistoriesReply> responses) {
+    answer((ServerCallStreamObserver<HistoriesReply>) responses, () -> queries.histories(request));
+  }
 
-@Override
+  @Override
   public void lookup(LookupRequest request, StreamObserver<LookupReply> responses) {
     answer((ServerCallStreamObserver<LookupReply>) responses, () -> queries.lookup(request));
   }

@@ -1,8 +1,6 @@
 package parley.timelineservice.rpc;
-import io.grpc.StatusRuntimeException;
-import parley.proto.store.HistoriesRequest;
-import parley.proto.store.HistoriesReply;
 
+import io.grpc.StatusRuntimeException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -23,6 +21,8 @@ import parley.proto.store.CommunityReply;
 import parley.proto.store.CommunityRequest;
 import parley.proto.store.FolloweesReply;
 import parley.proto.store.FolloweesRequest;
+import parley.proto.store.HistoriesReply;
+import parley.proto.store.HistoriesRequest;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.LookupReply;
@@ -49,7 +49,9 @@ final class TimelineQueries {
   static final int MAX_FOLLOWEES = 100_000;
   static final int MAX_NAMES = 10_000;
   static final int MAX_PROFILES = 1_000;
-  private static final int MAX_HISTORIES = 16; private static final int HISTORIES_BYTES = 4 << 20; private static final int MAX_REPORTS = 10_000;
+  private static final int MAX_HISTORIES = 16;
+  private static final int HISTORIES_BYTES = 4 << 20;
+  private static final int MAX_REPORTS = 10_000;
 
   /**
    * How many searches for words may run at once. Posts on their way need most of the few readers.
@@ -66,15 +68,20 @@ final class TimelineQueries {
   }
 
   HistoriesReply histories(HistoriesRequest batch) {
-requireLimit(batch.getRequestsCount(), MAX_HISTORIES);
-HistoriesReply.Builder replies = HistoriesReply.newBuilder();
-for (int i = 0, bytes = 0; i < batch.getRequestsCount() && bytes < HISTORIES_BYTES; i++) {
-try { replies.addReplies(history(batch.getRequests(i))); } catch (StatusRuntimeException refused) { break; // the frontend repeats this request alone, and then gets the error
-}
-bytes += replies.getReplies(i).getSerializedSize(); }
-return replies.build(); }
+    requireLimit(batch.getRequestsCount(), MAX_HISTORIES);
+    HistoriesReply.Builder replies = HistoriesReply.newBuilder();
+    for (int i = 0, bytes = 0; i < batch.getRequestsCount() && bytes < HISTORIES_BYTES; i++) {
+      try {
+        replies.addReplies(history(batch.getRequests(i)));
+      } catch (StatusRuntimeException refused) {
+        break; // the frontend repeats this request alone, and then gets the error
+      }
+      bytes += replies.getReplies(i).getSerializedSize();
+    }
+    return replies.build();
+  }
 
-HistoryReply history(HistoryRequest request) {
+  HistoryReply history(HistoryRequest request) {
     HistoryRequest.Details details = request.getDetails();
     if (details.getAppliedIndex() < 0) {
       throw RpcErrors.invalid("no command has an index as high as details.applied_index");

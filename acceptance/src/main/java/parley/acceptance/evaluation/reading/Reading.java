@@ -204,10 +204,10 @@ public final class Reading {
     hosts.stop();
   }
 
-  /** Reads a number of pages, because the JVM compiles by calls and not by time. */
+  /** Reads a number of pages, because caches fill and the JVM compiles by calls, not by time. */
   private void warmUp(int host) throws IOException, InterruptedException {
     int pages = 0;
-    for (int second = 0; second < WARM_UP_SECONDS_MAX && pages < plan.people / 4; second++) {
+    for (int second = 0; second < WARM_UP_SECONDS_MAX && pages < 2 * plan.people; second++) {
       pages += read(host, Workload.HOME, CONNECTIONS, 1).pages.count();
     }
     cluster.awaitIdle();
