@@ -1,4 +1,5 @@
 package parley.frontend.mastodon;
+import parley.frontend.cache.Memo;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -19,11 +20,7 @@ import parley.proto.v1.User;
  * nothing needs invalidation. Any thread may call.
  */
 final class StatusRenderer {
-  private static final int HEAP_SHARE = 10;
-  private static final long BYTES_MAX = 64L << 20;
-
-  /** The objects of an entry, besides its texts. */
-  private static final int ENTRY_BYTES = 400;
+  
 
   private static final byte[] ACCOUNT = ",\"account\":".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] REBLOG = "},\"reblog\":".getBytes(StandardCharsets.US_ASCII);
@@ -52,13 +49,9 @@ final class StatusRenderer {
     }
   }
 
-  /** Objects without their closing brace. A key's texts are no longer than its fragment. */
+  /** Objects without their closing brace.  */
   private final Cache<Key, byte[]> fragments =
-      Caffeine.newBuilder()
-          .executor(Runnable::run)
-          .maximumWeight(Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE))
-          .weigher((Key key, byte[] json) -> ENTRY_BYTES + 2 * json.length)
-          .build();
+      Memo.create((key, json) -> json.length + 2 * key.source.getSerializedSize());
 
   /** Returns the same array as {@link Entities#statuses}, in UTF-8. */
   byte[] render(Entities entities, List<Post> posts) {

@@ -1,4 +1,7 @@
 package parley.frontend.replicas;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Parser;
+import com.google.protobuf.InvalidProtocolBufferException;
 
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +13,7 @@ import java.util.Optional;
  * @param goOnAt where the next query continues, with {@link PostQuery#from}; 0 if the replica has
  *     looked at everything
  * @param hasPassword whether the author or reader has a password
- * @param details empty if none were asked for, or the replica is too old to add them
+ * @param details empty if none were asked for, or the replica has not added them
  */
 public record FoundPosts(
     List<IndexedPost> posts,
@@ -19,11 +22,19 @@ public record FoundPosts(
     boolean hasPassword,
     Optional<Details> details) {
   /**
-   * The rest of a page, besides the counts that the posts then have.
+   * A whole page. Its parts stay encoded, so that the caller can cache what it makes of them.
    *
-   * @param profiles of the users whom the posts name; empty if not asked for, or if they are too
+   * @param posts in place of those of {@link FoundPosts}, with their counts
+* @param profiles of the users whom the posts name; empty if not asked for, or if they are too
    *     many
    * @param readIndex how far the viewer has read the home timeline
    */
-  public record Details(List<PublicProfile> profiles, long readIndex) {}
+  public record Details(List<ByteString> posts, List<ByteString> profiles, long readIndex) {
+/** Decodes one of the posts. */
+public static IndexedPost post(ByteString bytes) { return ReaderQuestions.post(parse(parley.proto.store.IndexedPost.parser(), bytes)); }
+
+/** Decodes one of the profiles. */
+public static PublicProfile profile(ByteString bytes) { return ReaderQuestions.profile(parse(parley.proto.store.Profile.parser(), bytes)); }
+
+private static <T> T parse(Parser<T> parser, ByteString bytes) { try { return parser.parseFrom(bytes); } catch (InvalidProtocolBufferException e) { throw new IllegalStateException("a replica has sent a page that cannot be decoded", e); } } }
 }

@@ -103,14 +103,13 @@ public final class ReaderQuestions {
   }
 
   private static Optional<FoundPosts.Details> details(HistoryReply reply) {
-    List<PublicProfile> profiles =
-        Lists.transform(reply.getProfilesList(), ReaderQuestions::profile);
+    
     return reply.getHasDetails()
-        ? Optional.of(new FoundPosts.Details(profiles, reply.getReadIndex()))
+        ? Optional.of(new FoundPosts.Details(reply.getDetailedPostsList(), reply.getProfilesList(), reply.getReadIndex()))
         : Optional.empty();
   }
 
-  private static IndexedPost post(parley.proto.store.IndexedPost found) {
+  static IndexedPost post(parley.proto.store.IndexedPost found) {
     return new IndexedPost(
         found.getIndex(),
         EntryCodec.post(found.getPost()),
@@ -465,7 +464,7 @@ public final class ReaderQuestions {
                 .accept(reply.getProfilesList().stream().map(ReaderQuestions::profile).toList()));
   }
 
-  private static PublicProfile profile(parley.proto.store.Profile profile) {
+  static PublicProfile profile(parley.proto.store.Profile profile) {
     return new PublicProfile(
         profile.getId(),
         profile.getName(),

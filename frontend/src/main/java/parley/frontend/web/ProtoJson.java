@@ -1,4 +1,9 @@
 package parley.frontend.web;
+import parley.frontend.cache.Memo;
+import parley.proto.v1.User;
+import java.nio.charset.StandardCharsets;
+import com.github.benmanes.caffeine.cache.Cache;
+import parley.proto.v1.Post;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
@@ -39,7 +44,9 @@ final class ProtoJson {
   private static final int NANOS_PER_MS = 1_000_000;
   private static final Map<Descriptor, Field[]> FIELDS = new ConcurrentHashMap<>();
 
-  private ProtoJson() {}
+  private static final Cache<Message, SerializedString> POSTS_AND_USERS = Memo.create((message, json) -> 4 * json.charLength());
+
+private ProtoJson() {}
 
   static byte[] bytes(MessageOrBuilder message) {
     return JsonBytes.of(json -> writeMessage(message, json));
@@ -85,7 +92,12 @@ final class ProtoJson {
       case BOOL -> json.writeBoolean((Boolean) value);
       case BYTES -> json.writeBinary(((ByteString) value).toByteArray());
       case ENUM -> json.writeString(((EnumValueDescriptor) value).getName());
-      case MESSAGE, GROUP -> writeMessage((Message) value, json);
+      case MESSAGE, GROUP -> writeNested((Message) value, json);
     }
   }
+
+
+/** Posts and users recur on many pages. Neither contains the other, so loading does not nest. */
+private static void writeNested(Message message, JsonGenerator json) throws IOException {
+if (message instanceof Post || message instanceof User) { json.writeRawValue(POSTS_AND_USERS.get(message, missing -> new SerializedString(new String(bytes(missing), StandardCharsets.UTF_8)))); } else { writeMessage(message, json); } }
 }

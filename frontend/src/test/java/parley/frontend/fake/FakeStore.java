@@ -778,8 +778,8 @@ public final class FakeStore implements AutoCloseable {
         @Override
         @SuppressWarnings("unchecked") // An altered request keeps its type.
         public void onMessage(Q message) {
-          request =
-              ignoresDetails && message instanceof HistoryRequest history
+          // Only replies without details are ever cut.
+request = (ignoresDetails || historyCut < Integer.MAX_VALUE) && message instanceof HistoryRequest history
                   ? (Q) history.toBuilder().clearDetails().build()
                   : message;
           super.onMessage(request);

@@ -1,4 +1,5 @@
 package parley.frontend.web;
+import parley.proto.v1.ListPostsResponse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +28,7 @@ class ProtoJsonTest {
   void eachMessageOfTheInterfaceIsPrintedAsProtobufDoes() throws Exception {
     for (Descriptor type : User.getDescriptor().getFile().getMessageTypes()) {
       for (int i = 0; i < 10; i++) {
-        assertSame(draw(type));
+        Message drawn = draw(type); assertSame(drawn); if (type.equals(ListPostsResponse.getDescriptor())) { assertSame(ListPostsResponse.parseFrom(drawn.toByteString())); }
       }
     }
   }

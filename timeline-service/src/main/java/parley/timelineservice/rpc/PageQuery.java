@@ -1,4 +1,6 @@
 package parley.timelineservice.rpc;
+import java.util.Optional;
+import org.agrona.collections.IntArrayList;
 
 import static parley.log.PostingKind.BOOKMARKED;
 import static parley.log.PostingKind.BOOSTS;
@@ -30,7 +32,7 @@ import parley.log.More;
 import parley.log.PostingKind;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
-import parley.proto.store.IndexedPost;
+import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.proto.store.Profile;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
@@ -41,52 +43,48 @@ import parley.timelineservice.state.Visibility;
  * a page needs only one call. For one thread and one request.
  */
 final class PageQuery {
-  private static final int PROFILES_MAX = 200;
+  private static final int PROFILES_MAX = 200; private static final int BYTES_MAX = 2 << 20;
 
   private final HistoryRequest.Details request;
   private final TimelineReads reads;
-  private final SocialGraph graph;
+  private final SocialGraph graph; private final PageEncoder encoder;
   private final Visibility visibility;
 
   /**
    * @param visibility of the caller, without mutes: they choose posts, and hide nothing in them
    */
-  PageQuery(HistoryRequest.Details request, TimelineReads reads, Visibility visibility) {
+  PageQuery(HistoryRequest.Details request, TimelineReads reads, PageEncoder encoder, Visibility visibility) { this.encoder = encoder;
     this.request = request;
     this.reads = reads;
     this.graph = reads.graph();
     this.visibility = visibility;
   }
 
-  void addTo(HistoryReply.Builder reply) {
-    List<IndexedPost> posts = reply.getPostsList();
-    long[] indexes = new long[posts.size()];
-    Arrays.setAll(
-        indexes,
-        i ->
-            posts.get(i).hasBoost() ? posts.get(i).getBoost().getIndex() : posts.get(i).getIndex());
-    int viewer = graph.id(request.getViewer());
+  /** Returns the reply; empty if the posts are so long that it might have to be cut. */
+Optional<HistoryReply.Builder> answer(TimelineReads.Found found) {
+List<IndexedPost> posts = found.posts();
+long[] indexes = new long[posts.size()];
+for (int i = 0; i < indexes.length; i++) { IndexedPost post = posts.get(i); indexes[i] = post.boost().isPresent() ? post.boost().get().index() : post.index(); }
+int viewer = graph.id(request.getViewer());
     int[] replies = lengths(REPLIES, indexes);
     int[] likes = count(LIKES, LIKES_ENDED, indexes);
     int[] boosts = count(BOOSTS, BOOSTS_ENDED, indexes);
     Map<Long, Integer> reactions =
         viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, indexes, likes, boosts);
-    for (int i = 0; i < indexes.length; i++) {
-      reply.setPosts(
-          i,
-          posts.get(i).toBuilder()
-              .setReplies(replies[i])
-              .setLikes(likes[i])
-              .setBoosts(boosts[i])
-              .setViewerReactions(reactions.getOrDefault(indexes[i], 0)));
-    }
+    HistoryReply.Builder reply = HistoryReply.newBuilder().setGoOnAt(found.goOnAt());
+List<PageEncoder.EncodedPost> encoded = new ArrayList<>(indexes.length);
+for (int i = 0, bytes = 0; i < indexes.length; i++) {
+PageEncoder.EncodedPost post = encoder.post(posts.get(i), new PageEncoder.Counts(replies[i], likes[i], boosts[i], reactions.getOrDefault(indexes[i], 0)));
+bytes += post.bytes().size();
+if (bytes > BYTES_MAX) { return Optional.empty(); }
+encoded.add(post); reply.addDetailedPosts(post.bytes()); }
     if (request.getWithProfiles()) {
-      addProfiles(reply);
+      addProfiles(encoded, reply);
     }
     if (request.getIsOwn()) {
       reply.setReadIndex(graph.account(viewer).read().timeline());
     }
-    reply.setHasDetails(true);
+    return Optional.of(reply.setHasDetails(true));
   }
 
   private int[] lengths(PostingKind kind, long[] posts) {
@@ -139,37 +137,19 @@ final class PageQuery {
     return reactions;
   }
 
-  private void addProfiles(HistoryReply.Builder reply) {
-    Set<String> authors = new HashSet<>();
-    Set<String> named = new LinkedHashSet<>();
-    for (IndexedPost post : reply.getPostsList()) {
-      More more = More.decode(post.getPost().getMore());
-      authors.add(post.getPost().getAuthor());
-      authors.add(post.getBoost().getName());
-      named.add(more.replyToAuthor());
-      named.addAll(more.mentions());
-    }
-    named.addAll(authors);
-    named.remove("");
-    if (named.size() > PROFILES_MAX) {
-      return;
-    }
-    Map<String, Profile.Builder> profiles = new LinkedHashMap<>();
-    LongArrayList keys = new LongArrayList();
-    for (String name : named) {
-      int id = graph.id(name);
-      if (visibility.knows(id)) {
-        profiles.put(name, StoreCodec.toProto(id, graph, visibility));
-        if (authors.contains(name)) {
-          keys.addLong(POSTS.key(id));
-        }
-      }
-    }
-    for (Command last : shown(newest(keys.toLongArray(), 0))) {
-      profiles.get(last.user()).setLastPostMs(last.timeMs());
-    }
-    profiles.values().forEach(reply::addProfiles);
-  }
+private void addProfiles(List<PageEncoder.EncodedPost> posts, HistoryReply.Builder reply) {
+IntArrayList users = new IntArrayList();
+for (PageEncoder.EncodedPost post : posts) { for (int author : post.authors()) { addIfKnown(author, users); } }
+long[] keys = new long[users.size()];
+Arrays.setAll(keys, i -> POSTS.key(users.getInt(i)));
+for (PageEncoder.EncodedPost post : posts) { post.addressed().forEach(name -> addIfKnown(graph.id(name), users)); }
+if (users.size() > PROFILES_MAX) { return; }
+List<List<Long>> lastPosts = reads.lists(new TimelineReads.Lists(keys, 0, request.getAppliedIndex(), 1, false));
+for (int i = 0; i < users.size(); i++) {
+long lastPost = i < keys.length && !lastPosts.get(i).isEmpty() ? lastPosts.get(i).get(0) : 0;
+reply.addProfiles(encoder.profile(users.getInt(i), lastPost, visibility)); } }
+
+private void addIfKnown(int user, IntArrayList users) { if (users.size() <= PROFILES_MAX && !users.containsInt(user) && visibility.knows(user)) { users.addInt(user); } }
 
   /** Returns the newest index of each list that has one after this index. */
   private SortedSet<Long> newest(long[] keys, long afterIndex) {

@@ -174,7 +174,7 @@ final class StoreCodec {
     int bytes = 0;
     while (fitting.size() < posts.size() && bytes < maxBytes) {
       int next = oldest ? fitting.size() : posts.size() - 1 - fitting.size();
-      IndexedPost post = toProto(posts.get(next));
+      IndexedPost post = toProto(posts.get(next)).build();
       bytes += post.getSerializedSize();
       if (oldest) {
         fitting.addLast(post);
@@ -188,19 +188,17 @@ final class StoreCodec {
         .setGoOnAt(found.goOnAt());
   }
 
-  private static IndexedPost toProto(TimelineReads.IndexedPost indexed) {
+  static IndexedPost.Builder toProto(TimelineReads.IndexedPost indexed) {
     IndexedPost.Builder post =
         IndexedPost.newBuilder()
             .setIndex(indexed.index())
             .setPost(EntryCodec.message(indexed.post()));
     indexed.boost().map(EntryCodec::message).ifPresent(post::setBoost);
-    return post.build();
+    return post;
   }
 
-  /** Converts a user for a caller. Leaves out the facts that depend on a viewer. */
-  static Profile.Builder toProto(int id, SocialGraph graph, Visibility visibility) {
-    SocialGraph.User user = graph.user(id);
-    Account account = graph.account(id);
+  /** Converts the public facts of a user. Leaves out those that depend on a viewer. */
+  static Profile.Builder toProto(int id, SocialGraph.User user, Account account) {
     Profile.Builder profile =
         Profile.newBuilder()
             .setId(id)
@@ -211,9 +209,7 @@ final class StoreCodec {
             .setCreatedMs(user.createdMs())
             .setFollowers(user.followers())
             .setFollowees(user.followees())
-            .setPosts(graph.posts(id))
-            .setStanding(visibility.standing(id).message())
-            .setJoinReason(visibility.joinReason(id));
+            ;
     Picture picture = account.profile().picture();
     return picture.isNone() ? profile : profile.setPicture(picture.message());
   }

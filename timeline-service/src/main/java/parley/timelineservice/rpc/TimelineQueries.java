@@ -1,4 +1,5 @@
 package parley.timelineservice.rpc;
+import java.util.Optional;
 
 import io.grpc.StatusRuntimeException;
 import java.util.Arrays;
@@ -59,12 +60,12 @@ final class TimelineQueries {
   private static final int SEARCHES_MAX = 1;
 
   private final int host;
-  private final TimelineReads reads;
+  private final TimelineReads reads; private final PageEncoder encoder;
   private final Semaphore searches = new Semaphore(SEARCHES_MAX);
 
   TimelineQueries(int host, TimelineReads reads) {
     this.host = host;
-    this.reads = reads;
+    this.reads = reads; this.encoder = new PageEncoder(reads);
   }
 
   HistoriesReply histories(HistoriesRequest batch) {
@@ -87,31 +88,23 @@ final class TimelineQueries {
       throw RpcErrors.invalid("no command has an index as high as details.applied_index");
     }
     requireApplied(details.getAppliedIndex());
-    HistoryReply.Builder reply = posts(request);
-    if (request.hasDetails() && !reply.getUnknownUser()) {
-      new PageQuery(details, reads, admit(request.getCaller(), "", request.getNowMs()))
-          .addTo(reply);
-    }
-    return reply.build();
-  }
-
-  private HistoryReply.Builder posts(HistoryRequest request) {
+    
     requireLimit(request.getLimit(), MAX_POSTS);
     requireApplied(request.getUpToIndex());
     if (request.getBehindIndex() < 0) {
       throw RpcErrors.invalid("no post has an index as high as behind_index");
     }
-    HistoryQuery query =
+    Optional<PageQuery> page = request.hasDetails() ? Optional.of(new PageQuery(details, reads, encoder, admit(request.getCaller(), "", request.getNowMs()))) : Optional.empty(); HistoryQuery query =
         new HistoryQuery(
-            request, reads, admit(request.getCaller(), request.getViewer(), request.getNowMs()));
+            request, reads, page, admit(request.getCaller(), request.getViewer(), request.getNowMs()));
     if (request.getWords().isBlank()) {
-      return query.answer();
+      return query.answer().build();
     }
     if (!searches.tryAcquire()) {
       throw RpcErrors.searching(host);
     }
     try {
-      return query.answer();
+      return query.answer().build();
     } finally {
       searches.release();
     }
@@ -211,12 +204,12 @@ final class TimelineQueries {
     return ids.stream()
         .map(
             id ->
-                StoreCodec.toProto(id, graph, visibility)
+                StoreCodec.toProto(id, graph.user(id), graph.account(id)).setPosts(graph.posts(id))
                     .setFollowedByViewer(follows(viewer, id))
                     .setFollowsViewer(follows(id, viewer))
                     .setMutedByViewer(visibility.isMuted(id))
                     .setMutedUntilMs(visibility.mutedUntilMs(id))
-                    .setBlockedByViewer(visibility.isBlocked(id))
+                    .setBlockedByViewer(visibility.isBlocked(id)).setStanding(visibility.standing(id).message()).setJoinReason(visibility.joinReason(id))
                     .build())
         .toList();
   }

@@ -23,7 +23,7 @@ import parley.proto.v1.Range;
 public final class Pages {
   private final FrontendServices services;
   private final ReadBarrier readings;
-  private final PostDetails details;
+  private final PostDetails details; private final PageDecoder decoder = new PageDecoder();
 
   public Pages(FrontendServices services, ReadBarrier readings, PostDetails details) {
     this.services = services;
@@ -142,7 +142,7 @@ public final class Pages {
           if (page.readIndex().isPresent()) {
             then.accept(page);
           } else {
-            // A replica of release 0.3 or older has answered.
+            // A replica of release 0.3 or older has answered, or the posts are very long.
             addDetails(
                 call,
                 viewer,
@@ -157,7 +157,7 @@ public final class Pages {
         call.caller() instanceof Principal.SignedIn
             && (query.whose() instanceof PostQuery.Everybody || query.filter().withBoosts());
     boolean leavesOut = query.filter().leavesOut() || !reader.muting().isEmpty() || mayMeetBlocks;
-    new PostPage(size, leavesOut, source, found).read(query);
+    new PostPage(size, leavesOut, source, decoder, found).read(query);
   }
 
   /** Does the same for the posts in a list of the posting index. */

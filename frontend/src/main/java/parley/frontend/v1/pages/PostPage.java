@@ -1,4 +1,5 @@
 package parley.frontend.v1.pages;
+import com.google.protobuf.ByteString;
 
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public final class PostPage {
   }
 
   private final int size;
-  private final Source source;
+  private final Source source; private final PageDecoder decoder;
   private final boolean leavesOut;
   private final Consumer<TimelinePage> then;
 
@@ -66,7 +67,7 @@ public final class PostPage {
   /**
    * @param leavesOut whether a replica may have to read many posts to find a few
    */
-  PostPage(int size, boolean leavesOut, Source source, Consumer<TimelinePage> then) {
+  PostPage(int size, boolean leavesOut, Source source, PageDecoder decoder, Consumer<TimelinePage> then) { this.decoder = decoder;
     this.size = size;
     this.leavesOut = leavesOut;
     this.source = source;
@@ -88,12 +89,12 @@ public final class PostPage {
         .ifPresent(
             details -> {
               readIndex = details.readIndex();
-              lacksUsers |= details.profiles().isEmpty() && !found.posts().isEmpty();
-              details
-                  .profiles()
-                  .forEach(profile -> users.put(profile.name(), Profiles.encode(profile)));
+              lacksUsers |= details.profiles().isEmpty() && !details.posts().isEmpty();
+for (ByteString profile : details.profiles()) { User user = decoder.user(profile);
+// An author of one answer may be only mentioned in another.
+users.merge(user.getName(), user, (earlier, later) -> earlier.hasLastPostTime() ? earlier : later); }
             });
-    List<IndexedPost> inOrder = rest.oldest() ? found.posts() : Lists.reverse(found.posts());
+    List<Post> oldestFirst = decoder.posts(found); List<Post> inOrder = rest.oldest() ? oldestFirst : Lists.reverse(oldestFirst);
     int taken = 0;
     while (taken < inOrder.size() && !isFull()) {
       add(inOrder.get(taken++));
@@ -116,9 +117,7 @@ public final class PostPage {
   }
 
   /** Adds a post. If it appears twice, only the oldest appearance stays. */
-  private void add(IndexedPost found) {
-    Post post = PostMapping.encode(found);
-    last = found.index();
+  private void add(Post post) { last = post.hasBoost() ? post.getBoost().getIndex() : post.getIndex();
     hasBoosts |= post.hasBoost();
     bytes += post.getSerializedSize();
     for (int i = Math.max(0, posts.size() - NEAR); hasBoosts && i < posts.size(); i++) {
