@@ -260,7 +260,8 @@ class ScriptsIT {
   void toolsThatOnlySomeTestsNeedAreNamedAndDoneWithout(@TempDir Path tools) throws Exception {
     have(tools, "javac", "mvn", "ip");
     be(tools, 0);
-    assertOneLine(installTools(tools, "system"), 0, "iptables"); assertOneLine(installTools(tools, "test"), 0, "nodejs");
+    assertOneLine(installTools(tools, "system"), 0, "iptables");
+    assertOneLine(installTools(tools, "test"), 0, "nodejs");
   }
 
   // Each only says what it was asked to do.

@@ -215,7 +215,7 @@ public final class Frontend implements AutoCloseable {
     TimelineTail tail = new TimelineTail(loop, replicas, decoder, timeline);
     LocalPresence presence = new LocalPresence();
     ReadIndex reads = new ReadIndex(timeline);
-    ReplicaReader reader = new ReplicaReader(loop, replicas, tail);
+    ReplicaReader reader = new ReplicaReader(loop, replicas, tail, reads);
     timeline
         .fanout()
         .fetchBoostedPostsFrom(new OlderPosts(reader, decoder, timeline::appliedIndex));

@@ -1,8 +1,6 @@
 package parley.frontend.mastodon;
-import parley.frontend.cache.Memo;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.MessageLite;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
+import parley.frontend.cache.Memo;
 import parley.proto.v1.Post;
 import parley.proto.v1.User;
 
@@ -20,7 +19,6 @@ import parley.proto.v1.User;
  * nothing needs invalidation. Any thread may call.
  */
 final class StatusRenderer {
-  
 
   private static final byte[] ACCOUNT = ",\"account\":".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] REBLOG = "},\"reblog\":".getBytes(StandardCharsets.US_ASCII);
@@ -49,7 +47,7 @@ final class StatusRenderer {
     }
   }
 
-  /** Objects without their closing brace.  */
+  /** Objects without their closing brace. */
   private final Cache<Key, byte[]> fragments =
       Memo.create((key, json) -> json.length + 2 * key.source.getSerializedSize());
 

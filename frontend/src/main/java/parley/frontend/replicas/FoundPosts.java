@@ -1,8 +1,8 @@
 package parley.frontend.replicas;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Parser;
-import com.google.protobuf.InvalidProtocolBufferException;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,16 +25,27 @@ public record FoundPosts(
    * A whole page. Its parts stay encoded, so that the caller can cache what it makes of them.
    *
    * @param posts in place of those of {@link FoundPosts}, with their counts
-* @param profiles of the users whom the posts name; empty if not asked for, or if they are too
+   * @param profiles of the users whom the posts name; empty if not asked for, or if they are too
    *     many
    * @param readIndex how far the viewer has read the home timeline
    */
   public record Details(List<ByteString> posts, List<ByteString> profiles, long readIndex) {
-/** Decodes one of the posts. */
-public static IndexedPost post(ByteString bytes) { return ReaderQuestions.post(parse(parley.proto.store.IndexedPost.parser(), bytes)); }
+    /** Decodes one of the posts. */
+    public static IndexedPost post(ByteString bytes) {
+      return ReaderQuestions.post(parse(parley.proto.store.IndexedPost.parser(), bytes));
+    }
 
-/** Decodes one of the profiles. */
-public static PublicProfile profile(ByteString bytes) { return ReaderQuestions.profile(parse(parley.proto.store.Profile.parser(), bytes)); }
+    /** Decodes one of the profiles. */
+    public static PublicProfile profile(ByteString bytes) {
+      return ReaderQuestions.profile(parse(parley.proto.store.Profile.parser(), bytes));
+    }
 
-private static <T> T parse(Parser<T> parser, ByteString bytes) { try { return parser.parseFrom(bytes); } catch (InvalidProtocolBufferException e) { throw new IllegalStateException("a replica has sent a page that cannot be decoded", e); } } }
+    private static <T> T parse(Parser<T> parser, ByteString bytes) {
+      try {
+        return parser.parseFrom(bytes);
+      } catch (InvalidProtocolBufferException e) {
+        throw new IllegalStateException("a replica has sent a page that cannot be decoded", e);
+      }
+    }
+  }
 }

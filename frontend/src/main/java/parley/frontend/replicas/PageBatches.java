@@ -15,10 +15,14 @@ import parley.proto.store.HistoryRequest;
  * Sends the small pages that one turn of the loop asks for in one call. One read confirmation
  * releases many pages at once, and a call costs as much as a page. A batch is tried once: each page
  * that it leaves unanswered is asked alone, with the usual retries and errors. Owned by the loop.
+ *
+ * <p>While a batch is at the replica, the next read confirmation waits, for at most 10 ms. A busy
+ * frontend thus forms larger batches, and costs the voters less. A single page never causes a wait.
  */
 final class PageBatches {
-  private static final int PAGES_MAX = 8;
+  private static final int PAGES_MAX = 16;
   private static final int SMALL_POSTS = 64;
+  private static final int PAUSE_MS_MAX = 10;
 
   /**
    * @param askAlone sends the same request by itself
@@ -31,10 +35,13 @@ final class PageBatches {
 
   private final FrontendLoop loop;
   private final ReplicaReader replicas;
+  private final ReadIndex confirmations;
+  private Runnable resumeConfirmations;
   private final Runnable flush = this::flush;
   private List<Page> waiting = new ArrayList<>();
 
-  PageBatches(FrontendLoop loop, ReplicaReader replicas) {
+  PageBatches(FrontendLoop loop, ReplicaReader replicas, ReadIndex confirmations) {
+    this.confirmations = confirmations;
     this.loop = loop;
     this.replicas = replicas;
   }
@@ -44,6 +51,10 @@ final class PageBatches {
       page.askAlone.run();
     } else {
       waiting.add(page);
+      if (waiting.size() == 2) {
+        resumeConfirmations = confirmations.pause();
+        loop.after(PAUSE_MS_MAX, resumeConfirmations);
+      }
       loop.atEndOfTurn(flush);
     }
   }
@@ -60,6 +71,7 @@ final class PageBatches {
       return;
     }
     HistoriesRequest.Builder batch = HistoriesRequest.newBuilder();
+    Runnable resume = resumeConfirmations;
     int posts = 0;
     for (Page page : pages) {
       batch.addRequests(page.request);
@@ -68,7 +80,10 @@ final class PageBatches {
     replicas.<HistoriesRequest, HistoriesReply>askOnce(
         new ReplicaCallback<>(
             () -> pages.stream().anyMatch(page -> page.isWanted.getAsBoolean()),
-            reply -> distribute(pages, reply.getRepliesList())),
+            reply -> {
+              resume.run();
+              distribute(pages, reply.getRepliesList());
+            }),
         posts,
         (replica, call) -> replica.histories(batch.build(), call),
         () -> distribute(pages, List.of()));

@@ -37,6 +37,9 @@ public final class ReadIndex {
   private ReadIndexStream stream;
   private long lastId;
 
+  /** Identifies the current pause; null if there is none. */
+  private Object pause;
+
   /** Uses an up-to-date timeline. */
   public interface Read {
     /** This frontend has applied everything that was committed before the read was requested. */
@@ -82,6 +85,24 @@ public final class ReadIndex {
     maybeAsk();
   }
 
+  /**
+   * Holds back the next question, so that more reads share it. A pause cannot prolong another one.
+   *
+   * @return ends the pause; may be called more than once
+   */
+  Runnable pause() {
+    Object own = new Object();
+    if (pause == null) {
+      pause = own;
+    }
+    return () -> {
+      if (pause == own) {
+        pause = null;
+        maybeAsk();
+      }
+    };
+  }
+
   void onPrimaryLost() {
     stream = null;
   }
@@ -103,7 +124,7 @@ public final class ReadIndex {
   }
 
   private void maybeAsk() {
-    if (stream != null && asked.isEmpty() && !waiting.isEmpty()) {
+    if (stream != null && pause == null && asked.isEmpty() && !waiting.isEmpty()) {
       asked = waiting;
       waiting = new ArrayList<>();
       stream.confirmRead(++lastId);

@@ -1,6 +1,5 @@
 package parley.frontend.replicas;
 
-import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,9 +102,11 @@ public final class ReaderQuestions {
   }
 
   private static Optional<FoundPosts.Details> details(HistoryReply reply) {
-    
+
     return reply.getHasDetails()
-        ? Optional.of(new FoundPosts.Details(reply.getDetailedPostsList(), reply.getProfilesList(), reply.getReadIndex()))
+        ? Optional.of(
+            new FoundPosts.Details(
+                reply.getDetailedPostsList(), reply.getProfilesList(), reply.getReadIndex()))
         : Optional.empty();
   }
 

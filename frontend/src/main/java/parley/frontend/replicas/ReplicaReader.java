@@ -59,11 +59,12 @@ public final class ReplicaReader {
   /**
    * @param tail its replica is asked first, because it has applied all that this frontend has
    */
-  public ReplicaReader(FrontendLoop loop, Replicas replicas, TimelineTail tail) {
+  public ReplicaReader(
+      FrontendLoop loop, Replicas replicas, TimelineTail tail, ReadIndex confirmations) {
     this.loop = loop;
     this.replicas = replicas;
     this.tail = tail;
-    this.pages = new PageBatches(loop, this);
+    this.pages = new PageBatches(loop, this, confirmations);
   }
 
   /**

@@ -1,12 +1,8 @@
 package parley.frontend.web;
-import parley.frontend.cache.Memo;
-import parley.proto.v1.User;
-import java.nio.charset.StandardCharsets;
-import com.github.benmanes.caffeine.cache.Cache;
-import parley.proto.v1.Post;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -16,8 +12,12 @@ import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import parley.frontend.cache.Memo;
+import parley.proto.v1.Post;
+import parley.proto.v1.User;
 
 /**
  * Writes the messages of {@code parley.v1} in protobuf's JSON mapping, with default values. {@code
@@ -44,9 +44,10 @@ final class ProtoJson {
   private static final int NANOS_PER_MS = 1_000_000;
   private static final Map<Descriptor, Field[]> FIELDS = new ConcurrentHashMap<>();
 
-  private static final Cache<Message, SerializedString> POSTS_AND_USERS = Memo.create((message, json) -> 4 * json.charLength());
+  private static final Cache<Message, SerializedString> POSTS_AND_USERS =
+      Memo.create((message, json) -> 4 * json.charLength());
 
-private ProtoJson() {}
+  private ProtoJson() {}
 
   static byte[] bytes(MessageOrBuilder message) {
     return JsonBytes.of(json -> writeMessage(message, json));
@@ -96,8 +97,15 @@ private ProtoJson() {}
     }
   }
 
-
-/** Posts and users recur on many pages. Neither contains the other, so loading does not nest. */
-private static void writeNested(Message message, JsonGenerator json) throws IOException {
-if (message instanceof Post || message instanceof User) { json.writeRawValue(POSTS_AND_USERS.get(message, missing -> new SerializedString(new String(bytes(missing), StandardCharsets.UTF_8)))); } else { writeMessage(message, json); } }
+  /** Posts and users recur on many pages. Neither contains the other, so loading does not nest. */
+  private static void writeNested(Message message, JsonGenerator json) throws IOException {
+    if (message instanceof Post || message instanceof User) {
+      json.writeRawValue(
+          POSTS_AND_USERS.get(
+              message,
+              missing -> new SerializedString(new String(bytes(missing), StandardCharsets.UTF_8))));
+    } else {
+      writeMessage(message, json);
+    }
+  }
 }

@@ -779,7 +779,9 @@ public final class FakeStore implements AutoCloseable {
         @SuppressWarnings("unchecked") // An altered request keeps its type.
         public void onMessage(Q message) {
           // Only replies without details are ever cut.
-request = (ignoresDetails || historyCut < Integer.MAX_VALUE) && message instanceof HistoryRequest history
+          request =
+              (ignoresDetails || historyCut < Integer.MAX_VALUE)
+                      && message instanceof HistoryRequest history
                   ? (Q) history.toBuilder().clearDetails().build()
                   : message;
           super.onMessage(request);

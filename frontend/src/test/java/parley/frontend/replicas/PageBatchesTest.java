@@ -58,10 +58,10 @@ class PageBatchesTest {
   }
 
   @Test
-  void twelvePagesTakeThreeCalls() {
+  void twelvePagesTakeAtMostTwoCalls() {
     int before = calls();
     beginAll().forEach(PageBatchesTest::assertOwn);
-    assertThat(calls() - before).isBetween(2, 3);
+    assertThat(calls() - before).isBetween(1, 2);
   }
 
   @Test

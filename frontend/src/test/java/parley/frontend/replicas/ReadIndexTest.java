@@ -21,6 +21,18 @@ class ReadIndexTest {
   }
 
   @Test
+  void readsOfAPauseShareOneQuestionAndASecondPauseDoesNotProlongIt() {
+    Runnable resume = reads.pause();
+    List<Client> clients = List.of(read(), read());
+    reads.pause();
+    assertThat(questions).isEmpty();
+    resume.run();
+    answer(0);
+    assertThat(clients).allMatch(client -> client.hasRead);
+    assertThat(questions).hasSize(1);
+  }
+
+  @Test
   void aReadWaitsForTheNextQuestion() {
     Client first = read();
     Client second = read();

@@ -1,5 +1,4 @@
 package parley.frontend.web;
-import parley.proto.v1.ListPostsResponse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +14,7 @@ import com.google.protobuf.util.Timestamps;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import parley.proto.v1.ListPostsResponse;
 import parley.proto.v1.User;
 
 /** The frontend's JSON equals that of protobuf's own printer. */
@@ -28,7 +28,11 @@ class ProtoJsonTest {
   void eachMessageOfTheInterfaceIsPrintedAsProtobufDoes() throws Exception {
     for (Descriptor type : User.getDescriptor().getFile().getMessageTypes()) {
       for (int i = 0; i < 10; i++) {
-        Message drawn = draw(type); assertSame(drawn); if (type.equals(ListPostsResponse.getDescriptor())) { assertSame(ListPostsResponse.parseFrom(drawn.toByteString())); }
+        Message drawn = draw(type);
+        assertSame(drawn);
+        if (type.equals(ListPostsResponse.getDescriptor())) {
+          assertSame(ListPostsResponse.parseFrom(drawn.toByteString()));
+        }
       }
     }
   }

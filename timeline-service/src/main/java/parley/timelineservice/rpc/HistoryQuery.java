@@ -26,14 +26,20 @@ final class HistoryQuery {
 
   private final HistoryRequest request;
   private final TimelineReads reads;
-  private final SocialGraph graph; private final Optional<PageQuery> page;
+  private final SocialGraph graph;
+  private final Optional<PageQuery> page;
 
   private final Visibility visibility;
 
   /** The author or the reader; {@link SocialGraph#UNKNOWN} if everybody's posts are wanted. */
   private final int user;
 
-  HistoryQuery(HistoryRequest request, TimelineReads reads, Optional<PageQuery> page, Visibility visibility) { this.page = page;
+  HistoryQuery(
+      HistoryRequest request,
+      TimelineReads reads,
+      Optional<PageQuery> page,
+      Visibility visibility) {
+    this.page = page;
     this.request = request;
     this.reads = reads;
     graph = reads.graph();
@@ -61,7 +67,9 @@ final class HistoryQuery {
             request.getOldest(),
             request.getWithBoosts(),
             filter());
-    TimelineReads.Found found = reads.posts(wanted); return page.flatMap(details -> details.answer(found)).orElseGet(() -> StoreCodec.toProto(found, request.getOldest(), BYTES_MAX));
+    TimelineReads.Found found = reads.posts(wanted);
+    return page.flatMap(details -> details.answer(found))
+        .orElseGet(() -> StoreCodec.toProto(found, request.getOldest(), BYTES_MAX));
   }
 
   /**

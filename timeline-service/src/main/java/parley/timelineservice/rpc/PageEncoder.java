@@ -1,62 +1,106 @@
 package parley.timelineservice.rpc;
-import java.util.ArrayList;
-import parley.timelineservice.state.TimelineReads;
-import java.util.List;
-import parley.timelineservice.state.Visibility;
-import java.util.function.Function;
-import com.google.protobuf.ByteString;
-import java.util.TreeSet;
-import parley.timelineservice.state.SocialGraph;
-import java.util.Set;
+
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import parley.proto.store.Profile;
-
-import parley.log.More;
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import parley.log.Command;
-import parley.timelineservice.state.Account;
+import parley.log.More;
 import parley.log.Standing;
+import parley.proto.store.Profile;
+import parley.timelineservice.state.Account;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
+
 /**
- * Encodes the posts and profiles of pages, and keeps the results. It reuses one only after comparing all that it was made of with the current values, so nothing needs invalidation. Any thread may call it.
+ * Encodes the posts and profiles of pages, and keeps the results. It reuses one only after
+ * comparing all that it was made of with the current values, so nothing needs invalidation. Any
+ * thread may call it.
  */
 final class PageEncoder {
   private static final int HEAP_SHARE = 30;
   private static final long BYTES_MAX = 32L << 20;
   private static final int ENTRY_BYTES = 400;
 
-  /** @param viewerReactions as in {@code store.proto} */
+  /**
+   * @param viewerReactions as in {@code store.proto}
+   */
   record Counts(int replies, int likes, int boosts, int viewerReactions) {
-    boolean isSame(Counts other) { return replies == other.replies && likes == other.likes && boosts == other.boosts && viewerReactions == other.viewerReactions; }
+    boolean isSame(Counts other) {
+      return replies == other.replies
+          && likes == other.likes
+          && boosts == other.boosts
+          && viewerReactions == other.viewerReactions;
+    }
   }
 
   /**
    * @param authors the ids of the author, and of the user who boosts
-   * @param addressed the answered and mentioned users. They have no ids here, because a declined user's name may pass to another one
+   * @param addressed the answered and mentioned users. They have no ids here, because a declined
+   *     user's name may pass to another one
    */
-  record EncodedPost(Command.Post source, Counts counts, int[] authors, List<String> addressed, ByteString bytes) {}
+  record EncodedPost(
+      Command.Post source,
+      Counts counts,
+      int[] authors,
+      List<String> addressed,
+      ByteString bytes) {}
 
-  private record EncodedProfile(Account account, int followers, int followees, int posts, Standing standing, long lastPost, ByteString bytes) {}
+  private record EncodedProfile(
+      Account account,
+      int followers,
+      int followees,
+      int posts,
+      Standing standing,
+      long lastPost,
+      ByteString bytes) {}
 
   private final TimelineReads reads;
   private final Cache<Long, EncodedPost> posts = newCache(EncodedPost::bytes);
   private final Cache<Integer, EncodedProfile> profiles = newCache(EncodedProfile::bytes);
 
-  PageEncoder(TimelineReads reads) { this.reads = reads; }
+  PageEncoder(TimelineReads reads) {
+    this.reads = reads;
+  }
 
   private static <K, V> Cache<K, V> newCache(Function<V, ByteString> bytes) {
-    return Caffeine.newBuilder().executor(Runnable::run).maximumWeight(Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE)).weigher((K key, V value) -> ENTRY_BYTES + 3 * bytes.apply(value).size()).build();
+    return Caffeine.newBuilder()
+        .executor(Runnable::run)
+        .maximumWeight(Math.min(BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE))
+        .weigher((K key, V value) -> ENTRY_BYTES + 3 * bytes.apply(value).size())
+        .build();
   }
 
   EncodedPost post(TimelineReads.IndexedPost found, Counts counts) {
     EncodedPost known = posts.getIfPresent(found.index());
     // Posts are immutable, and storage returns the same object while it is cached and current.
-    if (known != null && known.source == found.post() && known.counts.isSame(counts)) { return known; }
+    if (known != null && known.source == found.post() && known.counts.isSame(counts)) {
+      return known;
+    }
     More more = More.decode(found.post().more());
     List<String> addressed = new ArrayList<>(more.mentions());
-    if (more.isReply()) { addressed.add(more.replyToAuthor()); }
+    if (more.isReply()) {
+      addressed.add(more.replyToAuthor());
+    }
     int author = reads.graph().idEver(found.post().author());
-    int[] authors = found.boost().map(boost -> new int[] {author, reads.graph().idEver(boost.name())}).orElse(new int[] {author});
-    ByteString bytes = StoreCodec.toProto(found).setReplies(counts.replies).setLikes(counts.likes).setBoosts(counts.boosts).setViewerReactions(counts.viewerReactions).build().toByteString();
+    int[] authors =
+        found
+            .boost()
+            .map(boost -> new int[] {author, reads.graph().idEver(boost.name())})
+            .orElse(new int[] {author});
+    ByteString bytes =
+        StoreCodec.toProto(found)
+            .setReplies(counts.replies)
+            .setLikes(counts.likes)
+            .setBoosts(counts.boosts)
+            .setViewerReactions(counts.viewerReactions)
+            .build()
+            .toByteString();
     EncodedPost encoded = new EncodedPost(found.post(), counts, authors, addressed, bytes);
     posts.put(found.index(), encoded);
     return encoded;
@@ -74,11 +118,25 @@ final class PageEncoder {
     Standing standing = visibility.standing(id);
     long shownPost = visibility.mayRead(user.name()) ? lastPost : 0;
     EncodedProfile known = profiles.getIfPresent(id);
-    if (known != null && known.account == account && known.followers == user.followers() && known.followees == user.followees() && known.posts == postCount && known.standing == standing && known.lastPost == shownPost) { return known.bytes; }
-    Profile.Builder profile = StoreCodec.toProto(id, user, account).setPosts(postCount).setStanding(standing.message());
-    reads.commands(new TreeSet<>(Set.of(shownPost))).forEach(last -> profile.setLastPostMs(last.entry().command().timeMs()));
+    if (known != null
+        && known.account == account
+        && known.followers == user.followers()
+        && known.followees == user.followees()
+        && known.posts == postCount
+        && known.standing == standing
+        && known.lastPost == shownPost) {
+      return known.bytes;
+    }
+    Profile.Builder profile =
+        StoreCodec.toProto(id, user, account).setPosts(postCount).setStanding(standing.message());
+    reads
+        .commands(new TreeSet<>(Set.of(shownPost)))
+        .forEach(last -> profile.setLastPostMs(last.entry().command().timeMs()));
     ByteString bytes = profile.build().toByteString();
-    profiles.put(id, new EncodedProfile(account, user.followers(), user.followees(), postCount, standing, shownPost, bytes));
+    profiles.put(
+        id,
+        new EncodedProfile(
+            account, user.followers(), user.followees(), postCount, standing, shownPost, bytes));
     return bytes;
   }
 }

@@ -1,6 +1,4 @@
 package parley.timelineservice.rpc;
-import java.util.Optional;
-import org.agrona.collections.IntArrayList;
 
 import static parley.log.PostingKind.BOOKMARKED;
 import static parley.log.PostingKind.BOOSTS;
@@ -17,25 +15,21 @@ import com.google.common.primitives.Longs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 import parley.log.Command;
 import parley.log.Command.React;
-import parley.log.More;
 import parley.log.PostingKind;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
-import parley.timelineservice.state.TimelineReads.IndexedPost;
-import parley.proto.store.Profile;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.timelineservice.state.Visibility;
 
 /**
@@ -43,17 +37,24 @@ import parley.timelineservice.state.Visibility;
  * a page needs only one call. For one thread and one request.
  */
 final class PageQuery {
-  private static final int PROFILES_MAX = 200; private static final int BYTES_MAX = 2 << 20;
+  private static final int PROFILES_MAX = 200;
+  private static final int BYTES_MAX = 2 << 20;
 
   private final HistoryRequest.Details request;
   private final TimelineReads reads;
-  private final SocialGraph graph; private final PageEncoder encoder;
+  private final SocialGraph graph;
+  private final PageEncoder encoder;
   private final Visibility visibility;
 
   /**
    * @param visibility of the caller, without mutes: they choose posts, and hide nothing in them
    */
-  PageQuery(HistoryRequest.Details request, TimelineReads reads, PageEncoder encoder, Visibility visibility) { this.encoder = encoder;
+  PageQuery(
+      HistoryRequest.Details request,
+      TimelineReads reads,
+      PageEncoder encoder,
+      Visibility visibility) {
+    this.encoder = encoder;
     this.request = request;
     this.reads = reads;
     this.graph = reads.graph();
@@ -61,23 +62,34 @@ final class PageQuery {
   }
 
   /** Returns the reply; empty if the posts are so long that it might have to be cut. */
-Optional<HistoryReply.Builder> answer(TimelineReads.Found found) {
-List<IndexedPost> posts = found.posts();
-long[] indexes = new long[posts.size()];
-for (int i = 0; i < indexes.length; i++) { IndexedPost post = posts.get(i); indexes[i] = post.boost().isPresent() ? post.boost().get().index() : post.index(); }
-int viewer = graph.id(request.getViewer());
+  Optional<HistoryReply.Builder> answer(TimelineReads.Found found) {
+    List<IndexedPost> posts = found.posts();
+    long[] indexes = new long[posts.size()];
+    for (int i = 0; i < indexes.length; i++) {
+      IndexedPost post = posts.get(i);
+      indexes[i] = post.boost().isPresent() ? post.boost().get().index() : post.index();
+    }
+    int viewer = graph.id(request.getViewer());
     int[] replies = lengths(REPLIES, indexes);
     int[] likes = count(LIKES, LIKES_ENDED, indexes);
     int[] boosts = count(BOOSTS, BOOSTS_ENDED, indexes);
     Map<Long, Integer> reactions =
         viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, indexes, likes, boosts);
     HistoryReply.Builder reply = HistoryReply.newBuilder().setGoOnAt(found.goOnAt());
-List<PageEncoder.EncodedPost> encoded = new ArrayList<>(indexes.length);
-for (int i = 0, bytes = 0; i < indexes.length; i++) {
-PageEncoder.EncodedPost post = encoder.post(posts.get(i), new PageEncoder.Counts(replies[i], likes[i], boosts[i], reactions.getOrDefault(indexes[i], 0)));
-bytes += post.bytes().size();
-if (bytes > BYTES_MAX) { return Optional.empty(); }
-encoded.add(post); reply.addDetailedPosts(post.bytes()); }
+    List<PageEncoder.EncodedPost> encoded = new ArrayList<>(indexes.length);
+    for (int i = 0, bytes = 0; i < indexes.length; i++) {
+      PageEncoder.EncodedPost post =
+          encoder.post(
+              posts.get(i),
+              new PageEncoder.Counts(
+                  replies[i], likes[i], boosts[i], reactions.getOrDefault(indexes[i], 0)));
+      bytes += post.bytes().size();
+      if (bytes > BYTES_MAX) {
+        return Optional.empty();
+      }
+      encoded.add(post);
+      reply.addDetailedPosts(post.bytes());
+    }
     if (request.getWithProfiles()) {
       addProfiles(encoded, reply);
     }
@@ -137,19 +149,34 @@ encoded.add(post); reply.addDetailedPosts(post.bytes()); }
     return reactions;
   }
 
-private void addProfiles(List<PageEncoder.EncodedPost> posts, HistoryReply.Builder reply) {
-IntArrayList users = new IntArrayList();
-for (PageEncoder.EncodedPost post : posts) { for (int author : post.authors()) { addIfKnown(author, users); } }
-long[] keys = new long[users.size()];
-Arrays.setAll(keys, i -> POSTS.key(users.getInt(i)));
-for (PageEncoder.EncodedPost post : posts) { post.addressed().forEach(name -> addIfKnown(graph.id(name), users)); }
-if (users.size() > PROFILES_MAX) { return; }
-List<List<Long>> lastPosts = reads.lists(new TimelineReads.Lists(keys, 0, request.getAppliedIndex(), 1, false));
-for (int i = 0; i < users.size(); i++) {
-long lastPost = i < keys.length && !lastPosts.get(i).isEmpty() ? lastPosts.get(i).get(0) : 0;
-reply.addProfiles(encoder.profile(users.getInt(i), lastPost, visibility)); } }
+  private void addProfiles(List<PageEncoder.EncodedPost> posts, HistoryReply.Builder reply) {
+    IntArrayList users = new IntArrayList();
+    for (PageEncoder.EncodedPost post : posts) {
+      for (int author : post.authors()) {
+        addIfKnown(author, users);
+      }
+    }
+    long[] keys = new long[users.size()];
+    Arrays.setAll(keys, i -> POSTS.key(users.getInt(i)));
+    for (PageEncoder.EncodedPost post : posts) {
+      post.addressed().forEach(name -> addIfKnown(graph.id(name), users));
+    }
+    if (users.size() > PROFILES_MAX) {
+      return;
+    }
+    List<List<Long>> lastPosts =
+        reads.lists(new TimelineReads.Lists(keys, 0, request.getAppliedIndex(), 1, false));
+    for (int i = 0; i < users.size(); i++) {
+      long lastPost = i < keys.length && !lastPosts.get(i).isEmpty() ? lastPosts.get(i).get(0) : 0;
+      reply.addProfiles(encoder.profile(users.getInt(i), lastPost, visibility));
+    }
+  }
 
-private void addIfKnown(int user, IntArrayList users) { if (users.size() <= PROFILES_MAX && !users.containsInt(user) && visibility.knows(user)) { users.addInt(user); } }
+  private void addIfKnown(int user, IntArrayList users) {
+    if (users.size() <= PROFILES_MAX && !users.containsInt(user) && visibility.knows(user)) {
+      users.addInt(user);
+    }
+  }
 
   /** Returns the newest index of each list that has one after this index. */
   private SortedSet<Long> newest(long[] keys, long afterIndex) {

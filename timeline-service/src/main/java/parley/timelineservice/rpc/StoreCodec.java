@@ -32,7 +32,6 @@ import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Invitations;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
-import parley.timelineservice.state.Visibility;
 
 /** Converts the messages between frontends and replicas to protobuf and back. */
 final class StoreCodec {
@@ -208,8 +207,7 @@ final class StoreCodec {
             .setHasPassword(account.hasPassword())
             .setCreatedMs(user.createdMs())
             .setFollowers(user.followers())
-            .setFollowees(user.followees())
-            ;
+            .setFollowees(user.followees());
     Picture picture = account.profile().picture();
     return picture.isNone() ? profile : profile.setPicture(picture.message());
   }

@@ -1,9 +1,9 @@
 package parley.timelineservice.rpc;
-import java.util.Optional;
 
 import io.grpc.StatusRuntimeException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -60,12 +60,14 @@ final class TimelineQueries {
   private static final int SEARCHES_MAX = 1;
 
   private final int host;
-  private final TimelineReads reads; private final PageEncoder encoder;
+  private final TimelineReads reads;
+  private final PageEncoder encoder;
   private final Semaphore searches = new Semaphore(SEARCHES_MAX);
 
   TimelineQueries(int host, TimelineReads reads) {
     this.host = host;
-    this.reads = reads; this.encoder = new PageEncoder(reads);
+    this.reads = reads;
+    this.encoder = new PageEncoder(reads);
   }
 
   HistoriesReply histories(HistoriesRequest batch) {
@@ -88,15 +90,24 @@ final class TimelineQueries {
       throw RpcErrors.invalid("no command has an index as high as details.applied_index");
     }
     requireApplied(details.getAppliedIndex());
-    
+
     requireLimit(request.getLimit(), MAX_POSTS);
     requireApplied(request.getUpToIndex());
     if (request.getBehindIndex() < 0) {
       throw RpcErrors.invalid("no post has an index as high as behind_index");
     }
-    Optional<PageQuery> page = request.hasDetails() ? Optional.of(new PageQuery(details, reads, encoder, admit(request.getCaller(), "", request.getNowMs()))) : Optional.empty(); HistoryQuery query =
+    Optional<PageQuery> page =
+        request.hasDetails()
+            ? Optional.of(
+                new PageQuery(
+                    details, reads, encoder, admit(request.getCaller(), "", request.getNowMs())))
+            : Optional.empty();
+    HistoryQuery query =
         new HistoryQuery(
-            request, reads, page, admit(request.getCaller(), request.getViewer(), request.getNowMs()));
+            request,
+            reads,
+            page,
+            admit(request.getCaller(), request.getViewer(), request.getNowMs()));
     if (request.getWords().isBlank()) {
       return query.answer().build();
     }
@@ -204,12 +215,15 @@ final class TimelineQueries {
     return ids.stream()
         .map(
             id ->
-                StoreCodec.toProto(id, graph.user(id), graph.account(id)).setPosts(graph.posts(id))
+                StoreCodec.toProto(id, graph.user(id), graph.account(id))
+                    .setPosts(graph.posts(id))
                     .setFollowedByViewer(follows(viewer, id))
                     .setFollowsViewer(follows(id, viewer))
                     .setMutedByViewer(visibility.isMuted(id))
                     .setMutedUntilMs(visibility.mutedUntilMs(id))
-                    .setBlockedByViewer(visibility.isBlocked(id)).setStanding(visibility.standing(id).message()).setJoinReason(visibility.joinReason(id))
+                    .setBlockedByViewer(visibility.isBlocked(id))
+                    .setStanding(visibility.standing(id).message())
+                    .setJoinReason(visibility.joinReason(id))
                     .build())
         .toList();
   }

@@ -22,12 +22,18 @@ final class CommandReader {
     List<EffectiveSlot> from(long index, boolean up, long maxBytes);
   }
 
+  /**
+   * A post that was neither removed nor edited when the timeline had so many removals and edits.
+   */
+  record CachedPost(Entry entry, long changes) {}
+
   private static final int HEAP_SHARE = 20;
   private static final long CACHE_BYTES_MAX = 64L << 20;
   private static final int ENTRY_BYTES = 350;
 
-  private final Cache<Long, Entry> posts;
+  private final Cache<Long, CachedPost> posts;
   private final Slots slots;
+  private final long changes;
   private final EditedPosts edited;
   private final Removals removals;
   private final LastingCommands lasting;
@@ -39,27 +45,28 @@ final class CommandReader {
    * @param posts from {@link #newCache}; all readers of a timeline share it
    */
   CommandReader(
-      Cache<Long, Entry> posts,
+      Cache<Long, CachedPost> posts,
       Slots slots,
       EditedPosts edited,
       SocialGraph graph,
       Removals removals) {
     this.posts = posts;
     this.slots = slots;
+    this.changes = removals.count() + edited.count();
     this.edited = edited;
     this.removals = removals;
     lasting = new LastingCommands(graph, removals);
   }
 
   /**
-   * Creates a cache of decoded posts by index. It needs no invalidation: each read still checks for
-   * removals, and an edited post bypasses it.
+   * Creates a cache of decoded posts by index. It needs no invalidation: after any removal or edit,
+   * each post is checked again when it is read. Edited posts bypass it.
    */
-  static Cache<Long, Entry> newCache() {
+  static Cache<Long, CachedPost> newCache() {
     return Caffeine.newBuilder()
         .executor(Runnable::run)
         .maximumWeight(Math.min(CACHE_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_SHARE))
-        .weigher((Long index, Entry entry) -> bytes((Command.Post) entry.command()))
+        .weigher((Long index, CachedPost post) -> bytes((Command.Post) post.entry.command()))
         .build();
   }
 
@@ -75,9 +82,13 @@ final class CommandReader {
 
   /** Returns the entry of that command. */
   Entry entryAt(long index) {
-    Entry cached = posts.getIfPresent(index);
-    if (cached != null && !edited.has(index)) {
-      return lasting.has(index, cached) ? cached : null;
+    CachedPost cached = posts.getIfPresent(index);
+    if (cached != null && cached.changes == changes) {
+      return cached.entry;
+    }
+    if (cached != null && !edited.has(index) && lasting.has(index, cached.entry)) {
+      posts.put(index, new CachedPost(cached.entry, changes));
+      return cached.entry;
     }
     if (slot == null || index < slot.firstIndex() || index > slot.lastIndex()) {
       slot = slots.from(index, true, 0).get(0);
@@ -89,7 +100,7 @@ final class CommandReader {
     if (entry.command() instanceof Command.Post
         && !entry.isAdministration()
         && !edited.has(index)) {
-      posts.put(index, entry);
+      posts.put(index, new CachedPost(entry, changes));
     }
     boolean isDeedWithoutText = entry.isAdministration() && removals.hasText(index);
     return isDeedWithoutText ? slot.withoutTexts(index).entryAt(index) : entry;

@@ -99,11 +99,12 @@ final class PostSearch {
   Found bySome(Authors authors) {
     boolean mayLeaveOut = wanted.withBoosts() || wanted.filter().isPresent();
     int left = mayLeaveOut ? POSTS_MAX : wanted.limit();
-    int next = Math.min(left, wanted.limit());
+    // Filters mostly drop few posts, so a third more than wanted is mostly enough.
+    int next = wanted.limit() + wanted.limit() / 3 + 1;
     long behind = wanted.behindIndex();
     long upTo = wanted.upToIndex();
     while (left > 0) {
-      next = Math.min(left, mayLeaveOut ? 2 * next : next);
+      next = Math.min(left, next);
       left -= next;
       TopIndexes indexes =
           up
@@ -122,6 +123,7 @@ final class PostSearch {
       if (isFull() || inOrder.size() < next) {
         return found(0);
       }
+      next *= 2;
     }
     return found(up ? behind : upTo);
   }

@@ -45,7 +45,7 @@ public final class StoredTimeline implements TimelineReads {
   private final EditedPosts edited;
   private final SocialGraph graph;
   private final Removals removals;
-  private final Cache<Long, Entry> posts = CommandReader.newCache();
+  private final Cache<Long, CommandReader.CachedPost> posts = CommandReader.newCache();
 
   private volatile long appliedSlot;
   private volatile long appliedIndex;

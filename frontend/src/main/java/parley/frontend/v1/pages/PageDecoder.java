@@ -1,26 +1,35 @@
 package parley.frontend.v1.pages;
+
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
 import java.util.List;
 import parley.frontend.cache.Memo;
-import parley.proto.v1.User;
-import com.google.protobuf.ByteString;
 import parley.frontend.replicas.FoundPosts;
-import com.github.benmanes.caffeine.cache.Cache;
-
 import parley.proto.v1.Post;
-/** Converts the posts and profiles that replicas send with pages, each only once while it stays the same. */
+import parley.proto.v1.User;
+
+/**
+ * Converts the posts and profiles that replicas send with pages, each only once while it stays the
+ * same.
+ */
 final class PageDecoder {
-  
 
   private final Cache<ByteString, Post> posts = Memo.create((bytes, post) -> 3 * bytes.size());
   private final Cache<ByteString, User> users = Memo.create((bytes, user) -> 3 * bytes.size());
 
   /** Returns the posts, oldest first. Each is converted when it is accessed. */
   List<Post> posts(FoundPosts found) {
-    return found.details().isPresent() ? Lists.transform(found.details().get().posts(), this::post) : Lists.transform(found.posts(), PostMapping::encode);
+    return found.details().isPresent()
+        ? Lists.transform(found.details().get().posts(), this::post)
+        : Lists.transform(found.posts(), PostMapping::encode);
   }
 
-  private Post post(ByteString encoded) { return posts.get(encoded, bytes -> PostMapping.encode(FoundPosts.Details.post(bytes))); }
+  private Post post(ByteString encoded) {
+    return posts.get(encoded, bytes -> PostMapping.encode(FoundPosts.Details.post(bytes)));
+  }
 
-  User user(ByteString encoded) { return users.get(encoded, bytes -> Profiles.encode(FoundPosts.Details.profile(bytes))); }
+  User user(ByteString encoded) {
+    return users.get(encoded, bytes -> Profiles.encode(FoundPosts.Details.profile(bytes)));
+  }
 }

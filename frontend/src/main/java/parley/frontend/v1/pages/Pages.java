@@ -23,7 +23,8 @@ import parley.proto.v1.Range;
 public final class Pages {
   private final FrontendServices services;
   private final ReadBarrier readings;
-  private final PostDetails details; private final PageDecoder decoder = new PageDecoder();
+  private final PostDetails details;
+  private final PageDecoder decoder = new PageDecoder();
 
   public Pages(FrontendServices services, ReadBarrier readings, PostDetails details) {
     this.services = services;

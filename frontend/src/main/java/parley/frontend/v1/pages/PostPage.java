@@ -1,7 +1,7 @@
 package parley.frontend.v1.pages;
-import com.google.protobuf.ByteString;
 
 import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import parley.frontend.replicas.FoundPosts;
-import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostQuery;
 import parley.proto.v1.Post;
 import parley.proto.v1.User;
@@ -43,7 +42,8 @@ public final class PostPage {
   }
 
   private final int size;
-  private final Source source; private final PageDecoder decoder;
+  private final Source source;
+  private final PageDecoder decoder;
   private final boolean leavesOut;
   private final Consumer<TimelinePage> then;
 
@@ -67,7 +67,13 @@ public final class PostPage {
   /**
    * @param leavesOut whether a replica may have to read many posts to find a few
    */
-  PostPage(int size, boolean leavesOut, Source source, PageDecoder decoder, Consumer<TimelinePage> then) { this.decoder = decoder;
+  PostPage(
+      int size,
+      boolean leavesOut,
+      Source source,
+      PageDecoder decoder,
+      Consumer<TimelinePage> then) {
+    this.decoder = decoder;
     this.size = size;
     this.leavesOut = leavesOut;
     this.source = source;
@@ -90,11 +96,17 @@ public final class PostPage {
             details -> {
               readIndex = details.readIndex();
               lacksUsers |= details.profiles().isEmpty() && !details.posts().isEmpty();
-for (ByteString profile : details.profiles()) { User user = decoder.user(profile);
-// An author of one answer may be only mentioned in another.
-users.merge(user.getName(), user, (earlier, later) -> earlier.hasLastPostTime() ? earlier : later); }
+              for (ByteString profile : details.profiles()) {
+                User user = decoder.user(profile);
+                // An author of one answer may be only mentioned in another.
+                users.merge(
+                    user.getName(),
+                    user,
+                    (earlier, later) -> earlier.hasLastPostTime() ? earlier : later);
+              }
             });
-    List<Post> oldestFirst = decoder.posts(found); List<Post> inOrder = rest.oldest() ? oldestFirst : Lists.reverse(oldestFirst);
+    List<Post> oldestFirst = decoder.posts(found);
+    List<Post> inOrder = rest.oldest() ? oldestFirst : Lists.reverse(oldestFirst);
     int taken = 0;
     while (taken < inOrder.size() && !isFull()) {
       add(inOrder.get(taken++));
@@ -117,7 +129,8 @@ users.merge(user.getName(), user, (earlier, later) -> earlier.hasLastPostTime() 
   }
 
   /** Adds a post. If it appears twice, only the oldest appearance stays. */
-  private void add(Post post) { last = post.hasBoost() ? post.getBoost().getIndex() : post.getIndex();
+  private void add(Post post) {
+    last = post.hasBoost() ? post.getBoost().getIndex() : post.getIndex();
     hasBoosts |= post.hasBoost();
     bytes += post.getSerializedSize();
     for (int i = Math.max(0, posts.size() - NEAR); hasBoosts && i < posts.size(); i++) {

@@ -51,9 +51,12 @@ final class PostingBlock {
 
   /** Goes to the next list. Returns false at the end of the block. */
   boolean nextKey() {
-    while (isInList) {
-      isInList = bytes[at++] != 0;
+    int end = at;
+    for (boolean isInside = isInList; isInside; ) {
+      isInside = bytes[end++] != 0;
     }
+    at = end;
+    isInList = false;
     // Zeros follow the last list.
     if (bytes[at] == 0) {
       return false;

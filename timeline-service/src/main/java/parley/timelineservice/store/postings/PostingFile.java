@@ -303,6 +303,11 @@ final class PostingFile implements PostingPart {
 
   private final class FileLists implements Lists {
     private final BlockCache cache;
+
+    /** A home page probes the few filter blocks of a small file hundreds of times. */
+    private final byte[][] filters = new byte[16][];
+
+    private final int[] filterNumbers = new int[filters.length];
     private final Function<Long, BlockCache.Block> load = id -> load((int) (id - firstBlockId));
     private PostingBlock block;
 
@@ -317,7 +322,12 @@ final class PostingFile implements PostingPart {
 
     private boolean mayHold(long key) {
       int number = end.listBlocks() + PostingFilter.block(key, end.filterBlocks());
-      return PostingFilter.mayHold(cache.get(firstBlockId + number, load).bytes(), CHECKSUM, key);
+      int recent = number % filters.length;
+      if (filterNumbers[recent] != number || filters[recent] == null) {
+        filters[recent] = cache.get(firstBlockId + number, load).bytes();
+        filterNumbers[recent] = number;
+      }
+      return PostingFilter.mayHold(filters[recent], CHECKSUM, key);
     }
 
     private void read(int number, long key) {

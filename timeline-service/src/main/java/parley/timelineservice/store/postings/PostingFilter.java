@@ -20,9 +20,10 @@ final class PostingFilter {
   }
 
   void add(long key) {
+    long hash = Hash64.mix(key);
     int at = block(key, blocks()) * PostingFile.PAYLOAD;
     for (int probe = 0; probe < PROBES; probe++) {
-      int bit = bit(key, probe);
+      int bit = bit(hash, probe);
       bits[at + bit / Byte.SIZE] |= (byte) (1 << bit % Byte.SIZE);
     }
   }
@@ -50,8 +51,9 @@ final class PostingFilter {
    * @param block has the key's block at position {@code at}
    */
   static boolean mayHold(byte[] block, int at, long key) {
+    long hash = Hash64.mix(key);
     for (int probe = 0; probe < PROBES; probe++) {
-      int bit = bit(key, probe);
+      int bit = bit(hash, probe);
       if ((block[at + bit / Byte.SIZE] >> bit % Byte.SIZE & 1) == 0) {
         return false;
       }
@@ -59,8 +61,8 @@ final class PostingFilter {
     return true;
   }
 
-  private static int bit(long key, int probe) {
-    int random = (int) (Hash64.mix(key) >>> probe * Short.SIZE) & 0xFFFF;
+  private static int bit(long hash, int probe) {
+    int random = (int) (hash >>> probe * Short.SIZE) & 0xFFFF;
     return random * BLOCK_BITS >>> Short.SIZE;
   }
 }
