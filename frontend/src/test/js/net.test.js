@@ -130,3 +130,18 @@ test('a stopped stream delivers nothing more, and does not reconnect', async () 
   await browser.assertSilent();
   assert.deepEqual(seen, ['two']);
 });
+
+test('after two timeouts a stream waits longer to open, until it has had an event', async () => {
+  const { browser } = await watch();
+  await browser.advance(8_000 + FIRST_PAUSE_MS);
+  browser.take();
+  await browser.advance(8_000 + FIRST_PAUSE_MS);
+  const patient = browser.take();
+  await browser.assertSilent(59_000);
+  await patient.emit(event(2, 'two'));
+  await patient.fail();
+  await browser.advance(FIRST_PAUSE_MS);
+  const next = browser.take();
+  await browser.advance(8_000);
+  assert.ok(next.signal.aborted);
+});

@@ -8,6 +8,11 @@ import { recall, remember } from './storage.js';
 import { hasEnded, me, tell, token } from './session.js';
 
 const ANSWER_MS = 8_000;
+/**
+ * After two timeouts in a row, hosts are more likely busy than gone: a crowd is reconnecting. A stream then waits longer
+ * to open, because each new attempt would lose its place in the queue.
+ */
+const BUSY_ANSWER_MS = 60_000;
 const SILENCE_MS = 15_000;
 const HIDDEN_MS = 60_000;
 const UPLOAD_SILENCE_MS = 60_000;
@@ -345,10 +350,16 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
   document.addEventListener('visibilitychange', onVisibility);
   addEventListener('pagehide', onLeaving);
 
+  let timeouts = 0; // since the last event
+
   async function listen(base) {
     const controller = new AbortController();
     abort = () => controller.abort();
-    const late = setTimeout(abort, ANSWER_MS);
+    const giveUp = () => {
+      timeouts++;
+      abort();
+    };
+    const late = setTimeout(giveUp, timeouts < 2 ? ANSWER_MS : BUSY_ANSWER_MS);
     const response = await fetch(base + eventsPath + query({ ...parameters, cursor }), {
       headers: headers({ Accept: 'text/event-stream' }),
       credentials: 'omit',
@@ -363,7 +374,7 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
         return;
       }
       report('live', base);
-      failures = attempt = 0;
+      failures = attempt = timeouts = 0;
       take(event);
       cursor = event.id ?? cursor;
     }
