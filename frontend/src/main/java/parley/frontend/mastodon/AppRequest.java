@@ -314,6 +314,17 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
         .thenApply(reply -> reply.getUsersList());
   }
 
+  /**
+   * Reads only the name of the user whose id is in the path, which takes one call to a replica
+   * less.
+   */
+  CompletionStage<String> nameInPath() {
+    return call(
+            ParleyGrpc.getBatchGetUsersMethod(),
+            BatchGetUsersRequest.newBuilder().addIds(id()).build())
+        .thenApply(found -> first(found.getUsersList(), "no user has the id " + id()).getName());
+  }
+
   /** Reads the user whose id is in the path. */
   CompletionStage<User> accountInPath() {
     return accountInPath("");

@@ -82,7 +82,7 @@ final class StatusEndpoints {
       return answer(pageLinks, new ForwardPage<>(List.of(), ""));
     }
     return request
-        .accountInPath()
+        .nameInPath()
         .thenCompose(
             author ->
                 answer(
@@ -92,13 +92,13 @@ final class StatusEndpoints {
                             pageLinks,
                             SearchPostsRequest.newBuilder()
                                 .setTag(request.value("tagged"))
-                                .setAuthor(author.getName()))
+                                .setAuthor(author))
                         : (size, token) ->
                             request
                                 .call(
                                     ParleyGrpc.getListPostsMethod(),
                                     ListPostsRequest.newBuilder()
-                                        .setAuthor(author.getName())
+                                        .setAuthor(author)
                                         .setPageSize(size)
                                         .setPageToken(token)
                                         .setRange(pageLinks.range(token))

@@ -20,7 +20,7 @@ import parley.proto.store.HistoryRequest;
  * frontend thus forms larger batches, and costs the voters less. A single page never causes a wait.
  */
 final class PageBatches {
-  private static final int PAGES_MAX = 16;
+  private static final int PAGES_MAX = 8;
   private static final int SMALL_POSTS = 64;
   private static final int PAUSE_MS_MAX = 10;
 

@@ -41,7 +41,6 @@ final class ProtoJson {
     }
   }
 
-  private static final int NANOS_PER_MS = 1_000_000;
   private static final Map<Descriptor, Field[]> FIELDS = new ConcurrentHashMap<>();
 
   private static final Cache<Message, SerializedString> POSTS_AND_USERS =
@@ -60,9 +59,9 @@ final class ProtoJson {
   private static void writeMessage(MessageOrBuilder message, JsonGenerator json)
       throws IOException {
     if (message instanceof Timestamp time) {
-      boolean isInMs = time.getNanos() != 0 && time.getNanos() % NANOS_PER_MS == 0;
-      json.writeString(
-          isInMs ? JsonBytes.time(Timestamps.toMillis(time)) : Timestamps.toString(time));
+      long ms = Timestamps.toMillis(time);
+      boolean isInMs = ms % 1_000 != 0 && Timestamps.fromMillis(ms).equals(time);
+      json.writeString(isInMs ? JsonBytes.time(ms) : Timestamps.toString(time));
       return;
     }
     json.writeStartObject();

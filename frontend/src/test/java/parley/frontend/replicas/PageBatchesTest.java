@@ -58,10 +58,10 @@ class PageBatchesTest {
   }
 
   @Test
-  void twelvePagesTakeAtMostTwoCalls() {
+  void twelvePagesTakeAtMostThreeCalls() {
     int before = calls();
     beginAll().forEach(PageBatchesTest::assertOwn);
-    assertThat(calls() - before).isBetween(1, 2);
+    assertThat(calls() - before).isBetween(2, 3);
   }
 
   @Test

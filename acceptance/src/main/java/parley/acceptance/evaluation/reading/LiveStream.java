@@ -1,11 +1,11 @@
 package parley.acceptance.evaluation.reading;
-import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
 
 import com.google.common.net.InetAddresses;
 import io.grpc.netty.shaded.io.netty.bootstrap.Bootstrap;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
+import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
@@ -36,7 +36,8 @@ import parley.client.ServerAddress;
  */
 final class LiveStream {
   private static final String MARK = "Post number ";
-  private static final int BUSY_ANSWER_S = 60; private static final int FIRST_ADDRESS = 0x7f_ff_00_01;
+  private static final int BUSY_ANSWER_S = 60;
+  private static final int FIRST_ADDRESS = 0x7f_ff_00_01;
 
   /** The kinds of clients, with the seconds that they wait for a stream to open, and for data. */
   enum Kind {
@@ -81,7 +82,8 @@ final class LiveStream {
   private final Counts counts;
   private final SplittableRandom random;
   private int connections;
-  private int attempt; private int timeouts;
+  private int attempt;
+  private int timeouts;
   private String cursor = "";
   private int newestPost;
 
@@ -151,14 +153,16 @@ final class LiveStream {
     private final ServerAddress host;
     private final StringBuilder unread = new StringBuilder();
     private Future<?> deadline;
-    private boolean isOpen; private ChannelPipeline pipeline;
+    private boolean isOpen;
+    private ChannelPipeline pipeline;
 
     Connection(ServerAddress host) {
       this.host = host;
     }
 
-    void attach(Channel channel) { pipeline = channel.pipeline();
-      channel.pipeline().addLast( new HttpClientCodec());
+    void attach(Channel channel) {
+      pipeline = channel.pipeline();
+      channel.pipeline().addLast(new HttpClientCodec());
       if (kind == Kind.APP) {
         WebSocketClientProtocolConfig socket =
             WebSocketClientProtocolConfig.newBuilder()
@@ -174,7 +178,14 @@ final class LiveStream {
             .addLast(new HttpObjectAggregator(4_096), new WebSocketClientProtocolHandler(socket));
       }
       channel.pipeline().addLast(this);
-      deadline = loop.schedule(() -> { timeouts++; channel.close(); }, timeouts < 2 ? kind.answerS : BUSY_ANSWER_S, TimeUnit.SECONDS);
+      deadline =
+          loop.schedule(
+              () -> {
+                timeouts++;
+                channel.close();
+              },
+              timeouts < 2 ? kind.answerS : BUSY_ANSWER_S,
+              TimeUnit.SECONDS);
       channel.closeFuture().addListener(closed -> onClosed());
     }
 
@@ -249,7 +260,9 @@ final class LiveStream {
     private void onOpen() {
       if (!isOpen) {
         isOpen = true;
-        attempt = 0; timeouts = 0; pipeline.addFirst(new ReadTimeoutHandler(kind.silenceS));
+        attempt = 0;
+        timeouts = 0;
+        pipeline.addFirst(new ReadTimeoutHandler(kind.silenceS));
         deadline.cancel(false);
         counts.lastOpenedNanos = System.nanoTime();
         counts.opened.incrementAndGet();

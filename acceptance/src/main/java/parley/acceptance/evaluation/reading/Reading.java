@@ -27,7 +27,11 @@ public final class Reading {
   private static final int GROWTH = 10;
   private static final int CONNECTIONS = 16;
   private static final int MANY_CONNECTIONS = 128;
-  private static final int WARM_UP_SECONDS_MAX = 30;
+  private static final int WARM_UP_SECONDS_MAX = 25;
+
+  /** In lengths of a measurement. */
+  private static final int COMPILER_WARM_UPS = 15;
+
   private static final Predicate<ServiceProcess> VOTERS =
       process -> process.host() != LoadedCluster.OBSERVER;
 
@@ -154,6 +158,8 @@ public final class Reading {
       measurePostgres(postgres);
       if (posts < plan.posts) {
         measureObserver();
+      } else {
+        measureWithSecondCompiler();
       }
     }
     return new Result(pageTable, observerTable);
@@ -167,15 +173,30 @@ public final class Reading {
       if (workload != Workload.KILL) {
         read(host, workload, CONNECTIONS, 1);
       }
-      Sample sample = read(host, workload, CONNECTIONS, plan.seconds);
-      row(
-          server,
-          workload.label,
-          sample.pages,
-          sample.msPerPage(process -> true),
-          sample.msPerPage(process -> process.processKind() == ProcessKind.FRONTEND),
-          sample.msPerPage(process -> process.processKind() == ProcessKind.TIMELINE_SERVICE));
+      measureWorkload(server, host, workload);
     }
+    hosts.stop();
+  }
+
+  private void measureWorkload(String server, int host, Workload workload)
+      throws IOException, InterruptedException {
+    Sample sample = read(host, workload, CONNECTIONS, plan.seconds);
+    row(
+        server,
+        workload.label,
+        sample.pages,
+        sample.msPerPage(process -> true),
+        sample.msPerPage(process -> process.processKind() == ProcessKind.FRONTEND),
+        sample.msPerPage(process -> process.processKind() == ProcessKind.TIMELINE_SERVICE));
+  }
+
+  /** Must come last, because the option stays. */
+  private void measureWithSecondCompiler() throws IOException, InterruptedException {
+    hosts.setJavaOptions("-XX:TieredStopAtLevel=4");
+    cluster.start(plan.home);
+    int host = hosts.awaitPrimary() % LocalCluster.COUNT + 1;
+    read(host, Workload.HOME, CONNECTIONS, COMPILER_WARM_UPS * plan.seconds);
+    measureWorkload("Parley, second compiler", host, Workload.HOME);
     hosts.stop();
   }
 
