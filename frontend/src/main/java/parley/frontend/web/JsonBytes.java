@@ -33,7 +33,8 @@ public final class JsonBytes {
   }
 
   /**
-   * Formats a time in UTC with milliseconds, several times as fast as DateTimeFormatter.
+   * Formats a time in UTC with milliseconds. Each post needs this, and DateTimeFormatter allocates
+   * much.
    *
    * @param ms since 1970, in one of the years 1 to 9999
    */

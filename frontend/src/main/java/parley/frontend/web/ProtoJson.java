@@ -21,8 +21,8 @@ import parley.proto.v1.User;
 
 /**
  * Writes the messages of {@code parley.v1} in protobuf's JSON mapping, with default values. {@code
- * JsonFormat} gives the same result at several times the cost ({@code ProtoJsonTest}). Any thread
- * may call.
+ * JsonFormat} gives the same result, but cannot reuse parts ({@code ProtoJsonTest}). Any thread may
+ * call.
  */
 final class ProtoJson {
   private record Field(

@@ -17,8 +17,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
@@ -179,15 +179,15 @@ final class PageQuery {
   }
 
   /** Returns the newest index of each list that has one after this index. */
-  private SortedSet<Long> newest(long[] keys, long afterIndex) {
-    SortedSet<Long> indexes = new TreeSet<>();
+  private NavigableSet<Long> newest(long[] keys, long afterIndex) {
+    NavigableSet<Long> indexes = new TreeSet<>();
     reads
         .lists(new TimelineReads.Lists(keys, afterIndex, request.getAppliedIndex(), 1, false))
         .forEach(indexes::addAll);
     return indexes;
   }
 
-  private List<Command> shown(SortedSet<Long> indexes) {
+  private List<Command> shown(NavigableSet<Long> indexes) {
     List<Command> commands = new ArrayList<>();
     for (TimelineReads.IndexedEntry found : reads.commands(indexes)) {
       if (visibility.shows(found.index(), found.entry())) {
