@@ -71,7 +71,7 @@ final class CommandReader {
   }
 
   private static int bytes(Command.Post post) {
-    return ENTRY_BYTES + Character.BYTES * post.text().length() + post.more().size();
+    return ENTRY_BYTES + post.contentBytes();
   }
 
   /** Returns the command at an applied index, or null if it was removed. */

@@ -100,7 +100,7 @@ final class PostSearch {
     boolean mayLeaveOut = wanted.withBoosts() || wanted.filter().isPresent();
     int left = mayLeaveOut ? POSTS_MAX : wanted.limit();
     // Filters mostly drop few posts, so a third more than wanted is mostly enough.
-    int next = wanted.limit() + wanted.limit() / 3 + 1;
+    int next = (int) Math.min(left, wanted.limit() * 4L / 3 + 1);
     long behind = wanted.behindIndex();
     long upTo = wanted.upToIndex();
     while (left > 0) {
