@@ -32,15 +32,10 @@ final class LoadedCluster {
     this.copies = copies;
   }
 
-  /**
-   * Stops the hosts, announces an observer, and raises the shares: all readers have one address.
-   */
+  /** Stops the hosts, and announces an observer. */
   void configure() throws IOException, InterruptedException {
     hosts.stop();
-    Files.writeString(
-        hosts.conf().resolve("parley.conf"),
-        "share.calls=100000\nshares.per.address=10000\n",
-        StandardOpenOption.APPEND);
+
     Files.writeString(
         hosts.conf().resolve("zoo.cfg"),
         "server.%s=%s:2888:3888:observer\n".formatted(OBSERVER, hosts.address(OBSERVER)),
@@ -71,8 +66,15 @@ final class LoadedCluster {
     return copies.path().resolve("data" + host);
   }
 
-  /** Starts the stopped voters with a build. */
+  /**
+   * Starts the stopped voters with a build and its own settings. It raises the shares, because all
+   * readers have one address.
+   */
   void start(Path build) throws IOException, InterruptedException {
+    Files.writeString(
+        hosts.conf().resolve("parley.conf"),
+        Files.readString(build.resolve("zk-conf/local/parley.conf"))
+            + "share.calls=100000\nshares.per.address=10000\n");
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
       Workspace.delete(hosts.data(host));
       copies.run("cp -a", copy(host), hosts.data(host));
