@@ -100,7 +100,7 @@ public final class Fanout {
   private final Map<Integer, Subscription> receivers = new HashMap<>();
 
   private final ArrayDeque<Subscription> runnable = new ArrayDeque<>();
-  private final ArrayDeque<Subscription> waitingForReader = new ArrayDeque<>();
+  private final Set<Subscription> waitingForReader = new LinkedHashSet<>();
   private final List<Subscription> readings = new ArrayList<>();
 
   Fanout(RecentEvents recent, Backlog backlog) {
@@ -508,10 +508,14 @@ public final class Fanout {
     if (readings.size() >= READINGS_MAX) {
       makeRoomForReader();
     }
+    if (subscription.backlogRead != null) {
+      return false; // it was first in the queue
+    }
     if (readings.size() < READINGS_MAX) {
       BacklogRead backlogRead = new BacklogRead();
       subscription.backlogRead = backlogRead;
       readings.add(subscription);
+      waitingForReader.remove(subscription);
       backlogRead.reader =
           backlog.open(
               subscription.position + 1,
@@ -520,7 +524,7 @@ public final class Fanout {
                 onReady(subscription);
               });
       backlogRead.reader.next();
-    } else if (!waitingForReader.contains(subscription)) {
+    } else {
       waitingForReader.add(subscription);
     }
     return false;
@@ -543,9 +547,13 @@ public final class Fanout {
     subscription.backlogRead.reader.close();
     subscription.backlogRead = null;
     readings.remove(subscription);
-    // Wake all of them, because the first one may no longer be able to take a reading.
-    waitingForReader.forEach(this::onReady);
-    waitingForReader.clear();
+    // Thousands may wait after a restart, so only the next one is woken. One whose client is not
+    // ready asks again when it is.
+    while (readings.size() < READINGS_MAX && !waitingForReader.isEmpty()) {
+      Subscription next = waitingForReader.iterator().next();
+      waitingForReader.remove(next);
+      awaitReader(next);
+    }
   }
 
   private boolean advanceInLog(Subscription subscription) {
