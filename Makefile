@@ -54,7 +54,7 @@ operations: $(TESTED) ## Try on real hosts what design/operations.md says: backu
 	@scripts/install_tools.sh operations
 	$(VERIFY) -Dtest.tags=operations
 
-evaluation: build ## Measure speed, faults and growth for design/evaluation.md in half an hour; EXPERIMENTS=latency,kills POSTS=1000000 for less, EXPERIMENTS=faults CELLS=kill-*,stop-primary REPETITIONS=3 for what each fault costs, EXPERIMENTS=reading PEOPLE=2000 BASELINE=folder to compare with another build
+evaluation: build ## Measure speed, reading, faults and growth for design/evaluation.md in under an hour; EXPERIMENTS=latency,kills POSTS=1000000 for less, EXPERIMENTS=faults CELLS=kill-*,stop-primary REPETITIONS=3 for what each fault costs, EXPERIMENTS=reading PEOPLE=2000 BASELINE=folder to compare with another build
 	@$(if $(findstring reading,$(or $(EXPERIMENTS),reading)),scripts/install_tools.sh evaluation)
 	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \
 	  $(if $(EXPERIMENTS),--experiments '$(EXPERIMENTS)') $(if $(SECONDS),--seconds $(SECONDS)) $(if $(POSTS),--posts $(POSTS)) \
