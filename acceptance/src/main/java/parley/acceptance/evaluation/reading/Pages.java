@@ -3,7 +3,7 @@ package parley.acceptance.evaluation.reading;
 import java.util.List;
 
 /**
- * What the readers got in one measurement.
+ * The pages and errors of one measurement.
  *
  * @param latenciesUs of the complete pages and posts, ascending
  * @param bytes the mean size of their bodies

@@ -36,7 +36,7 @@ public final class Reading {
       process -> process.host() != LoadedCluster.OBSERVER;
 
   /**
-   * What is measured. Sizes that cannot fill a page cause an {@link IllegalArgumentException}.
+   * The parameters. Sizes that cannot fill a page cause an {@link IllegalArgumentException}.
    *
    * @param baseline another build, which must be able to open the data that {@code home} writes
    * @param posts the larger size; the smaller one is a tenth
