@@ -44,6 +44,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <gson.version>2.14.0</gson.version>
     <caffeine.version>3.2.2</caffeine.version>
+    <lucene.version>9.12.3</lucene.version> <!-- Lucene 10 needs Java 21. -->
     <agrona.version>2.2.4</agrona.version>
     <roaringBitmap.version>1.6.30</roaringBitmap.version>
     <acme4j.version>4.0.0</acme4j.version>
@@ -243,6 +244,16 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-core</artifactId>
+        <version>${lucene.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-common</artifactId>
+        <version>${lucene.version}</version>
       </dependency>
       <dependency>
         <groupId>org.agrona</groupId>

@@ -25,11 +25,10 @@ public final class EntryCodec {
   /**
    * The newest format of the log that this release knows. A release that adds a command or a field,
    * or changes the effect of one, adds 1 here. No host may propose it before {@link
-   * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0, 2 is
-   * {@link #CONVERSATION_FORMAT}, 3 is {@link #PICTURE_FORMAT}, 4 is {@link #AUDIENCE_FORMAT}, 5 is
-   * {@link #COMMUNITY_FORMAT}, 6 is {@link #TALK_FORMAT}, and 7 is {@link #SAFEGUARD_FORMAT}.
+   * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
+   * constants below name the others.
    */
-  public static final int FORMAT = 7;
+  public static final int FORMAT = 8;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -56,6 +55,12 @@ public final class EntryCodec {
    * announcements, and reasons and links of waiting users.
    */
   public static final int SAFEGUARD_FORMAT = 7;
+
+  /**
+   * The first format whose hosts keep a search index. It has no new command, but locks out builds
+   * that would leave removed texts in the index.
+   */
+  public static final int SEARCH_FORMAT = 8;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;

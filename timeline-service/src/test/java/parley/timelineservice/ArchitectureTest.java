@@ -179,6 +179,12 @@ class ArchitectureTest {
           .because("any release of H2 may change these classes: open files through Folder");
 
   @ArchTest
+  static final ArchRule luceneStaysInTheSearchIndex =
+      noClassOutside("parley.timelineservice.store.search")
+          .resideInAPackage("org.apache.lucene..")
+          .because("the index only proposes candidates: ask TimelineReads");
+
+  @ArchTest
   static final ArchRule ownFilesNeedNoDatabase =
       noClasses()
           .that()

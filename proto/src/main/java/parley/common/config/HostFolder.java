@@ -56,6 +56,11 @@ public record HostFolder(Path path) {
     return path.resolve("timeline.acknowledged");
   }
 
+  /** Returns the folder with the search index, which the host rebuilds if it is missing. */
+  public Path search() {
+    return path.resolve("search");
+  }
+
   /** Returns the folder with the files of pictures. */
   public Path pictures() {
     return path.resolve("pictures");

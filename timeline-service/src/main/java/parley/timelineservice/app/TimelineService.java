@@ -55,6 +55,7 @@ import parley.timelineservice.rpc.RpcThreads;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.files.StorageFailure;
+import parley.timelineservice.store.search.Machine;
 
 /** Puts the parts of a timeline service together: storage, core, loop, network and latch. */
 final class TimelineService {
@@ -186,6 +187,7 @@ final class TimelineService {
         clock,
         access);
     loop.start();
+    storage.reads().indexIn(process.folder().search(), Machine.LOCAL).start();
     keepPictures(
         pictures, storage, new PeerPictures(rpcThreads, peerAddresses, access), loop::status);
     process.probedBy(loop::turn);

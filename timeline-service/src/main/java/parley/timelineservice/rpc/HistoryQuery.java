@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import parley.log.Command;
 import parley.log.More;
-import parley.log.WordMatcher;
+import parley.log.SearchQuery;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.timelineservice.state.SocialGraph;
@@ -30,6 +30,7 @@ final class HistoryQuery {
   private final Optional<PageQuery> page;
 
   private final Visibility visibility;
+  private final Optional<SearchQuery> search;
 
   /** The author or the reader; {@link SocialGraph#UNKNOWN} if everybody's posts are wanted. */
   private final int user;
@@ -44,10 +45,19 @@ final class HistoryQuery {
     this.reads = reads;
     graph = reads.graph();
     this.visibility = visibility;
+    search =
+        request.getWords().isBlank()
+            ? Optional.empty()
+            : Optional.of(SearchQuery.parse(request.getWords(), request.getOperators()));
     user = graph.id(request.hasReader() ? request.getReader() : request.getAuthor());
   }
 
   HistoryReply.Builder answer() {
+    String me = request.getViewer().isEmpty() ? request.getCaller() : request.getViewer();
+    List<String> from = search.map(query -> query.authors(me)).orElse(List.of());
+    if (!from.isEmpty() && (request.getEverybody() || visibility.knows(user))) {
+      return posts(Optional.of(namedAuthor(from)));
+    }
     if (request.getEverybody()) {
       return posts(Optional.empty());
     }
@@ -55,6 +65,18 @@ final class HistoryQuery {
       return HistoryReply.newBuilder().setUnknownUser(true);
     }
     return posts(Optional.of(authors())).setHasPassword(graph.account(user).hasPassword());
+  }
+
+  /** Returns the user whom all names and the request agree on, even a muted one; or nobody. */
+  private SocialGraph.Followees namedAuthor(List<String> names) {
+    int id = request.getEverybody() ? graph.idInAnyCase(names.get(0)) : user;
+    boolean isFound =
+        visibility.knows(id)
+            && visibility.mayRead(graph.name(id))
+            && names.stream().allMatch(name -> graph.idInAnyCase(name) == id);
+    return isFound
+        ? SocialGraph.Followees.only(id)
+        : new SocialGraph.Followees(new int[0], new long[0]);
   }
 
   private HistoryReply.Builder posts(Optional<SocialGraph.Followees> authors) {
@@ -66,7 +88,8 @@ final class HistoryQuery {
             request.getLimit(),
             request.getOldest(),
             request.getWithBoosts(),
-            filter());
+            filter(authors),
+            search);
     TimelineReads.Found found = reads.posts(wanted);
     return page.flatMap(details -> details.answer(found))
         .orElseGet(() -> StoreCodec.toProto(found, request.getOldest(), BYTES_MAX));
@@ -97,11 +120,15 @@ final class HistoryQuery {
     return new SocialGraph.Followees(Arrays.copyOf(ids, count), Arrays.copyOf(since, count));
   }
 
-  private Optional<Predicate<IndexedPost>> filter() {
+  private Optional<Predicate<IndexedPost>> filter(Optional<SocialGraph.Followees> authors) {
     List<Predicate<IndexedPost>> filters = new ArrayList<>();
-    if (!request.getWords().isBlank()) {
-      WordMatcher words = new WordMatcher(request.getWords());
-      filters.add(post -> words.test(post.post().text()));
+    search.ifPresent(query -> filters.add(post -> query.matches(post.post())));
+    if (search.isPresent() && authors.isPresent() && !request.getWithBoosts()) {
+      // The search index proposes recently edited posts of any author.
+      filters.add(
+          post ->
+              Arrays.stream(authors.get().ids())
+                  .anyMatch(id -> id == graph.id(post.post().author())));
     }
     if (request.getListed()) {
       filters.add(post -> isListed(post.post()));
@@ -111,7 +138,7 @@ final class HistoryQuery {
     }
     // Hidden users are not among the authors, but an author may have boosted their posts. Among
     // everybody, a hidden user may also have boosted the post of another.
-    if (!visibility.isWhole() && (request.getEverybody() || request.getWithBoosts())) {
+    if (!visibility.isWhole() && (authors.isEmpty() || request.getWithBoosts())) {
       filters.add(post -> visibility.shows(graph.idEver(post.post().author())));
       filters.add(post -> post.boost().map(this::isShown).orElse(true));
     }
@@ -123,8 +150,7 @@ final class HistoryQuery {
   }
 
   private boolean isListed(Command.Post post) {
-    boolean isOwnSearch =
-        !request.getWords().isBlank() && post.author().equals(request.getViewer());
+    boolean isOwnSearch = search.isPresent() && post.author().equals(request.getViewer());
     return isOwnSearch || !More.decode(post.more()).unlisted();
   }
 

@@ -208,6 +208,7 @@ final class StoreService extends QueryService implements AutoCloseable {
   private StatusReply status(StatusRequest request) {
     parley.timelineservice.replica.ReplicaStatus now = replica.status();
     ReplicaMetrics metrics = replica.metrics();
+    TimelineReads.SearchStatus search = reads.searchStatus();
     StatusReply.Builder status = StatusReply.newBuilder();
     if (metrics.lead() != null) {
       long ledNanos = System.nanoTime() - metrics.lead().nanos();
@@ -239,6 +240,8 @@ final class StoreService extends QueryService implements AutoCloseable {
         .setPictures(pictures.usage().files())
         .setPictureBytes(pictures.usage().bytes())
         .setPicturesToCopy(pictures.toCopy())
+        .setSearchLag(search.lag())
+        .setSearchNotice(search.notice())
         .build();
   }
 

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.LinkDigest;
+import parley.log.SearchQuery;
 import parley.log.Standing;
 import parley.log.TokenDigest;
-import parley.log.WordMatcher;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
 import parley.proto.store.CommunityReply;
@@ -142,7 +142,9 @@ final class TimelineQueries {
       return UsersReply.newBuilder().setUnknownUser(true).build();
     }
     Predicate<String> called =
-        request.getContaining().isBlank() ? name -> true : new WordMatcher(request.getContaining());
+        request.getContaining().isBlank()
+            ? name -> true
+            : SearchQuery.forNames(request.getContaining());
     SocialGraph.Page page =
         graph.page(
             graph.id(request.getFollowee()),

@@ -6,6 +6,7 @@ import java.util.SortedSet;
 import java.util.function.Predicate;
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.SearchQuery;
 
 /**
  * Reads the applied timeline, and nothing beyond it (R13). Any thread may call it while the loop
@@ -61,6 +62,7 @@ public interface TimelineReads {
    * @param oldest whether to take the oldest {@code limit} posts, not the newest
    * @param withBoosts whether to add posts that these authors have boosted
    * @param filter only posts that pass; empty for all
+   * @param search a query that the filter implies, so that the search index can propose candidates
    */
   record Selection(
       Optional<SocialGraph.Followees> authors,
@@ -69,7 +71,19 @@ public interface TimelineReads {
       int limit,
       boolean oldest,
       boolean withBoosts,
-      Optional<Predicate<IndexedPost>> filter) {
+      Optional<Predicate<IndexedPost>> filter,
+      Optional<SearchQuery> search) {
+    /** Chooses posts without the search index. */
+    public Selection(
+        Optional<SocialGraph.Followees> authors,
+        long behindIndex,
+        long upToIndex,
+        int limit,
+        boolean oldest,
+        boolean withBoosts,
+        Optional<Predicate<IndexedPost>> filter) {
+      this(authors, behindIndex, upToIndex, limit, oldest, withBoosts, filter, Optional.empty());
+    }
 
     /** Chooses the newest posts of these authors. */
     public static Selection newest(SocialGraph.Followees authors, long upToIndex, int limit) {
@@ -93,6 +107,19 @@ public interface TimelineReads {
    * @throws Incomplete if this replica cannot find them now
    */
   Found posts(Selection wanted);
+
+  /**
+   * The state of the search index.
+   *
+   * @param lag how many commands a search has to scan, because they are not indexed
+   * @param notice what operators should know, in one line; empty for nothing
+   */
+  record SearchStatus(long lag, String notice) {}
+
+  /** Returns the state of the search index. Never blocks. */
+  default SearchStatus searchStatus() {
+    return new SearchStatus(appliedIndex(), "");
+  }
 
   /**
    * Names lists of the posting index.

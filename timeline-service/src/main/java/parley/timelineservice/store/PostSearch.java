@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import parley.log.Command;
 import parley.log.Entry;
@@ -15,9 +16,9 @@ import parley.timelineservice.state.TopIndexes;
 import parley.timelineservice.store.tables.EffectiveSlot;
 
 /**
- * Finds the posts of one {@link Selection}. For some authors it uses the posting index. For all
- * authors it reads slot after slot. It looks at a bounded number of commands, and leaves the rest
- * to the next search. For one thread and one search.
+ * Finds the posts of one {@link Selection}. For words it uses the search index, and for some
+ * authors the posting index. Otherwise it reads slot after slot. It looks at a bounded number of
+ * commands, and leaves the rest to the next search. For one thread and one search.
  */
 final class PostSearch {
 
@@ -30,8 +31,8 @@ final class PostSearch {
   /** How much to read from the disk at a time. Most pages need no more. */
   private static final int BYTES_AT_ONCE = 64 << 10;
 
-  /** Offers the indexes of some authors that come after one index, up to another. */
-  interface Authors {
+  /** Offers the indexes of possible matches after one index, up to another. */
+  interface Candidates {
     void offer(long behindIndex, long upToIndex, TopIndexes into);
   }
 
@@ -59,13 +60,32 @@ final class PostSearch {
     boosted = readers.get();
   }
 
-  Found byEverybody() {
-    long index = up ? wanted.behindIndex() + 1 : wanted.upToIndex();
+  /** Searches the whole selection without the search index. */
+  Found scan(Candidates ofAuthors) {
+    return scan(ofAuthors, wanted.behindIndex(), wanted.upToIndex());
+  }
+
+  private Found scan(Candidates ofAuthors, long behind, long upTo) {
+    return wanted.authors().isEmpty() ? byEverybody(behind, upTo) : among(ofAuthors, behind, upTo);
+  }
+
+  /** Checks the candidates of the search index up to {@code indexedUpTo}, and scans the rest. */
+  Found search(Candidates indexed, long indexedUpTo, Candidates ofAuthors) {
+    long border = Math.max(wanted.behindIndex(), Math.min(indexedUpTo, wanted.upToIndex()));
+    Supplier<Found> older = () -> among(indexed, wanted.behindIndex(), border);
+    Supplier<Found> newer = () -> scan(ofAuthors, border, wanted.upToIndex());
+    Found first = (up ? older : newer).get();
+    return isFull() || first.goOnAt() != 0 ? first : (up ? newer : older).get();
+  }
+
+  private Found byEverybody(long behind, long upTo) {
+    LongPredicate isWithin = index -> index > behind && index <= upTo;
+    long index = up ? behind + 1 : upTo;
     int looked = 0;
-    while (isWithin(index)) {
+    while (isWithin.test(index)) {
       for (EffectiveSlot slot : slots.from(index, up, BYTES_AT_ONCE)) {
         List<Entry> entries = slot.decoded();
-        while (isWithin(index) && index >= slot.firstIndex() && index <= slot.lastIndex()) {
+        while (isWithin.test(index) && index >= slot.firstIndex() && index <= slot.lastIndex()) {
           if (isFull()) {
             return found(0);
           }
@@ -87,22 +107,18 @@ final class PostSearch {
     return found(0);
   }
 
-  private boolean isWithin(long index) {
-    return index > wanted.behindIndex() && index <= wanted.upToIndex();
-  }
-
   private boolean isFull() {
     return found.size() == wanted.limit();
   }
 
-  /** Looks at more and more posts of these authors, until enough of them are wanted. */
-  Found bySome(Authors authors) {
+  /** Checks more and more candidates, until enough of them are wanted. */
+  private Found among(Candidates candidates, long behindIndex, long upToIndex) {
     boolean mayLeaveOut = wanted.withBoosts() || wanted.filter().isPresent();
     int left = mayLeaveOut ? POSTS_MAX : wanted.limit();
     // Filters mostly drop few posts, so a third more than wanted is mostly enough.
     int next = (int) Math.min(left, wanted.limit() * 4L / 3 + 1);
-    long behind = wanted.behindIndex();
-    long upTo = wanted.upToIndex();
+    long behind = behindIndex;
+    long upTo = upToIndex;
     while (left > 0) {
       next = Math.min(left, next);
       left -= next;
@@ -110,7 +126,7 @@ final class PostSearch {
           up
               ? TopIndexes.lowest(next, removals::hasText)
               : TopIndexes.highest(next, removals::hasText);
-      authors.offer(behind, upTo, indexes);
+      candidates.offer(behind, upTo, indexes);
       List<Long> inOrder = indexes.inOrder();
       for (long index : inOrder) {
         if (isFull()) {

@@ -2,6 +2,7 @@ package parley.timelineservice.store;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,9 +25,13 @@ import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TopIndexes;
 import parley.timelineservice.store.postings.PostingIndex;
+import parley.timelineservice.store.search.Machine;
+import parley.timelineservice.store.search.PendingChanges;
+import parley.timelineservice.store.search.SearchIndexer;
 import parley.timelineservice.store.tables.EditedTexts;
 import parley.timelineservice.store.tables.EffectiveSlot;
 import parley.timelineservice.store.tables.ReplicaDatabase;
+import parley.timelineservice.store.tables.ReplicaRow;
 
 /**
  * The applied timeline for readers. The newest slots come from memory, all others from the files.
@@ -47,6 +52,11 @@ public final class StoredTimeline implements TimelineReads {
   private final Removals removals;
   private final Cache<Long, CommandReader.CachedPost> posts = CommandReader.newCache();
 
+  private final PendingChanges changes;
+
+  /** Null in tools, which keep no search index. */
+  private volatile SearchIndexer indexer;
+
   private volatile long appliedSlot;
   private volatile long appliedIndex;
 
@@ -60,6 +70,29 @@ public final class StoredTimeline implements TimelineReads {
     edited = new EditedPosts(database);
     appliedSlot = database.stored().progress().appliedSlot();
     appliedIndex = database.stored().progress().appliedIndex();
+    changes = new PendingChanges(appliedIndex);
+  }
+
+  /**
+   * Creates the indexer that searches use from now on. Call it once. The caller runs and closes it.
+   */
+  public SearchIndexer indexIn(Path folder, Machine machine) {
+    indexer = new SearchIndexer(folder, this, this::storedLog, changes, machine);
+    return indexer;
+  }
+
+  private SearchIndexer.StoredLog storedLog() {
+    ReplicaRow row = database.stored();
+    return new SearchIndexer.StoredLog(
+        row.incarnation(),
+        row.progress().logFormat(),
+        row.progress().appliedIndex(),
+        row.entriesEnd());
+  }
+
+  @Override
+  public SearchStatus searchStatus() {
+    return indexer == null ? TimelineReads.super.searchStatus() : indexer.status();
   }
 
   /**
@@ -81,6 +114,7 @@ public final class StoredTimeline implements TimelineReads {
           EffectiveSlot.of(
               slot.slot(), slot.firstIndex(), slot.count(), batch.bytes(), slot.ineffective()));
       edited.applied(slot);
+      changes.applied(slot);
     }
     appliedSlot = slot.slot();
     appliedIndex = slot.lastIndex();
@@ -171,10 +205,21 @@ public final class StoredTimeline implements TimelineReads {
       return new Found(List.of(), 0);
     }
     requireApplied(wanted.upToIndex());
-    PostSearch search = new PostSearch(wanted, this::slotsFrom, this::newReader, removals);
-    return wanted.authors().isEmpty()
-        ? search.byEverybody()
-        : search.bySome((behind, upTo, into) -> offerPosts(wanted, behind, upTo, into));
+    PostSearch.Candidates ofAuthors =
+        (behind, upTo, into) -> offerPosts(wanted, behind, upTo, into);
+    Optional<Found> found =
+        indexer == null
+            ? Optional.empty()
+            : indexer.search(
+                wanted,
+                candidates ->
+                    newSearch(wanted)
+                        .search(candidates::offer, candidates.indexedUpTo(), ofAuthors));
+    return found.orElseGet(() -> newSearch(wanted).scan(ofAuthors));
+  }
+
+  private PostSearch newSearch(Selection wanted) {
+    return new PostSearch(wanted, this::slotsFrom, this::newReader, removals);
   }
 
   private void offerPosts(Selection wanted, long behindIndex, long upToIndex, TopIndexes into) {

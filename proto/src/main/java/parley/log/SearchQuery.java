@@ -1,0 +1,205 @@
+package parley.log;
+
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A search as people type it: words, quoted phrases and operators. Each term matches as a
+ * substring, so scripts without spaces need no word segmentation. Immutable; any text is a valid
+ * query.
+ */
+public final class SearchQuery {
+  /** Separates the texts of a post. No term contains it, so no phrase spans two texts. */
+  public static final String SEPARATOR = "\n";
+
+  private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
+  private static final String OPENING = "\"'([{¿¡「『【《";
+  private static final String CLOSING = "\"')]}.,;:!?。、」』】》।\u060C\u061B\u061F";
+  private static final Pattern TOKEN = Pattern.compile("\\(?\"([^\"]+)\"[.,;:!?)]*|[^ ]+");
+  private static final Pattern DATE =
+      Pattern.compile("(BEFORE|AFTER|DURING):(\\d{4}-\\d\\d-\\d\\d)");
+  private static final Pattern FROM = Pattern.compile("FROM:(@?[^@]+)(@.*)?");
+  private static final Pattern SPACE_IN_NAME =
+      Pattern.compile("(?<=[\\p{sc=Han}\\p{sc=Hira}\\p{sc=Kana}\\p{sc=Hang}ー])[ ・]");
+
+  private final Set<String> terms = new LinkedHashSet<>();
+  private final Set<String> from = new LinkedHashSet<>();
+  private long sinceMs = Long.MIN_VALUE;
+  private long untilMs = Long.MAX_VALUE;
+  private boolean needsMedia;
+  private boolean needsReply;
+
+  /** Present if folding leaves nothing of the query, which must not then match every post. */
+  private final Optional<WordMatcher> unfolded;
+
+  private SearchQuery(String text, boolean withOperators) {
+    String folded = TextFolding.fold(text);
+    unfolded = folded.isBlank() ? Optional.of(new WordMatcher(text)) : Optional.empty();
+    for (Matcher token = TOKEN.matcher(folded); token.find(); ) {
+      String phrase = token.group(1);
+      if (phrase != null && !phrase.isBlank()) {
+        terms.add(phrase.strip());
+      } else if (!withOperators || !addOperator(token.group())) {
+        terms.add(withoutPunctuation(token.group()));
+      }
+    }
+    // French puts a space before a question mark.
+    if (!terms.stream().allMatch(SearchQuery::isSentenceMark)) {
+      terms.removeIf(SearchQuery::isSentenceMark);
+    }
+  }
+
+  /**
+   * Parses a query.
+   *
+   * @param withOperators whether {@code from:}, {@code before:}, {@code after:}, {@code during:},
+   *     {@code has:media} and {@code is:reply} are operators. A malformed one is an ordinary term
+   */
+  public static SearchQuery parse(String text, boolean withOperators) {
+    return new SearchQuery(text, withOperators);
+  }
+
+  /**
+   * Returns a matcher for user names and display names. It also ignores the {@code @} before a
+   * name, and the space between East Asian family and given names.
+   */
+  public static Predicate<String> forNames(String text) {
+    SearchQuery query = parse(text.replaceAll("(?U)(?<!\\S)[@＠](?=\\S)", ""), false);
+    return name ->
+        query.matches(List.of(name, SPACE_IN_NAME.matcher(TextFolding.fold(name)).replaceAll("")));
+  }
+
+  private static boolean isSentenceMark(String term) {
+    return term.length() == 1 && CLOSING.contains(term);
+  }
+
+  private static String withoutPunctuation(String word) {
+    int start = word.startsWith("...") ? 3 : 0;
+    int end = word.length();
+    while (start < end && OPENING.indexOf(word.charAt(start)) >= 0) {
+      start++;
+    }
+    while (start < end && CLOSING.indexOf(word.charAt(end - 1)) >= 0) {
+      end--;
+    }
+    return start == end ? word : word.substring(start, end);
+  }
+
+  private boolean addOperator(String word) {
+    Matcher author = FROM.matcher(word);
+    Matcher date = DATE.matcher(word);
+    if (word.equals("HAS:MEDIA")) {
+      needsMedia = true;
+    } else if (word.equals("IS:REPLY")) {
+      needsReply = true;
+    } else if (author.matches()) {
+      from.add(author.group(1));
+    } else {
+      return date.matches() && addDate(date.group(1), date.group(2));
+    }
+    return true;
+  }
+
+  private boolean addDate(String operator, String date) {
+    long startMs;
+    try {
+      startMs = LocalDate.parse(date).toEpochDay() * DAY_MS;
+    } catch (DateTimeParseException noSuchDay) {
+      return false;
+    }
+    switch (operator) {
+      case "BEFORE" -> untilMs = Math.min(untilMs, startMs - 1);
+      case "AFTER" -> sinceMs = Math.max(sinceMs, startMs + DAY_MS);
+      default -> {
+        sinceMs = Math.max(sinceMs, startMs);
+        untilMs = Math.min(untilMs, startMs + DAY_MS - 1);
+      }
+    }
+    return true;
+  }
+
+  /** Returns the folded words and phrases, all of which a post must contain. */
+  public List<String> terms() {
+    return List.copyOf(terms);
+  }
+
+  /**
+   * Returns the names after {@code from:}, in any case. The caller checks them.
+   *
+   * @param me the user for {@code from:me}; {@code from:@me} names a user called "me"
+   */
+  public List<String> authors(String me) {
+    return from.stream().map(name -> name.equals("ME") ? me : name.replace("@", "")).toList();
+  }
+
+  /** Returns the earliest matching time, in milliseconds since 1970. */
+  public long sinceMs() {
+    return sinceMs;
+  }
+
+  /** Returns the latest matching time, in milliseconds since 1970. */
+  public long untilMs() {
+    return untilMs;
+  }
+
+  /** Returns whether only posts with pictures match. */
+  public boolean needsMedia() {
+    return needsMedia;
+  }
+
+  /** Returns whether only replies match. */
+  public boolean needsReply() {
+    return needsReply;
+  }
+
+  /** Returns whether a post meets all conditions except {@link #authors}. */
+  public boolean matches(Command.Post post) {
+    More more = More.decode(post.more());
+    return post.timeMs() >= sinceMs
+        && post.timeMs() <= untilMs
+        && (!needsMedia || !more.pictures().isEmpty())
+        && (!needsReply || more.isReply())
+        && matches(texts(post.text(), more));
+  }
+
+  /** Returns whether each term occurs in one of the texts. */
+  public boolean matches(List<String> texts) {
+    if (unfolded.isPresent()) {
+      return texts.stream().anyMatch(unfolded.get());
+    }
+    String folded = fold(texts);
+    for (String term : terms) {
+      if (!folded.contains(term)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the searchable texts of a post: its text, content warning and picture descriptions. */
+  public static List<String> texts(String text, More more) {
+    List<String> texts = new ArrayList<>(List.of(text));
+    if (!more.warning().isEmpty()) {
+      texts.add(more.warning());
+    }
+    more.pictures().forEach(picture -> texts.add(picture.about()));
+    return texts;
+  }
+
+  /** Folds texts, and joins them with {@link #SEPARATOR}. */
+  public static String fold(List<String> texts) {
+    return texts.size() == 1
+        ? TextFolding.fold(texts.get(0))
+        : texts.stream().map(TextFolding::fold).collect(Collectors.joining(SEPARATOR));
+  }
+}

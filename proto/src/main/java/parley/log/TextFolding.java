@@ -1,0 +1,98 @@
+package parley.log;
+
+import java.lang.Character.UnicodeScript;
+import java.text.Normalizer;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * Maps the spellings of a text that people consider equal to one form, for searching and filtering.
+ * Thread-safe.
+ *
+ * <p>After {@link WordMatcher#plain}, each character is folded without regard to its neighbors, so
+ * a substring stays a substring.
+ */
+public final class TextFolding {
+  /** Raise this with any change of {@link #fold}, so that hosts rebuild their search indexes. */
+  public static final int VERSION = 1;
+
+  /** In other scripts, such as Thai, Devanagari and kana, a mark makes a different letter. */
+  private static final Set<UnicodeScript> WITH_OPTIONAL_MARKS =
+      EnumSet.of(
+          UnicodeScript.LATIN,
+          UnicodeScript.GREEK,
+          UnicodeScript.CYRILLIC,
+          UnicodeScript.ARABIC,
+          UnicodeScript.HEBREW);
+
+  private static final int TATWEEL = 0x640;
+  private static final int KANA_VOICED = 0x3099;
+  private static final int KANA_SEMI_VOICED = 0x309A;
+
+  private TextFolding() {}
+
+  /**
+   * Returns a text in capitals, without accents and invisible characters, with ASCII quotes and
+   * hyphens, and with one space for each run of white space.
+   */
+  public static String fold(String text) {
+    // People type an acute accent for an apostrophe, and NFKC would turn it into a space.
+    String plain = isAscii(text) ? text : WordMatcher.plain(text.replace('´', '\''));
+    StringBuilder folded = new StringBuilder(plain.length());
+    for (int i = 0; i < plain.length(); ) {
+      int c = plain.codePointAt(i);
+      i += Character.charCount(c);
+      if (c > ' ' && c < 0x80) {
+        folded.append((char) (c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c));
+      } else if (!Character.isWhitespace(c)) {
+        folded.append(fold(c));
+      } else if (folded.isEmpty() || folded.charAt(folded.length() - 1) != ' ') {
+        folded.append(' ');
+      }
+    }
+    return folded.toString();
+  }
+
+  private static String fold(int c) {
+    if (isIgnored(c)) {
+      return "";
+    }
+    int base =
+        WITH_OPTIONAL_MARKS.contains(UnicodeScript.of(c))
+            ? Normalizer.normalize(Character.toString(c), Normalizer.Form.NFD).codePointAt(0)
+            : c;
+    return switch (base) {
+      case 'Ł' -> "L";
+      case 'Ø' -> "O";
+      case 'Đ', 'Ð' -> "D";
+      case 'Ħ' -> "H";
+      case 'Æ' -> "AE";
+      case 'Œ' -> "OE";
+      case 'ẞ' -> "SS";
+      case 0x671 -> Character.toString(0x627); // alef wasla and alef
+      case '‘', '’', '‚', '‛', 'ʼ', 'ʻ', '′', '‹', '›', 0x5F3 -> "'";
+      case '“', '”', '„', '‟', '«', '»', 0x5F4 -> "\"";
+      case '‐', '‒', '–', '—', '―', '−', 0x5BE -> "-";
+      default -> Character.toString(base);
+    };
+  }
+
+  private static boolean isIgnored(int c) {
+    if (Character.getType(c) != Character.NON_SPACING_MARK) {
+      return Character.getType(c) == Character.FORMAT || c == TATWEEL;
+    }
+    // Combining accents, Arabic vowels and variation selectors all inherit their script.
+    UnicodeScript script = UnicodeScript.of(c);
+    return WITH_OPTIONAL_MARKS.contains(script)
+        || (script == UnicodeScript.INHERITED && c != KANA_VOICED && c != KANA_SEMI_VOICED);
+  }
+
+  private static boolean isAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) >= 0x80) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,40 @@
+package parley.timelineservice.store.search;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** What the indexer needs to know about the host's resources. Thread-safe. */
+public interface Machine {
+  /** The machine of this process. */
+  Machine LOCAL =
+      new Machine() {
+        @Override
+        public long nanoTime() {
+          return System.nanoTime();
+        }
+
+        @Override
+        public long freeBytes(Path folder) throws IOException {
+          return Files.getFileStore(folder).getUsableSpace();
+        }
+
+        @Override
+        public boolean hasIdleProcessor() {
+          OperatingSystemMXBean system =
+              ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+          return (1 - system.getCpuLoad()) * system.getAvailableProcessors() >= 1;
+        }
+      };
+
+  /** Returns monotonic time. */
+  long nanoTime();
+
+  /** Returns the usable space on the disk of an existing folder. */
+  long freeBytes(Path folder) throws IOException;
+
+  /** Returns whether the capacity of a whole processor was unused since the previous call. */
+  boolean hasIdleProcessor();
+}
