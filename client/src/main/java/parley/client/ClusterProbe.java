@@ -229,7 +229,8 @@ public final class ClusterProbe implements AutoCloseable {
         host.getDataBytes(),
         host.getSyncUs(),
         host.getVersion(),
-        host.getPicturesToCopy());
+        host.getPicturesToCopy(),
+        host.getSearchNotice());
   }
 
   private static ClusterStatus.Change change(Cluster.Event event) {

@@ -46,6 +46,7 @@ public record ClusterStatus(List<Host> hosts, long users, long posts, Optional<C
    * @param memoryPercent the used part of the memory for users and follows
    * @param syncMicros the average time of recent writes to its log
    * @param picturesToCopy how many pictures it still has to copy from other hosts
+   * @param searchNotice a line about its search index, such as a rebuild; usually empty
    */
   public record Replica(
       String role,
@@ -58,7 +59,36 @@ public record ClusterStatus(List<Host> hosts, long users, long posts, Optional<C
       long dataBytes,
       int syncMicros,
       String version,
-      long picturesToCopy) {
+      long picturesToCopy,
+      String searchNotice) {
+
+    /** Creates the state of a host with nothing to report about its search index. */
+    public Replica(
+        String role,
+        boolean serving,
+        long epoch,
+        long appliedIndex,
+        long committedSlot,
+        long sessions,
+        int memoryPercent,
+        long dataBytes,
+        int syncMicros,
+        String version,
+        long picturesToCopy) {
+      this(
+          role,
+          serving,
+          epoch,
+          appliedIndex,
+          committedSlot,
+          sessions,
+          memoryPercent,
+          dataBytes,
+          syncMicros,
+          version,
+          picturesToCopy,
+          "");
+    }
 
     /** Creates the state of a host that has all pictures. */
     public Replica(

@@ -49,6 +49,18 @@ class TimelineCommandTest extends ClusterCommandTest {
   }
 
   @Test
+  void searchUnderstandsOperatorsAndFollowsEmptyPages() {
+    store.post("bob", "green #tea now");
+    store.post("alice", "#tea from:bob");
+    IntStream.range(0, 60).forEach(i -> store.post("bob", "other"));
+    store.lookAtMost(2);
+    for (String query : List.of("tea from:bob", "#tea from:bob", "\"green #tea now\"")) {
+      assertThat(lines("search " + query)).as(query).containsExactly("bob: green #tea now");
+    }
+    assertThat(lines("search \"from:bob\"")).containsExactly("alice: #tea from:bob");
+  }
+
+  @Test
   void printsAnObjectForEachPost() {
     long index = store.commit(new Post("bob", "say \"hi\"", 0, 0, true));
     assertThat(lines("timeline alice --json"))

@@ -16,6 +16,8 @@ import parley.client.v1.Conversations;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.PostDetails;
+import parley.log.SearchQuery;
+import parley.log.TextFolding;
 import parley.log.TextLinks;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,7 +30,8 @@ import picocli.CommandLine.Parameters;
     name = "search",
     description = {
       "Shows the newest posts that contain all of the words. The newest post is last.",
-      "Ignores case. Searches all posts by one user, or the newest 100,000 or so by all users.",
+      "Ignores case and accents. Put a phrase in double quotes, inside the shell's quotes.",
+      "Operators: from:USER, has:media, is:reply, and before:, after: or during:YYYY-MM-DD (UTC).",
       "With a hashtag, such as '#tea', searches all posts that have it.",
       "Put -- before words that begin with an option's name."
     },
@@ -36,6 +39,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  parley search --by alice white rabbit",
+      "  parley search '\"white rabbit\"' after:2026-03-31",
       "  parley search '#tea' green"
     },
     mixinStandardHelpOptions = true)
@@ -80,12 +84,18 @@ final class SearchCommand implements Callable<Integer> {
       throws InterruptedException, ParleyException {
     String query = String.join(" ", words);
     List<String> others = new ArrayList<>(List.of(query.split(" ")));
-    Optional<String> tag = others.stream().filter(SearchCommand::isTag).findFirst();
+    // A hashtag inside a phrase is no term of its own.
+    List<String> terms = SearchQuery.parse(query, true).terms();
+    Optional<String> tag =
+        others.stream()
+            .filter(word -> isTag(word) && terms.contains(TextFolding.fold(word)))
+            .findFirst();
     if (tag.isPresent() && author.isEmpty()) {
       others.remove(tag.get());
       String text = String.join(" ", others);
       try {
-        return Pages.first(newest, page -> conversations.tagged(tag.get(), text, page));
+        return Pages.first(
+            newest, page -> conversations.searchWithOperators(text, "", tag.get(), page));
       } catch (ParleyException e) {
         // During an upgrade, hosts of the old release don't know tags, but find them as words.
         if (e.kind() != ParleyException.Kind.REFUSED) {
@@ -93,7 +103,7 @@ final class SearchCommand implements Callable<Integer> {
         }
       }
     }
-    return Pages.first(newest, page -> conversations.search(query, author, page));
+    return Pages.first(newest, page -> conversations.searchWithOperators(query, author, "", page));
   }
 
   private static boolean isTag(String word) {

@@ -113,6 +113,19 @@ public interface Conversations {
   CompletableFuture<Page<PostDetails>> search(String words, String author, PageRequest page);
 
   /**
+   * Finds posts as {@link #search} does, and also understands {@code from:NAME}, {@code from:me},
+   * {@code has:media}, {@code is:reply}, and {@code before:}, {@code after:} or {@code
+   * during:YYYY-MM-DD} (UTC). Hosts of release 0.3 or older take operators for words.
+   *
+   * @param author only posts by this user; may be empty
+   * @param tag only posts with this hashtag; may be empty
+   */
+  default CompletableFuture<Page<PostDetails>> searchWithOperators(
+      String query, String author, String tag, PageRequest page) {
+    throw new UnsupportedOperationException("this implementation has no search operators");
+  }
+
+  /**
    * Lists all posts with a hashtag, newest first.
    *
    * @param words only posts that also contain all of these; may be empty

@@ -116,6 +116,18 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
   }
 
   @Override
+  public CompletableFuture<Page<PostDetails>> searchWithOperators(
+      String query, String author, String tag, PageRequest page) {
+    return search(
+        SearchPostsRequest.newBuilder()
+            .setQuery(query)
+            .setOperators(true)
+            .setAuthor(author)
+            .setTag(tag),
+        page);
+  }
+
+  @Override
   public CompletableFuture<Page<PostDetails>> tagged(String tag, String words, PageRequest page) {
     return search(SearchPostsRequest.newBuilder().setQuery(words).setTag(tag), page);
   }

@@ -87,10 +87,10 @@ public interface ParleyClient extends AutoCloseable {
   CompletableFuture<Page<Post>> publicTimeline(PageRequest page);
 
   /**
-   * Finds posts that contain all of some words, newest first. Ignores case. A page may be empty
-   * although more pages follow.
+   * Finds posts that contain all of some words and quoted phrases, newest first. Ignores case and
+   * accents. A page may be empty although more pages follow.
    *
-   * @param author searches all posts of this user; empty: the newest 100,000 or so of all users
+   * @param author searches all posts of this user; empty: of all users
    */
   CompletableFuture<Page<Post>> search(String words, String author, PageRequest page);
 

@@ -189,6 +189,10 @@ record HostMetrics(
           "pictures_to_copy",
           "Pictures that the host has still to copy from others.",
           host.picturesToCopy());
+      gauge(
+          "search_lag_commands",
+          "How many commands the search index is behind the log.",
+          host.searchLag());
     }
 
     String text() {

@@ -11,10 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.common.UserHandle;
 import parley.frontend.web.Response;
-import parley.log.WordMatcher;
+import parley.log.SearchQuery;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.BlockUserRequest;
 import parley.proto.v1.FollowUserRequest;
@@ -361,7 +362,7 @@ final class AccountEndpoints {
     }
     if (request.flag("following")) {
       return pageLinks
-          .results(followed(request, new WordMatcher(name)))
+          .results(followed(request, SearchQuery.forNames(name)))
           .thenCompose(users -> accounts(request, users));
     }
     Optional<PageAddress> handle = PageAddress.ofHandle(request.value("q"));
@@ -398,7 +399,7 @@ final class AccountEndpoints {
   }
 
   /** Returns the users whom the app's user follows, and whose names match. */
-  private static ForwardPage.Source<User> followed(AppRequest request, WordMatcher words) {
+  private static ForwardPage.Source<User> followed(AppRequest request, Predicate<String> words) {
     String self = request.self();
     return (size, token) ->
         followees(request, self, ForwardPage.WIDEST, token)

@@ -3,6 +3,7 @@ package parley.frontend.mastodon;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import parley.proto.v1.User;
@@ -24,6 +25,18 @@ record ForwardPage<T>(List<T> items, List<User> users, String next) {
   /** Reads the list from a token on; an empty token stands for its beginning. */
   interface Source<T> {
     CompletionStage<ForwardPage<T>> read(int size, String token);
+
+    /** Returns a source for one request, whose list ends after this many pages. */
+    default Source<T> limitedTo(int pages) {
+      AtomicInteger left = new AtomicInteger(pages);
+      return (size, token) ->
+          read(size, token)
+              .thenApply(
+                  page ->
+                      left.decrementAndGet() > 0
+                          ? page
+                          : new ForwardPage<>(page.items, page.users, ""));
+    }
   }
 
   /**

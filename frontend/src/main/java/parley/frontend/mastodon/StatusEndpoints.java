@@ -27,6 +27,9 @@ final class StatusEndpoints {
 
   private static final int TAGS_MAX = 4;
 
+  /** Without a search index, this many pages cover 12 million commands. */
+  private static final int SEARCH_PAGES_MAX = 100;
+
   private StatusEndpoints() {}
 
   /** Lists the home timeline of the app's user. */
@@ -206,8 +209,12 @@ final class StatusEndpoints {
     return pageLinks
         .results(
             list(
-                pageLinks,
-                SearchPostsRequest.newBuilder().setQuery(request.value("q")).setAuthor(author)))
+                    pageLinks,
+                    SearchPostsRequest.newBuilder()
+                        .setQuery(request.value("q"))
+                        .setOperators(true)
+                        .setAuthor(author))
+                .limitedTo(SEARCH_PAGES_MAX))
         .thenCompose(request::statuses);
   }
 

@@ -10,16 +10,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
+import parley.log.TextFolding;
 import parley.log.TextLinks;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.SearchPostsRequest;
-import parley.proto.v1.SearchPostsResponse;
 
 /** Describes and finds hashtags. */
 final class TagEndpoints {
   /** How many posts are searched for tags. */
   private static final int POSTS = 200;
+
+  /** Apps ask after each keystroke, so this search gives up sooner than one for posts. */
+  private static final int PAGES_MAX = 10;
 
   private TagEndpoints() {}
 
@@ -31,8 +34,8 @@ final class TagEndpoints {
   }
 
   /**
-   * Finds hashtags that begin like the query. The one in the query comes first, however old its
-   * posts are. The others are those of new posts, the most frequent first.
+   * Finds hashtags that begin like the query, ignoring accents. The one in the query comes first,
+   * however old its posts are. The others are those of new posts, the most frequent first.
    */
   static CompletionStage<JsonArray> search(AppRequest request, PageLinks pageLinks) {
     String written = request.value("q").strip();
@@ -42,8 +45,7 @@ final class TagEndpoints {
     }
     String beginning = asked.get();
     CompletionStage<List<Post>> newest =
-        posts(
-            request, SearchPostsRequest.newBuilder().setQuery("#" + beginning).setPageSize(POSTS));
+        posts(request, SearchPostsRequest.newBuilder().setQuery("#" + beginning), POSTS);
     return TextLinks.asTag(written)
         .map(tag -> ifUsed(request, tag))
         .orElseGet(() -> CompletableFuture.completedStage(List.of()))
@@ -57,22 +59,29 @@ final class TagEndpoints {
 
   /** Returns the tag if a post has it, or else an empty list. */
   private static CompletionStage<List<String>> ifUsed(AppRequest request, String tag) {
-    return posts(request, SearchPostsRequest.newBuilder().setTag(tag).setPageSize(1))
+    return posts(request, SearchPostsRequest.newBuilder().setTag(tag), 1)
         .thenApply(found -> found.isEmpty() ? List.of() : List.of(tag));
   }
 
   private static CompletionStage<List<Post>> posts(
-      AppRequest request, SearchPostsRequest.Builder search) {
-    return request
-        .call(ParleyGrpc.getSearchPostsMethod(), search.build())
-        .thenApply(SearchPostsResponse::getPostsList);
+      AppRequest request, SearchPostsRequest.Builder search, int count) {
+    ForwardPage.Source<Post> source =
+        (size, token) ->
+            request
+                .call(
+                    ParleyGrpc.getSearchPostsMethod(),
+                    search.setPageSize(size).setPageToken(token).build())
+                .thenApply(
+                    found -> new ForwardPage<>(found.getPostsList(), found.getNextPageToken()));
+    return ForwardPage.find(source.limitedTo(PAGES_MAX), count, "").thenApply(ForwardPage::items);
   }
 
   private static List<String> found(String beginning, List<String> exact, List<Post> similar) {
+    String folded = TextFolding.fold(beginning);
     Map<String, Long> uses =
         similar.stream()
             .flatMap(post -> post.getTagsList().stream())
-            .filter(each -> each.startsWith(beginning) && !exact.contains(each))
+            .filter(each -> TextFolding.fold(each).startsWith(folded) && !exact.contains(each))
             .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     Stream<String> others =
         uses.entrySet().stream()

@@ -74,6 +74,8 @@ public final class ClusterWatch {
    * @param pictures the number of its picture files
    * @param pictureBytes the part of {@code dataBytes} that these files take
    * @param picturesToCopy the number of files that it must still copy from other hosts
+   * @param searchLag how many commands its search index is behind its log
+   * @param searchNotice a line about its search index that is no problem; usually empty
    */
   public record Host(
       int id,
@@ -93,7 +95,9 @@ public final class ClusterWatch {
       int syncUs,
       long pictures,
       long pictureBytes,
-      long picturesToCopy) {
+      long picturesToCopy,
+      long searchLag,
+      String searchNotice) {
 
     /** Returns whether the host's timeline service answers. */
     public boolean answers() {
@@ -287,7 +291,9 @@ public final class ClusterWatch {
         reply.getSyncUs(),
         reply.getPictures(),
         reply.getPictureBytes(),
-        reply.getPicturesToCopy());
+        reply.getPicturesToCopy(),
+        reply.getSearchLag(),
+        reply.getSearchNotice());
   }
 
   private double postsPerSecond() {

@@ -16,7 +16,8 @@ public record PostQuery(
   /**
    * Further conditions for posts.
    *
-   * @param words the text must contain all these words; empty for any text
+   * @param words a {@link parley.log.SearchQuery}; empty for any post
+   * @param operators whether the words may have operators
    * @param withBoosts also posts that these users have boosted
    * @param withOwn in a home timeline, also the reader's own posts and boosts
    * @param fewerReplies no replies to others; a home timeline still has replies to the reader, and
@@ -24,17 +25,26 @@ public record PostQuery(
    * @param listed no unlisted posts, except the reader's own in a search for words
    */
   public record Filter(
-      String words, boolean withBoosts, boolean withOwn, boolean fewerReplies, boolean listed) {
+      String words,
+      boolean operators,
+      boolean withBoosts,
+      boolean withOwn,
+      boolean fewerReplies,
+      boolean listed) {
     /** Accepts all posts, and no boosts. */
-    public static final Filter POSTS = new Filter("", false, false, false, false);
+    public static final Filter POSTS = of(false, false, false);
 
-    /**
-     * Accepts the posts that strangers may find.
-     *
-     * @param words see {@link Filter}
-     */
-    public static Filter listed(String words) {
-      return new Filter(words, false, false, false, true);
+    /** Accepts the posts that strangers may find. */
+    public static final Filter LISTED = search("", false);
+
+    /** Returns the filter for a timeline, which includes unlisted posts. */
+    public static Filter of(boolean withBoosts, boolean withOwn, boolean fewerReplies) {
+      return new Filter("", false, withBoosts, withOwn, fewerReplies, false);
+    }
+
+    /** Returns the filter for a search. */
+    public static Filter search(String words, boolean operators) {
+      return new Filter(words, operators, false, false, false, true);
     }
 
     /** Returns whether a replica may have to read many posts to find a few. */
@@ -93,6 +103,7 @@ public record PostQuery(
             .setLimit(limit)
             .setOldest(oldest)
             .setWords(filter.words())
+            .setOperators(filter.operators())
             .setWithBoosts(filter.withBoosts())
             .setWithOwn(filter.withOwn())
             .setFewerReplies(filter.fewerReplies())

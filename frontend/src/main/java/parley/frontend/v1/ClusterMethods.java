@@ -94,7 +94,8 @@ public record ClusterMethods(
           .setDiskFreeBytes(host.diskFreeBytes())
           .setSyncUs(host.syncUs())
           .setZooKeeper(host.zooKeeper())
-          .setPicturesToCopy(host.picturesToCopy());
+          .setPicturesToCopy(host.picturesToCopy())
+          .setSearchNotice(host.searchNotice());
     }
     view.events().forEach(event -> cluster.addEvents(event(event)));
     return cluster.build();

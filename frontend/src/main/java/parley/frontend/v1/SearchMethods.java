@@ -3,7 +3,7 @@ package parley.frontend.v1;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Optional;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -16,21 +16,20 @@ import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.steps.NamedUser;
+import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.PostingKind;
+import parley.log.SearchQuery;
 import parley.log.TextLinks;
-import parley.log.WordMatcher;
 import parley.proto.v1.Post;
 import parley.proto.v1.SearchPostsRequest;
 import parley.proto.v1.SearchPostsResponse;
 
 /**
- * Answers SearchPosts. Replicas read posts to find words, but have lists for tags. Owned by the
- * loop.
+ * Answers SearchPosts. Replicas match words themselves; for a tag, the frontend filters its list.
+ * Owned by the loop.
  */
 final class SearchMethods {
-  /** A search for words in everybody's posts goes back this far. */
-  private static final long SEARCHED_MAX = 100_000;
 
   /** The most further tags of each kind. */
   private static final int TAGS_MAX = 4;
@@ -67,7 +66,7 @@ final class SearchMethods {
         request.getPageToken(),
         request.getRange(),
         (stretch, viewer) -> {
-          Stretch searched = all ? stretch.newest(SEARCHED_MAX) : stretch;
+
           // A search in one user's posts also finds them if the viewer has muted this user.
           boolean isFor = all || viewer.reader(call).muting().equals(author.name());
           pages.read(
@@ -75,12 +74,12 @@ final class SearchMethods {
               author,
               viewer,
               isFor ? viewer.reader(call) : call.reader(),
-              searched.query(
+              stretch.query(
                   all ? new PostQuery.Everybody() : new PostQuery.Author(author.name()),
-                  PostQuery.Filter.listed(words)),
+                  PostQuery.Filter.search(words, request.getOperators())),
               size,
               false,
-              page -> reply(call, searched).accept(page.posts(), page.next()));
+              page -> reply(call, stretch).accept(page.posts(), page.next()));
         });
   }
 
@@ -99,13 +98,14 @@ final class SearchMethods {
             call.fail(FrontendServices.notYet(EntryCodec.CONVERSATION_FORMAT));
             return;
           }
+          List<String> from = wish.from(viewer.mayActAs() ? viewer.name() : call.reader().caller());
           pages.read(
               call,
               viewer,
               new PostingPage.Selection(
                   wish.tags().stream().map(PostingKind::tag).toList(),
-                  wish.author().isEmpty() ? viewer.reader(call) : call.reader(),
-                  posting -> posting.post().filter(wish).isPresent(),
+                  wish.author().isEmpty() && from.isEmpty() ? viewer.reader(call) : call.reader(),
+                  posting -> wish.accepts(posting, from),
                   size,
                   PageSize.BYTES_MAX),
               stretch,
@@ -133,8 +133,7 @@ final class SearchMethods {
       List<String> also,
       List<String> not,
       String author,
-      Predicate<String> words)
-      implements Predicate<Post> {
+      Optional<SearchQuery> query) {
 
     static Wish of(SearchPostsRequest request) throws InvalidInput {
       List<String> tags = new ArrayList<>();
@@ -145,7 +144,9 @@ final class SearchMethods {
           tags("and_tags", request.getAndTagsList()),
           tags("not_tags", request.getNotTagsList()),
           request.getAuthor(),
-          request.getQuery().isBlank() ? text -> true : new WordMatcher(request.getQuery()));
+          request.getQuery().isBlank()
+              ? Optional.empty()
+              : Optional.of(SearchQuery.parse(request.getQuery(), request.getOperators())));
     }
 
     private static List<String> tags(String field, List<String> named) throws InvalidInput {
@@ -171,14 +172,23 @@ final class SearchMethods {
                           .formatted(InputRules.shown(named))));
     }
 
-    @Override
-    public boolean test(Post post) {
+    List<String> from(String me) {
+      return query.map(words -> words.authors(me)).orElse(List.of());
+    }
+
+    boolean accepts(PostingPage.Posting posting, List<String> from) {
+      return posting.command() instanceof Command.Post post
+          && posting.post().filter(this::hasTags).isPresent()
+          && (author.isEmpty() || author.equals(post.author()))
+          && from.stream().allMatch(post.author()::equalsIgnoreCase)
+          && query.map(words -> words.matches(post)).orElse(true);
+    }
+
+    private boolean hasTags(Post post) {
       List<String> present = post.getTagsList();
       return !Collections.disjoint(present, tags)
           && present.containsAll(also)
-          && Collections.disjoint(present, not)
-          && (author.isEmpty() || author.equals(post.getAuthor()))
-          && words.test(post.getText());
+          && Collections.disjoint(present, not);
     }
   }
 }

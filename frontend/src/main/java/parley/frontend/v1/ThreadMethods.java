@@ -35,8 +35,7 @@ import parley.proto.v1.Post;
 
 /** Answers GetPost and GetThread: one post, and the conversation around it. Owned by the loop. */
 final class ThreadMethods {
-  private static final PostQuery.Filter WITH_BOOSTS =
-      new PostQuery.Filter("", true, false, false, false);
+  private static final PostQuery.Filter WITH_BOOSTS = PostQuery.Filter.of(true, false, false);
 
   private final FrontendServices services;
   private final ReadBarrier readings;

@@ -57,8 +57,7 @@ final class TimelineMethods {
     int size = PageSize.of(request.getPageSize());
     // A reader of one user's posts wants to see them, even if that user is muted.
     PostQuery.Filter filter =
-        new PostQuery.Filter(
-            "", request.getWithBoosts(), false, request.getWithoutReplies(), false);
+        PostQuery.Filter.of(request.getWithBoosts(), false, request.getWithoutReplies());
     pages.whenHere(
         call,
         request.getViewer(),
@@ -119,8 +118,8 @@ final class TimelineMethods {
       int size,
       int userId) {
     PostQuery.Filter filter =
-        new PostQuery.Filter(
-            "", request.getWithBoosts(), request.getWithOwn(), request.getFewerReplies(), false);
+        PostQuery.Filter.of(
+            request.getWithBoosts(), request.getWithOwn(), request.getFewerReplies());
     ListHomeTimelineResponse.Builder page =
         ListHomeTimelineResponse.newBuilder()
             .setCursor(ResumeToken.CURSOR.of(stretch.cluster(), stretch.asOf()));
@@ -217,7 +216,7 @@ final class TimelineMethods {
         request.getPageToken(),
         request.getRange(),
         (stretch, viewer) -> {
-          PostQuery query = stretch.query(new PostQuery.Everybody(), PostQuery.Filter.listed(""));
+          PostQuery query = stretch.query(new PostQuery.Everybody(), PostQuery.Filter.LISTED);
           Reader reader = viewer.reader(call);
           pages.read(
               call,

@@ -671,6 +671,8 @@ public final class FakeStore implements AutoCloseable {
                 .setPosts(5)
                 .setMemoryPercent(7)
                 .setPicturesToCopy(12)
+                .setSearchLag(34)
+                .setSearchNotice("the search index is being rebuilt")
                 .build());
         out.onCompleted();
       }

@@ -39,6 +39,9 @@ class ClusterMethodsTest {
       assertThat(before.getAnsweringHost()).isEqualTo(2);
       assertThat(before.getUsers()).isEqualTo(2);
       assertThat(before.getHosts(1).getPicturesToCopy()).isEqualTo(12);
+      assertThat(before.getHosts(1).getSearchNotice())
+          .isEqualTo("the search index is being rebuilt");
+      assertThat(before.getHosts(1).getProblem()).isEmpty();
       assertThat(before.getHosts(2).getWebAddress()).isEqualTo("http://localhost:8055");
       cluster.store().changePrimary(3);
       cluster.store().stop(1);

@@ -32,6 +32,7 @@ final class StatusJson {
       Long diskFreeBytes,
       Integer syncMicros,
       Long picturesToCopy,
+      String searchNotice,
       String zooKeeper,
       String version) {}
 
@@ -68,6 +69,7 @@ final class StatusJson {
         host.diskFreeBytes() == 0 ? null : host.diskFreeBytes(),
         orNull(replica, Replica::syncMicros),
         orNull(replica, Replica::picturesToCopy),
+        replica.map(Replica::searchNotice).filter(notice -> !notice.isEmpty()).orElse(null),
         host.zooKeeper().isEmpty() ? null : host.zooKeeper(),
         orNull(replica, Replica::version));
   }

@@ -77,6 +77,10 @@ final class StatusTable {
           .map(Replica::picturesToCopy)
           .filter(pictures -> pictures > 0)
           .ifPresent(pictures -> lines.add(name(host) + ": " + picturesToCopy(pictures)));
+      host.replica()
+          .map(Replica::searchNotice)
+          .filter(notice -> !notice.isEmpty())
+          .ifPresent(notice -> lines.add(name(host) + ": " + Printable.of(notice)));
       if (!host.problem().isEmpty()) {
         lines.add(style.bad(name(host) + ": " + Printable.of(host.problem())));
       }

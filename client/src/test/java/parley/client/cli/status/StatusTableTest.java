@@ -148,4 +148,22 @@ class StatusTableTest {
     ServerAddress frontend = new ServerAddress("127.0.0." + id, 3055);
     return new Host(frontend, id, problem, peer, diskFree, Optional.ofNullable(replica));
   }
+
+  @Test
+  void aSearchNoticeIsALineButNoProblem() throws Exception {
+    Replica indexing =
+        new Replica("standby", false, 4, 1_195, 76, 0, 7, 950, 432, "1.2", 0, "indexing");
+    ClusterStatus cluster =
+        new ClusterStatus(
+            List.of(host(1, "", "", 1, PRIMARY), host(3, "", "", 1, indexing)),
+            1,
+            1,
+            Optional.empty());
+    assertThat(new StatusTable(Style.PLAIN).of(cluster).lines().skip(4))
+        .containsExactly("host 3: indexing");
+    JsonNode hosts = new ObjectMapper().readTree(StatusJson.of(cluster)).path("hosts");
+    assertThat(hosts.path(0).has("searchNotice")).isFalse();
+    assertThat(hosts.path(1).path("searchNotice").asText()).isEqualTo("indexing");
+    assertThat(hosts.path(1).has("problem")).isFalse();
+  }
 }

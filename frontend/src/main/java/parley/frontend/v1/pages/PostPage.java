@@ -23,6 +23,9 @@ public final class PostPage {
   /** After this many answers, a filtered page ends early. The next page continues there. */
   private static final int SEARCHES_MAX = 12;
 
+  /** The same for a search for the oldest matches, which has no token to continue with. */
+  private static final int OLDEST_SEARCHES_MAX = 100 * SEARCHES_MAX;
+
   /** A boosted post is left out if it is among the last 40 posts already. */
   private static final int NEAR = 40;
 
@@ -120,7 +123,7 @@ public final class PostPage {
     } else if (found.goOnAt() == 0) {
       // The replica has looked at everything.
       end(0);
-    } else if (isFull() || leavesOut && answers >= SEARCHES_MAX) {
+    } else if (isFull() || leavesOut && answers >= answersMax()) {
       // The replica has stopped early, and this page has waited long enough.
       end(found.goOnAt() + 1);
     } else {
@@ -142,6 +145,10 @@ public final class PostPage {
       }
     }
     posts.add(post);
+  }
+
+  private int answersMax() {
+    return rest.oldest() && !rest.filter().words().isEmpty() ? OLDEST_SEARCHES_MAX : SEARCHES_MAX;
   }
 
   private boolean isFull() {

@@ -16,11 +16,6 @@ public record Stretch(
     return new PostQuery(whose, behind, upTo, oldest, filter);
   }
 
-  /** Returns the same part, but at most this many indexes back from the first page. */
-  public Stretch newest(long indexes) {
-    return after(asOf - indexes);
-  }
-
   /** Returns as much of this part as comes after an index. */
   public Stretch after(long index) {
     return new Stretch(kind, cluster, Math.max(behind, index), upTo, oldest, asOf);
