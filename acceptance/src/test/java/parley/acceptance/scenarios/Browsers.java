@@ -21,6 +21,7 @@ import parley.client.v1.Outbox;
 import parley.client.v1.PageRequest;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.Post;
+import parley.log.SearchQuery;
 
 /** People talk on the page, and miss nothing, whatever happens to hosts, networks and laptops. */
 interface Browsers extends Scenario {
@@ -568,6 +569,74 @@ interface Browsers extends Scenario {
                   return links.map(link => link.getAttribute('href') + ' ' + link.textContent);
                   """))
           .isEqualTo(List.of("/@bob @Bob", "/@bob @bob@" + hosts().web(1)));
+    }
+  }
+
+  @Test
+  default void aSearchMarksItsMatchesAndContinuesPastEmptyPages() throws Exception {
+    try (ParleyClient client = ParleyClient.connect(hosts().frontends());
+        Outbox director = newUser(client, "director");
+        Reader reader = Reader.open(hosts().web(1), PATIENCE)) {
+      List<String> texts = List.of("A new #vidéo from the café", "Another #video");
+      post(director, texts);
+      reader.goTo("/search");
+      reader.awaitShown("has:media");
+      // A host without its index answers like this.
+      reader.run(
+"""
+const send = fetch;
+window.emptyPages = 0;
+window.fetch = async (address, options) => {
+  if (address.includes('posts:search') && !window.isReleased) {
+    emptyPages++;
+    return Response.json({ nextPageToken: 'older' });
+  }
+  return send(address.replace('&pageToken=older', ''), options);
+};
+""");
+      reader.type("main [name=q]", "#video\n");
+      reader.awaitShown("Still searching");
+      PATIENCE.await(
+          "the search continues", () -> reader.run("return emptyPages > 2").equals(true));
+      reader.run("window.isReleased = true");
+      reader.awaitRead(newestFirst(texts));
+      reader.goTo("/search?q=%23video+cafe+from:director");
+      reader.awaitRead(texts.subList(0, 1));
+      assertThat(
+              reader.run("return [...document.querySelectorAll('mark')].map(m => m.textContent)"))
+          .isEqualTo(List.of("#vidéo", "café"));
+    }
+  }
+
+  /** Otherwise the page would mark other words than the hosts have matched. */
+  @Test
+  default void aQueryHasTheSameTermsOnThePageAndAtTheHosts() {
+    List<String> queries =
+        new ArrayList<>(
+            List.of(
+                "(“white  rabbit”), ...tea? ¿qué ! \"open",
+                "? \" \"",
+                "from:@ann@host from: has:media is:reply! after:2026-02-28 before:2026-02-30"));
+    IntStream.concat(IntStream.range(' ', 0x3100), IntStream.range(0xFB00, 0xFFF0))
+        .filter(Character::isDefined)
+        .forEach(c -> queries.add("a" + Character.toString(c)));
+    try (Reader reader = Reader.open(hosts().web(1), PATIENCE)) {
+      assertThat(
+              reader.runAsync(
+"""
+const { parseQuery } = await import('/full-text/query.js');
+// The browser may know a newer Unicode, with further capital letters.
+return arguments[0]
+  .filter(([query, terms]) => parseQuery(query).terms.join('|') !== terms.toUpperCase())
+  .map(([query]) => escape(query));
+""",
+                  queries.stream()
+                      .map(
+                          query ->
+                              List.of(
+                                  query, String.join("|", SearchQuery.parse(query, true).terms())))
+                      .toList()))
+          .isEqualTo(List.of());
     }
   }
 

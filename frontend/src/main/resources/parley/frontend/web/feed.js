@@ -56,9 +56,10 @@ export class Feed {
    * @param render creates the article of an item
    * @param nothing replaces an empty list
    * @param key returns a different value for each item
+   * @param stillLoading stands in a gap after a page that was empty but not the last
    */
-  constructor({ label, load, render, nothing = 'Nothing here yet.', key = placeOf }) {
-    Object.assign(this, { load, render, nothing, key });
+  constructor({ label, load, render, nothing = 'Nothing here yet.', key = placeOf, stillLoading }) {
+    Object.assign(this, { load, render, nothing, key, stillLoading });
     this.#list = h('div', { class: 'list', role: 'feed', 'aria-label': label });
     this.element = h('div', { class: 'feed' }, h('div', { class: 'fresh' }, this.#button), this.#list);
   }
@@ -180,6 +181,10 @@ export class Feed {
         gap.after = this.key(page.items[0]);
       } else if (!upwards && page.next) {
         gap.token = page.next;
+        if (!page.items.length && this.stillLoading && gap.element.textContent !== this.stillLoading) {
+          gap.element.textContent = this.stillLoading;
+          say(this.stillLoading, true);
+        }
         gap.before = page.items.length ? this.key(page.items.at(-1)) : gap.before;
       } else {
         this.#delete(gap);

@@ -50,8 +50,9 @@ export function contentOf(post) {
  * Creates the content of a post that follows its edits.
  *
  * @param edited an element that gets the words "edited 14:05"
+ * @param decorate takes the content each time it is drawn
  */
-export function currentContent(post, edited) {
+export function currentContent(post, edited, decorate) {
   const element = h('div', { class: 'content' });
   return followEdits(element, post, () => {
     const { editTime, boost } = post;
@@ -59,6 +60,7 @@ export function currentContent(post, edited) {
       element.closest('article').focus({ preventScroll: true });
     }
     element.replaceChildren(...contentOf(post));
+    decorate?.(element);
     if (editTime) {
       edited.title = `Edited ${exactly(editTime)}`;
       edited.replaceChildren('edited', h('time', { datetime: editTime }, ` ${moment(editTime)}`));
@@ -139,8 +141,9 @@ function answeredLink({ replyTo, replyToAuthor }) {
  *
  * @param why a line above the post that explains why it is shown
  * @param inThread whether the page already shows the answered post
+ * @param decorate see {@link currentContent}
  */
-export function postElement(post, { why, inThread } = {}) {
+export function postElement(post, { why, inThread, decorate } = {}) {
   const time = post.createTime ?? post.authorTime;
   const address = `/@${post.author}/${post.index}`;
   const boostedBy = post.boost && [icon('boost'), userLink(post.boost.user), ' boosted'];
@@ -168,7 +171,7 @@ export function postElement(post, { why, inThread } = {}) {
       time && h('a', { href: address, class: 'when' }, timeOf(time)),
     ),
     Number(post.replyTo) && !inThread ? answeredLink(post) : null,
-    currentContent(post, edited),
+    currentContent(post, edited, decorate),
   );
   const row = reactionsTo(post, ({ currentTarget }) => answer(article, post, currentTarget));
   const rare = (action, picture, label, onclick, look = '') =>

@@ -1,6 +1,9 @@
 /** The views that need no sign-in: all posts, posts of a person or with a tag, a search, and lists of people. */
 import { h, icon } from './dom.js';
 import { Feed, placeOf } from './feed.js';
+import { highlight } from './full-text/highlight.js';
+import { parseQuery } from './full-text/query.js';
+import { searchTips } from './full-text/tips.js';
 import { addressTo } from './message.js';
 import { manageButton, report, standingTag } from './moderation.js';
 import { call, path, query } from './net.js';
@@ -75,11 +78,12 @@ export function publicView({ place }) {
 }
 
 /** Creates a feed from a call that returns pages of posts with tokens. */
-function tokenFeed(address, label, nothing, parameters) {
+function tokenFeed(address, label, nothing, parameters, options) {
   const feed = new Feed({
     label,
     nothing,
     render: postElement,
+    ...options,
     load: async ({ token }) => {
       const answer = await call(
         'GET',
@@ -300,10 +304,12 @@ export function searchView({ q = '', from = '', show }) {
   if (!q.trim()) {
     view.element.append(
       h('p', { class: 'muted' }, 'Find posts that contain all of your words', from ? '.' : ', and people by name.'),
+      searchTips(true),
     );
     view.shown = () => form.elements.q.focus();
     return view;
   }
+  view.element.append(searchTips(false));
   const link = (label, value) =>
     h('a', { href: `/search${query({ q, show: value })}`, 'aria-current': show === value ? 'page' : null }, label);
   if (!from) {
@@ -312,12 +318,17 @@ export function searchView({ q = '', from = '', show }) {
   if (show === 'people') {
     view.feed = peopleFeed('People', '/v1/users', ['No people found for “', h('bdi', {}, q), '”.'], { query: q });
   } else {
-    const isTag = /^[#\uFF03][^\s#]+$/.test(q.trim());
+    const { terms, hasOperators } = parseQuery(q);
     view.feed = tokenFeed(
       '/v1/posts:search',
       'Posts',
       ['No posts found for “', h('bdi', {}, q), '”.'],
-      isTag && !from ? { tag: q.trim() } : { query: q, author: from },
+      // Frontends of older releases refuse `operators`, so other searches leave it out.
+      { query: q, author: from, operators: hasOperators },
+      {
+        render: post => postElement(post, { decorate: content => highlight(content, post, terms) }),
+        stillLoading: 'Still searching older posts…',
+      },
     );
   }
   view.element.append(view.feed.element);
