@@ -1,5 +1,6 @@
 package parley.frontend.loop;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
@@ -23,6 +24,16 @@ public interface Platform {
    * @param queuedMax the pool throws {@code RejectedExecutionException} when this many tasks wait
    */
   Executor newPool(String name, int threads, int queuedMax);
+
+  /** Creates such a pool for tasks that call {@link #await}. */
+  Executor newBlockingPool(String name, int threads, int queuedMax);
+
+  /**
+   * Blocks a task of a {@linkplain #newBlockingPool blocking pool} until the future is done.
+   * Returns and throws as {@link CompletableFuture#join} does. To free the thread, cancel the
+   * future.
+   */
+  <T> T await(CompletableFuture<T> future);
 
   /** Keeps the loop turning until it is closed. */
   void drive(FrontendLoop loop);

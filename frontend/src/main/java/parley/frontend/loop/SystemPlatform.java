@@ -2,7 +2,9 @@ package parley.frontend.loop;
 
 import java.util.SplittableRandom;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -30,17 +32,31 @@ final class SystemPlatform implements Platform {
             IDLE_S,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(queuedMax),
-            task -> {
-              Thread thread = new Thread(task, name);
-              thread.setDaemon(true);
-              return thread;
-            });
+            daemons(name));
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }
 
   @Override
+  public Executor newBlockingPool(String name, int threads, int queuedMax) {
+    return newPool(name, threads, queuedMax);
+  }
+
+  @Override
+  public <T> T await(CompletableFuture<T> future) {
+    return future.join();
+  }
+
+  @Override
   public void drive(FrontendLoop loop) {
     loop.startThread();
+  }
+
+  static ThreadFactory daemons(String name) {
+    return task -> {
+      Thread thread = new Thread(task, name);
+      thread.setDaemon(true);
+      return thread;
+    };
   }
 }

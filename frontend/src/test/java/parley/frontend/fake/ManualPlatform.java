@@ -5,20 +5,27 @@ import io.grpc.netty.shaded.io.netty.channel.local.LocalIoHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.MockTicker;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Ticker;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import parley.frontend.loop.Coroutine;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Platform;
 
 /** Runs loops, pools and timers on the test's thread, by a clock that only the test advances. */
 public final class ManualPlatform implements Platform {
   private static final long SEED = 1;
+  private static final ThreadLocal<Coroutine> RUNNING = new ThreadLocal<>();
 
   private final MockTicker ticker = Ticker.newMockTicker();
   private final ManualIoEventLoop executor =
@@ -40,6 +47,20 @@ public final class ManualPlatform implements Platform {
   @Override
   public Executor newPool(String name, int threads, int queuedMax) {
     return executor;
+  }
+
+  @Override
+  public Executor newBlockingPool(String name, int threads, int queuedMax) {
+    return new BlockingPool(threads, queuedMax);
+  }
+
+  @Override
+  public <T> T await(CompletableFuture<T> future) {
+    Coroutine task =
+        Objects.requireNonNull(RUNNING.get(), "only tasks of a blocking pool may wait");
+    var unused = future.whenComplete((value, failure) -> executor.execute(task::resume));
+    task.pauseUntil(future::isDone);
+    return future.join();
   }
 
   @Override
@@ -92,5 +113,42 @@ public final class ManualPlatform implements Platform {
   /** Advances the clock without running anything. */
   public void skip(Duration time) {
     ticker.advance(time.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  /** Has the limits of a real pool, but a task runs only while the test's thread waits for it. */
+  private final class BlockingPool implements Executor {
+    private final Queue<Runnable> queued = new ArrayDeque<>();
+    private final int queuedMax;
+    private int idle;
+
+    BlockingPool(int threads, int queuedMax) {
+      this.idle = threads;
+      this.queuedMax = queuedMax;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+      if (idle > 0) {
+        idle--;
+        executor.execute(new Coroutine(self -> run(self, task))::resume);
+      } else if (queued.size() < queuedMax) {
+        queued.add(task);
+      } else {
+        throw new RejectedExecutionException(queuedMax + " tasks are waiting");
+      }
+    }
+
+    private void run(Coroutine self, Runnable task) {
+      RUNNING.set(self);
+      try {
+        task.run();
+      } finally {
+        RUNNING.remove();
+        idle++;
+        if (!queued.isEmpty()) {
+          execute(queued.remove());
+        }
+      }
+    }
   }
 }
