@@ -28,7 +28,7 @@ public final class SearchQuery {
   private static final Pattern TOKEN = Pattern.compile("\\(?\"([^\"]+)\"[.,;:!?)]*|[^ ]+");
   private static final Pattern DATE =
       Pattern.compile("(BEFORE|AFTER|DURING):(\\d{4}-\\d\\d-\\d\\d)");
-  private static final Pattern FROM = Pattern.compile("FROM:(@?[^@]+)(@.*)?");
+  private static final Pattern FROM = Pattern.compile("FROM:(@?[^@,]+)(@.*|,)?");
   private static final Pattern SPACE_IN_NAME =
       Pattern.compile("(?<=[\\p{sc=Han}\\p{sc=Hira}\\p{sc=Kana}\\p{sc=Hang}ー])[ ・]");
 
@@ -80,7 +80,7 @@ public final class SearchQuery {
   }
 
   private static boolean isSentenceMark(String term) {
-    return term.length() == 1 && CLOSING.contains(term);
+    return term.equals("\"\"") || (term.length() == 1 && CLOSING.contains(term));
   }
 
   private static String withoutPunctuation(String word) {

@@ -36,6 +36,7 @@ class SearchQueryTest {
         "istanbul|İstanbul",
         "rabbit?|the rabbit",
         "lapin ?|le lapin",
+        "from:ann, \"\" rabbit|rabbit",
         "(rabbit)|rabbit",
         "\"white rabbit\"|the white\n  rabbit",
         "“white rabbit”?|white rabbit",

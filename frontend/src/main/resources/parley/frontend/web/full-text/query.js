@@ -59,6 +59,6 @@ export function parseQuery(text) {
       terms.add(word.replace(OPENING, '').replace(CLOSING, '') || word);
     }
   }
-  const words = [...terms].filter(term => term.length > 1 || !CLOSING.test(term));
+  const words = [...terms].filter(term => (term.length > 1 && term !== '""') || !CLOSING.test(term));
   return { terms: words.length ? words : [...terms], hasOperators };
 }

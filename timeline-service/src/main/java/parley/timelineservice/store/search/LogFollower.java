@@ -39,7 +39,7 @@ final class LogFollower {
   private long verifiedNanos;
   private long purgeBegunNanos;
   private boolean isFirstCommit = true;
-  private volatile long cleanNanos;
+  private long cleanNanos;
   private volatile long longestPurgeNanos;
 
   LogFollower(LuceneIndex index, TimelineReads reads, PendingChanges changes, Machine machine) {
@@ -56,7 +56,7 @@ final class LogFollower {
     return index;
   }
 
-  /** Returns the time before which all removed texts have left the files. Any thread may ask. */
+  /** Returns the time before which all removed texts have left the files. */
   long cleanNanos() {
     return cleanNanos;
   }

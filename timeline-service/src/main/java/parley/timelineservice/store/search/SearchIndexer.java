@@ -1,6 +1,7 @@
 package parley.timelineservice.store.search;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,6 +71,10 @@ public final class SearchIndexer implements AutoCloseable {
 
   private LogFollower follower;
   private volatile String obstacle = "";
+
+  /** Texts that were removed before this time are in no file. */
+  private volatile long cleanNanos;
+
   private boolean mustDelete;
   private long retryNanos;
   private long sampledNanos;
@@ -90,6 +95,7 @@ public final class SearchIndexer implements AutoCloseable {
     this.machine = machine;
     retryNanos = machine.nanoTime();
     sampledNanos = retryNanos;
+    cleanNanos = retryNanos;
     sampledIndex = reads.appliedIndex();
   }
 
@@ -123,6 +129,7 @@ public final class SearchIndexer implements AutoCloseable {
       if (mustDelete || now.format() < EntryCodec.SEARCH_FORMAT) {
         LuceneIndex.delete(folder);
         mustDelete = false;
+        cleanNanos = machine.nanoTime();
       }
       if (follower == null
           && now.format() >= EntryCodec.SEARCH_FORMAT
@@ -133,8 +140,10 @@ public final class SearchIndexer implements AutoCloseable {
         return false;
       }
       sample();
-      return follower.step(now.index(), !isBusy);
-    } catch (IOException | RuntimeException e) {
+      boolean hasMore = follower.step(now.index(), !isBusy);
+      cleanNanos = follower.cleanNanos();
+      return hasMore;
+    } catch (IOException | RuntimeException | Error e) {
       serving.set(null);
       mustDelete = true;
       report(e);
@@ -172,17 +181,32 @@ public final class SearchIndexer implements AutoCloseable {
 
   private void requireFree(long bytes) throws IOException {
     if (machine.freeBytes(folder) < bytes) {
-      throw new IOException("it needs %d MB of free disk space".formatted(bytes / MB));
+      throw new Obstacle("it needs %d MB of free disk space".formatted(bytes / MB));
     }
   }
 
-  private void report(Exception cause) {
-    String why = cause.getClass() == IOException.class ? cause.getMessage() : cause.toString();
+  /** Publishes no path and no exception, because anybody may read the status. */
+  private void report(Throwable cause) {
+    String why =
+        cause instanceof Obstacle
+            ? cause.getMessage()
+            : "its files are unusable, see the host's log";
     if (!why.equals(obstacle)) {
-      log.warn("The search index in {} is discarded, and will be rebuilt: {}", folder, why);
-      log.debug("The search index failed", cause);
+      log.warn(
+          "The search index in {} is discarded, and will be rebuilt: {}",
+          folder,
+          cause instanceof Obstacle ? why : cause.toString());
     }
     obstacle = why;
+  }
+
+  /** A reason that is worded for operators. */
+  private static final class Obstacle extends IOException {
+    private static final long serialVersionUID = 1;
+
+    Obstacle(String reason) {
+      super(reason);
+    }
   }
 
   /**
@@ -190,13 +214,12 @@ public final class SearchIndexer implements AutoCloseable {
    * #step} hangs.
    */
   public void enforceDeadline() {
-    LogFollower current = serving.get();
-    if (current != null && machine.nanoTime() - current.cleanNanos() > PURGE_DEADLINE_NANOS) {
+    if (machine.nanoTime() - cleanNanos > PURGE_DEADLINE_NANOS) {
+      abandon(serving.get(), new Obstacle("removed texts were not purged within eight minutes"));
       try {
         LuceneIndex.delete(folder);
-        abandon(current, new IOException("removed texts were not purged within eight minutes"));
       } catch (IOException e) {
-        abandon(current, e);
+        throw new UncheckedIOException(e);
       }
     }
   }
@@ -243,8 +266,8 @@ public final class SearchIndexer implements AutoCloseable {
             || current.longestPurgeNanos() > PURGE_WARNING_NANOS)) {
       notices.add(
           ("the search index (%d MB) is close to the size at which removed texts cannot be purged"
-               + " in ten minutes, and a large removal forces a rebuild: see Search in"
-               + " operations.md")
+                  + " in ten minutes, and a large removal forces a rebuild: see Search in"
+                  + " operations.md")
               .formatted(current.index().bytes() / MB));
     }
     return new TimelineReads.SearchStatus(lag, String.join("; ", notices));
