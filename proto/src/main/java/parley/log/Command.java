@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.proto.store.Posts;
 
@@ -82,6 +83,10 @@ public sealed interface Command {
     R of(SetJoinReason set);
 
     R of(UseLink use);
+
+    R of(Put put);
+
+    R of(Drop drop);
   }
 
   /** Returns the answer for this kind of command. */
@@ -1231,6 +1236,73 @@ public sealed interface Command {
     @Override
     public List<String> users() {
       return List.of();
+    }
+  }
+
+  /**
+   * Changes the record with an owner, a kind and a key. {@link RecordKind} creates these commands.
+   */
+  sealed interface RecordWrite extends Command {
+    /** As {@link #replaces}: the record must not exist. */
+    long NEW = 0;
+
+    /** As {@link #replaces}: the write is unconditional. */
+    long ANY = -1;
+
+    String owner();
+
+    /** Returns the number of a {@link RecordKind}, which may be one of a later release. */
+    int kind();
+
+    long key();
+
+    /**
+     * Returns the index of the record that the sender has read, or {@link #NEW}, or {@link #ANY}.
+     * If the record has changed since, the outcome is {@link Outcome#OUT_OF_SEQUENCE}: read it
+     * again and retry.
+     */
+    long replaces();
+
+    @Override
+    default List<String> users() {
+      return List.of(owner());
+    }
+  }
+
+  /** Stores a record. */
+  record Put(
+      String owner,
+      int kind,
+      long key,
+      ByteString value,
+      ByteString secretValue,
+      int limit,
+      long replaces)
+      implements RecordWrite {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    /** Returns the length of the value, which erasing does not change. */
+    public int bytes() {
+      return value.size() + secretValue.size();
+    }
+
+    /** Returns the value, secret or not; empty if it was erased. */
+    public ByteString content() {
+      ByteString content = value.concat(secretValue);
+      return IntStream.range(0, content.size()).allMatch(i -> content.byteAt(i) == 0)
+          ? ByteString.EMPTY
+          : content;
+    }
+  }
+
+  /** Deletes a record. */
+  record Drop(String owner, int kind, long key, long replaces) implements RecordWrite {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
     }
   }
 

@@ -28,7 +28,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 8;
+  public static final int FORMAT = 9;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -61,6 +61,9 @@ public final class EntryCodec {
    * that would leave removed texts in the index.
    */
   public static final int SEARCH_FORMAT = 8;
+
+  /** The first format with records, see {@link RecordKind}. */
+  public static final int RECORD_FORMAT = 9;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;
@@ -213,11 +216,11 @@ public final class EntryCodec {
   }
 
   /**
-   * Returns a batch with zeros in place of the tokens that push subscriptions hold. Returns the
-   * given array if it has none.
+   * Returns a batch with zeros in place of access tokens and the values of secret records. Returns
+   * the given array if it has none.
    */
-  public static byte[] withoutAccessTokens(byte[] bytes) {
-    return erased(bytes, ErasableText.accessTokens(bytes));
+  public static byte[] withoutSecrets(byte[] bytes) {
+    return erased(bytes, ErasableText.secrets(bytes));
   }
 
   private static byte[] erased(byte[] bytes, List<ErasableText> texts) {
@@ -384,6 +387,21 @@ public final class EntryCodec {
               message.getUseLink().getName(),
               message.getUseLink().getLink(),
               message.getUseLink().getTimeMs());
+      case PUT ->
+          new Command.Put(
+              message.getPut().getOwner(),
+              message.getPut().getKind(),
+              message.getPut().getKey(),
+              message.getPut().getValue(),
+              message.getPut().getSecretValue(),
+              message.getPut().getLimit(),
+              message.getPut().getReplaces());
+      case DROP ->
+          new Command.Drop(
+              message.getDrop().getOwner(),
+              message.getDrop().getKind(),
+              message.getDrop().getKey(),
+              message.getDrop().getReplaces());
       case COMMAND_NOT_SET ->
           throw new MalformedEntries(
               "entry "

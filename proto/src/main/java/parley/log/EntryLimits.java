@@ -71,6 +71,8 @@ final class EntryLimits {
       checkDigest("a token", set.token());
       checkSize("a subscription", set.subscription().size(), "bytes", Command.SetPush.BYTES_MAX);
       checkSize("a token", set.accessToken().length(), TOKEN_CHARS_MAX);
+    } else if (command instanceof Command.Put put) {
+      checkSize("a record", put.bytes(), "bytes", RecordKind.VALUE_BYTES_MAX);
     } else if (command instanceof Command.SetPushKey set) {
       checkSize("a key", set.privateKey().size() + set.publicKey().size(), "bytes", KEY_BYTES_MAX);
     }

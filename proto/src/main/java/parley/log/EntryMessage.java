@@ -6,6 +6,7 @@ import parley.proto.store.AddPicture;
 import parley.proto.store.AddToken;
 import parley.proto.store.CloseReport;
 import parley.proto.store.CreateUser;
+import parley.proto.store.Drop;
 import parley.proto.store.EditPost;
 import parley.proto.store.Entry;
 import parley.proto.store.Follow;
@@ -14,6 +15,7 @@ import parley.proto.store.MarkPushed;
 import parley.proto.store.MarkRead;
 import parley.proto.store.Mute;
 import parley.proto.store.Post;
+import parley.proto.store.Put;
 import parley.proto.store.RaiseFormat;
 import parley.proto.store.Register;
 import parley.proto.store.RemoveLinks;
@@ -341,5 +343,28 @@ final class EntryMessage implements Command.Cases<Entry.Builder> {
   public Entry.Builder of(Command.UseLink use) {
     return message.setUseLink(
         UseLink.newBuilder().setName(use.name()).setLink(use.link()).setTimeMs(use.timeMs()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.Put put) {
+    return message.setPut(
+        Put.newBuilder()
+            .setOwner(put.owner())
+            .setKind(put.kind())
+            .setKey(put.key())
+            .setValue(put.value())
+            .setSecretValue(put.secretValue())
+            .setLimit(put.limit())
+            .setReplaces(put.replaces()));
+  }
+
+  @Override
+  public Entry.Builder of(Command.Drop drop) {
+    return message.setDrop(
+        Drop.newBuilder()
+            .setOwner(drop.owner())
+            .setKind(drop.kind())
+            .setKey(drop.key())
+            .setReplaces(drop.replaces()));
   }
 }

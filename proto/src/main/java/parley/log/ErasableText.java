@@ -14,6 +14,7 @@ import parley.proto.store.CreateUser;
 import parley.proto.store.Entry;
 import parley.proto.store.Picture;
 import parley.proto.store.Post;
+import parley.proto.store.Put;
 import parley.proto.store.Report;
 import parley.proto.store.SetJoinReason;
 import parley.proto.store.SetPassword;
@@ -39,14 +40,16 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
     return find(bytes, ErasableText::textFields, chosen);
   }
 
-  /** Finds the tokens in all push subscriptions. */
-  static List<ErasableText> accessTokens(byte[] bytes) {
+  /** Finds the secrets that backups must not have. */
+  static List<ErasableText> secrets(byte[] bytes) {
     return find(
         bytes,
         command ->
             command == Entry.SET_PUSH_FIELD_NUMBER
                 ? Set.of(SetPush.ACCESS_TOKEN_FIELD_NUMBER)
-                : Set.of(),
+                : command == Entry.PUT_FIELD_NUMBER
+                    ? Set.of(Put.SECRET_VALUE_FIELD_NUMBER)
+                    : Set.of(),
         (position, user) -> true);
   }
 
@@ -116,6 +119,7 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
       case Entry.SET_PUSH_FIELD_NUMBER ->
           Set.of(SetPush.SUBSCRIPTION_FIELD_NUMBER, SetPush.ACCESS_TOKEN_FIELD_NUMBER);
       case Entry.SET_JOIN_REASON_FIELD_NUMBER -> Set.of(SetJoinReason.TEXT_FIELD_NUMBER);
+      case Entry.PUT_FIELD_NUMBER -> Set.of(Put.VALUE_FIELD_NUMBER, Put.SECRET_VALUE_FIELD_NUMBER);
       default -> Set.of();
     };
   }
@@ -148,7 +152,7 @@ record ErasableText(int tagAt, byte erasedTag, int at, int length) {
   }
 
   private static boolean isUpload(Set<Integer> fields) {
-    return fields.contains(AddPicture.REMOVED_ABOUT_FIELD_NUMBER);
+    return fields.equals(textFields(Entry.ADD_PICTURE_FIELD_NUMBER));
   }
 
   private static void findPreview(CodedInputStream in, int start, List<ErasableText> found)

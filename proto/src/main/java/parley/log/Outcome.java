@@ -15,7 +15,7 @@ public enum Outcome {
    * wait.
    */
   ALREADY_FOLLOWING,
-  /** Unfollow, and the end of a mute, a block or a push subscription: there is none. */
+  /** Unfollow, Drop, and the end of a mute, a block or a push subscription: there is none. */
   NOT_FOLLOWING,
   /**
    * Post with a key: the writer's post with this sequence, or a later one, has taken effect.
@@ -25,7 +25,7 @@ public enum Outcome {
   /**
    * Post with a key: the writer's post before it is missing, or the writer was forgotten.
    * SetCommunity: there are newer settings than those that it replaces. EditPost: the post may have
-   * been edited since it was read.
+   * been edited since it was read. Put, Drop: the record has changed since it was read.
    */
   OUT_OF_SEQUENCE,
   /**
@@ -48,7 +48,7 @@ public enum Outcome {
   NOT_INVITED,
   /**
    * CreateUser, AddLinks, Report, TalkMessage: too many users wait, links work, seats are taken, or
-   * reports of the user are open.
+   * reports of the user are open. Put: the owner has too many records of the kind.
    */
   TOO_MANY;
 

@@ -110,7 +110,7 @@ class TalkEntriesTest {
 
   @Test
   void accessTokensCanBeErasedAlone() {
-    assertThat(decode(EntryCodec.withoutAccessTokens(encode(List.of(POST, PUSH, EDIT)))))
+    assertThat(decode(EntryCodec.withoutSecrets(encode(List.of(POST, PUSH, EDIT)))))
         .containsExactly(POST, push(DIGEST, PUSH.subscription(), "\0".repeat(12)), EDIT);
   }
 

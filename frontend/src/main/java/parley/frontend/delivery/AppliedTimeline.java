@@ -183,6 +183,9 @@ public final class AppliedTimeline {
       access.forEach(listener -> listener.onStandingChanged(changed.user(), changed.standing()));
     } else if (event instanceof TimelineEvent.SettingsChanged changed) {
       learn(changed.settings(), appliedIndex());
+    } else if (event instanceof TimelineEvent.RecordChanged changed) {
+      notices.forEach(
+          listener -> listener.onRecordChanged(changed.name(), changed.kind(), changed.key()));
     } else if (event instanceof TimelineEvent.ReportClosed closed) {
       notices.forEach(listener -> listener.onRemoved("", closed.report()));
     }

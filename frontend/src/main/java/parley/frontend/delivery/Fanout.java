@@ -270,6 +270,8 @@ public final class Fanout {
       onNotice(edited);
     } else if (event instanceof TimelineEvent.Messaged message) {
       onMessage(message);
+    } else if (event instanceof TimelineEvent.RecordChanged changed) {
+      onRecordChanged(changed);
     } else if (event instanceof TimelineEvent.Blocked block) {
       change(block.user(), block);
       change(block.blocked(), block);
@@ -298,6 +300,15 @@ public final class Fanout {
           deliver(subscription, message);
         }
       }
+    }
+  }
+
+  private void onRecordChanged(TimelineEvent.RecordChanged changed) {
+    SubscribedUser owner = readersByUser.get(changed.owner());
+    if (owner != null) {
+      // A subscriber may close its subscription in response.
+      List.copyOf(owner.subscriptions)
+          .forEach(open -> open.subscriber.onRecordChanged(changed.kind(), changed.key()));
     }
   }
 

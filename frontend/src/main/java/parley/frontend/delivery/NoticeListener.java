@@ -1,5 +1,7 @@
 package parley.frontend.delivery;
 
+import parley.log.RecordKind;
+
 /**
  * Learns for whom something may be new, after the change is applied. A listener reads the news from
  * a replica, which knows about mutes, blocks and seats. Called on the loop.
@@ -33,4 +35,9 @@ public interface NoticeListener {
    * with its token, see {@link AccessListener}.
    */
   default void onPushChanged(String user) {}
+
+  /**
+   * A record was stored, replaced or dropped. The records of a removed user end without this call.
+   */
+  default void onRecordChanged(String owner, RecordKind kind, long key) {}
 }

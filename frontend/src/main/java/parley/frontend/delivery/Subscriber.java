@@ -2,6 +2,7 @@ package parley.frontend.delivery;
 
 import java.util.List;
 import java.util.function.Consumer;
+import parley.log.RecordKind;
 
 /** Takes the posts of a subscription. Called on the loop only. */
 public interface Subscriber {
@@ -54,4 +55,10 @@ public interface Subscriber {
 
   /** The user was removed. This ends the subscription. */
   void onUserRemoved();
+
+  /**
+   * A record of the user has changed at the newest index. The call comes before any later event is
+   * delivered, also if the subscription is behind.
+   */
+  default void onRecordChanged(RecordKind kind, long key) {}
 }

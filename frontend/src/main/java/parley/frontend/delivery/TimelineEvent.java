@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import parley.log.CommunitySettings;
+import parley.log.RecordKind;
 import parley.log.Standing;
 
 /**
@@ -43,6 +44,10 @@ public sealed interface TimelineEvent {
 
   /** A user was approved, suspended or made an administrator, or that was taken back. */
   record StandingChanged(String user, Standing standing) implements TimelineEvent {}
+
+  /** A record of a user was stored, replaced or dropped. */
+  record RecordChanged(int owner, String name, RecordKind kind, long key)
+      implements TimelineEvent {}
 
   /** The community has new settings. */
   record SettingsChanged(CommunitySettings settings) implements TimelineEvent {}

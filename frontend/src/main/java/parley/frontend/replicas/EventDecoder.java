@@ -14,6 +14,7 @@ import parley.frontend.delivery.TimelineEvent.Messaged.Kind;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.store.Applied;
 
@@ -133,6 +134,11 @@ public final class EventDecoder {
       return new TimelineEvent.StandingChanged(use.name(), Standing.MEMBER);
     } else if (command instanceof Command.SetCommunity set) {
       return new TimelineEvent.SettingsChanged(set.settings());
+    } else if (command instanceof Command.RecordWrite write) {
+      return RecordKind.of(write.kind())
+          .<TimelineEvent>map(
+              kind -> new TimelineEvent.RecordChanged(user, write.owner(), kind, write.key()))
+          .orElseGet(TimelineEvent.Other::new);
     } else if (command instanceof Command.CloseReport close) {
       return new TimelineEvent.ReportClosed(close.index());
     }

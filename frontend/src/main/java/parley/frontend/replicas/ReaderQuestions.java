@@ -2,6 +2,7 @@ package parley.frontend.replicas;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import parley.frontend.delivery.Followees;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Picture;
+import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.store.CommunityReply;
 import parley.proto.store.CommunityRequest;
@@ -24,12 +26,15 @@ import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.ProfilesReply;
 import parley.proto.store.ProfilesRequest;
+import parley.proto.store.RecordsReply;
+import parley.proto.store.RecordsRequest;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
 
 /** The questions for posts and users that one reader asks. Owned by the loop. */
 public final class ReaderQuestions {
   private static final int NAMES_WEIGHT = 512;
+  private static final int RECORDS_WEIGHT = 64;
   private static final int FOLLOWEES_AT_ONCE = 100_000;
 
   private final ReplicaReader replicas;
@@ -484,5 +489,84 @@ public final class ReaderQuestions {
         Standing.of(profile.getStandingValue()),
         profile.getJoinReason(),
         profile.getLastPostMs());
+  }
+
+  /**
+   * Reads an owner's records, ordered by kind as given and then by key. There are none if the owner
+   * does not exist, or the reader may not read them.
+   *
+   * @param keys at most 10,000; empty for all keys
+   */
+  public void records(
+      String owner,
+      List<RecordKind> kinds,
+      Collection<Long> keys,
+      long asOfIndex,
+      ReplicaCallback<List<UserRecord>> callback) {
+    if (owner.isEmpty()) {
+      callback.onAnswer().accept(List.of());
+      return;
+    }
+    RecordsRequest.Builder request =
+        RecordsRequest.newBuilder().setAppliedIndex(asOfIndex).setOwner(owner).addAllKeys(keys);
+    kinds.forEach(kind -> request.addKinds(kind.number()));
+    askRecords(
+        request,
+        callback,
+        reply ->
+            callback
+                .onAnswer()
+                .accept(reply.getRecordsList().stream().map(ReaderQuestions::userRecord).toList()));
+  }
+
+  private static UserRecord userRecord(RecordsReply.Record found) {
+    return new UserRecord(
+        RecordKind.of(found.getKind()).orElseThrow(),
+        found.getKey(),
+        found.getIndex(),
+        found.getValue());
+  }
+
+  /**
+   * Reads the names of all users who have a record with this kind and key. Only a host gets any.
+   */
+  public void recordOwners(
+      RecordKind kind, long key, long asOfIndex, ReplicaCallback<List<String>> callback) {
+    recordOwners(
+        RecordsRequest.newBuilder().setAppliedIndex(asOfIndex).addKinds(kind.number()).addKeys(key),
+        new ArrayList<>(),
+        callback);
+  }
+
+  private void recordOwners(
+      RecordsRequest.Builder page, List<String> owners, ReplicaCallback<List<String>> callback) {
+    askRecords(
+        page,
+        callback,
+        reply -> {
+          owners.addAll(reply.getOwnersList());
+          if (reply.getMoreOwners()) {
+            recordOwners(page.setAfterOwner(owners.get(owners.size() - 1)), owners, callback);
+          } else {
+            callback.onAnswer().accept(owners);
+          }
+        });
+  }
+
+  private void askRecords(
+      RecordsRequest.Builder which, ReplicaCallback<?> callback, Consumer<RecordsReply> then) {
+    if (!replicas.knowRecords()) {
+      then.accept(RecordsReply.getDefaultInstance());
+      return;
+    }
+    RecordsRequest request = which.setCaller(reader.caller()).build();
+    replicas.<RecordsRequest, RecordsReply>ask(
+        replicas.reads,
+        reader,
+        callback,
+        RECORDS_WEIGHT,
+        (replica, call) -> replica.records(request, call),
+        reply -> false,
+        then);
   }
 }

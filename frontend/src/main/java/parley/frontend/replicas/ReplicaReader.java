@@ -145,6 +145,11 @@ public final class ReplicaReader {
     return replicas.logFormat() >= EntryCodec.COMMUNITY_FORMAT;
   }
 
+  /** Returns whether the log may have records. */
+  boolean knowRecords() {
+    return replicas.logFormat() >= EntryCodec.RECORD_FORMAT;
+  }
+
   /** Drops questions for which nobody waits any more. Call it regularly. */
   public void dropUnwanted() {
     reads.waiting.removeIf(question -> !question.isWanted());

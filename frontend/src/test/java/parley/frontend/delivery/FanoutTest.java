@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.delivery.TimelineEvent.Messaged;
 import parley.frontend.delivery.TimelineEvent.Messaged.Kind;
+import parley.log.RecordKind;
 
 /** Sessions of all speeds receive their posts once and in order, from the ring and the log. */
 class FanoutTest {
@@ -531,6 +532,16 @@ class FanoutTest {
   }
 
   @Test
+  void onlyTheOwnerLearnsOfAChangedRecordEvenWhileBehind() {
+    timeline.start(0, 0);
+    Session stuck = new Session(READER, new Random(1));
+    timeline.fanout().subscribe(followees(READER, stuck.random), stuck);
+    apply(new TimelineEvent.RecordChanged(AUTHOR, "author", RecordKind.LIST, 1));
+    apply(new TimelineEvent.RecordChanged(READER, "reader", RecordKind.LIST, 2));
+    assertThat(stuck.received).containsExactly("LIST 2");
+  }
+
+  @Test
   void ringIsBoundedByBytes() {
     RecentEvents recent = new RecentEvents(1_024, 10_000);
     for (int i = 0; i < 1_000; i++) {
@@ -712,6 +723,11 @@ class FanoutTest {
     @Override
     public void hold(long bytes) {
       held += bytes;
+    }
+
+    @Override
+    public void onRecordChanged(RecordKind kind, long key) {
+      received.add(kind + " " + key);
     }
 
     @Override

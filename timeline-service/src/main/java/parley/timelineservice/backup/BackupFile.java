@@ -172,7 +172,7 @@ final class BackupFile {
       }
       LogSlots.Builder saved = slots.toBuilder();
       for (LogSlot.Builder slot : saved.getSlotsBuilderList()) {
-        byte[] entries = EntryCodec.withoutAccessTokens(slot.getEntries().toByteArray());
+        byte[] entries = EntryCodec.withoutSecrets(slot.getEntries().toByteArray());
         slot.setEntries(UnsafeByteOperations.unsafeWrap(entries));
       }
       saved.build().writeDelimitedTo(out);

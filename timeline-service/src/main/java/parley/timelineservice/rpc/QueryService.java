@@ -19,6 +19,8 @@ import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.ProfilesReply;
 import parley.proto.store.ProfilesRequest;
+import parley.proto.store.RecordsReply;
+import parley.proto.store.RecordsRequest;
 import parley.proto.store.StoreGrpc;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
@@ -72,6 +74,11 @@ class QueryService extends StoreGrpc.StoreImplBase {
   @Override
   public void community(CommunityRequest request, StreamObserver<CommunityReply> responses) {
     answer((ServerCallStreamObserver<CommunityReply>) responses, () -> queries.community(request));
+  }
+
+  @Override
+  public void records(RecordsRequest request, StreamObserver<RecordsReply> responses) {
+    answer((ServerCallStreamObserver<RecordsReply>) responses, () -> queries.records(request));
   }
 
   /** Computes one answer on a reader thread. */

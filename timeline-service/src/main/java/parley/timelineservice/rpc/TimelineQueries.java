@@ -31,6 +31,8 @@ import parley.proto.store.LookupRequest;
 import parley.proto.store.Profile;
 import parley.proto.store.ProfilesReply;
 import parley.proto.store.ProfilesRequest;
+import parley.proto.store.RecordsReply;
+import parley.proto.store.RecordsRequest;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
 import parley.timelineservice.state.Community;
@@ -339,6 +341,12 @@ final class TimelineQueries {
           .setSuspended(community.users(Standing.SUSPENDED).size());
     }
     return reply.build();
+  }
+
+  RecordsReply records(RecordsRequest request) {
+    requireApplied(request.getAppliedIndex());
+    Visibility visibility = admit(request.getCaller(), request.getOwner(), 0);
+    return new RecordsQuery(request, reads.graph().community().records(), visibility).answer();
   }
 
   /** Returns the rule for a question, or refuses a caller who may read nothing. */

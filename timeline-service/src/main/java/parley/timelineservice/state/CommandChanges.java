@@ -107,6 +107,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     String name = remove.name();
     changes.addAll(withoutStanding(name));
     community.blocksOf(name).forEach(block -> changes.addAll(ended(block)));
+    community.records().allOf(name).forEach(stored -> changes.addAll(erased(stored.index())));
     reportsThatGoWith(name).forEach(report -> changes.addAll(closed(report)));
     changes.addAll(withoutInvitations(one -> one.isFor(name) || one.deed().by().equals(name)));
     if (format >= EntryCodec.SAFEGUARD_FORMAT && community.standing(name) == Standing.WAITING) {
@@ -336,6 +337,17 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.CloseReport close) {
     return closed(close.index());
+  }
+
+  @Override
+  public List<Change> of(Command.Put put) {
+    long replaced = community.records().indexOf(put);
+    return join(List.of(inForce()), replaced == 0 ? List.of() : erased(replaced));
+  }
+
+  @Override
+  public List<Change> of(Command.Drop drop) {
+    return erased(community.records().indexOf(drop));
   }
 
   private static List<Change> closed(long report) {

@@ -432,6 +432,28 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     return community.phones().key().isEmpty() ? Outcome.DONE : Outcome.ALREADY_POSTED;
   }
 
+  /** A record can be replaced even if a lowered limit is already exceeded. */
+  @Override
+  public Outcome of(Command.Put put) {
+    Records records = community.records();
+    boolean fits =
+        records.indexOf(put) != 0 || records.of(put.owner(), put.kind()).size() < put.limit();
+    return ofRecord(put, fits, Outcome.TOO_MANY);
+  }
+
+  @Override
+  public Outcome of(Command.Drop drop) {
+    return ofRecord(drop, community.records().indexOf(drop) != 0, Outcome.NOT_FOLLOWING);
+  }
+
+  private Outcome ofRecord(Command.RecordWrite write, boolean isPossible, Outcome otherwise) {
+    boolean isCurrent =
+        write.replaces() == Command.RecordWrite.ANY
+            || write.replaces() == community.records().indexOf(write);
+    return ofUser(
+        write.owner(), isCurrent && isPossible, isCurrent ? otherwise : Outcome.OUT_OF_SEQUENCE);
+  }
+
   private Outcome ofUser(String name, boolean isPossible, Outcome otherwise) {
     if (!isUser(name)) {
       return Outcome.INVALID_USER;

@@ -16,8 +16,8 @@ import parley.log.Standing;
 
 /**
  * The settings of the community, standings, reasons to join, freed names, blocks, invitations, open
- * reports and phones. All of it follows from the entries that are <em>in force</em>: the last
- * {@code SetCommunity}, each block that has not ended, and so on. So storage keeps only their
+ * reports, phones and records. All of it follows from the entries that are <em>in force</em>: the
+ * last {@code SetCommunity}, each block that has not ended, and so on. So storage keeps only their
  * indexes, and a start reads these entries again, in order.
  *
  * <p>The replica's loop changes it, and any thread may read it meanwhile. A new entry comes into
@@ -29,6 +29,7 @@ public final class Community {
   private static final int ENTRY_BYTES = 300;
   private static final int LINK_BYTES = 150;
   private static final int SUBSCRIPTION_BYTES = 200;
+  private static final int RECORD_BYTES = 100;
 
   /**
    * The settings in force.
@@ -70,6 +71,7 @@ public final class Community {
 
   private final Invitations invitations = new Invitations();
   private final Phones phones = new Phones();
+  private final Records records = new Records();
   private final NavigableMap<Long, Report> reports = new TreeMap<>();
   private volatile Settings settings = new Settings(CommunitySettings.OPEN, 0);
   private long bytes;
@@ -99,6 +101,10 @@ public final class Community {
 
   public Phones phones() {
     return phones;
+  }
+
+  public Records records() {
+    return records;
   }
 
   /** Returns the status of a user. A name that no user has counts as a plain member. */
@@ -220,6 +226,9 @@ public final class Community {
     if (command instanceof Command.SetPush set) {
       return SUBSCRIPTION_BYTES + set.bytes();
     }
+    if (command instanceof Command.Put put) {
+      return RECORD_BYTES + put.bytes();
+    }
     if (command instanceof Command.SetJoinReason set) {
       return Character.BYTES * set.text().length();
     }
@@ -267,6 +276,9 @@ public final class Community {
     } else if (command instanceof Command.SetPush set) {
       phones.add(index, set);
       return () -> phones.remove(index, set);
+    } else if (command instanceof Command.Put put) {
+      records.add(index, put);
+      return () -> records.remove(index, put);
     } else if (command instanceof Command.SetPushKey set) {
       phones.set(index, set);
       return () -> {};

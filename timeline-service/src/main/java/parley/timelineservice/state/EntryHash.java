@@ -208,6 +208,16 @@ final class EntryHash implements Command.Cases<Long> {
   }
 
   @Override
+  public Long of(Command.Put put) {
+    return hash(of(42, put.owner(), put.kind()), put.key(), put.replaces(), put.limit());
+  }
+
+  @Override
+  public Long of(Command.Drop drop) {
+    return hash(of(43, drop.owner(), drop.kind()), drop.key(), drop.replaces(), 0);
+  }
+
+  @Override
   public Long of(Command.Register register) {
     throw new IllegalStateException("has no index: " + register);
   }

@@ -5,6 +5,7 @@ import java.util.Set;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.RecordKind;
 import parley.log.Standing;
 
 /**
@@ -144,6 +145,7 @@ public final class Visibility {
     Command command = entry.command();
     if (command instanceof Command.EditPost
         || command instanceof Command.SetPush
+        || command instanceof Command.RecordWrite
         || command instanceof Command.SetJoinReason) {
       // Readers find the new text at the post's own index, a subscription in the account, and a
       // reason in the profile.
@@ -171,6 +173,14 @@ public final class Visibility {
     boolean isAboutHidden =
         command instanceof Command.React react && !mayRead(react.author()) && !isOwn(react.name());
     return mayRead(command.user()) && !isAboutHidden;
+  }
+
+  /** Returns whether the caller may read the viewer's records of a kind. */
+  public boolean mayRead(RecordKind kind) {
+    return switch (kind.readers()) {
+      case OWNER -> isViewerOwn;
+      case HOSTS -> Deed.isHost(caller);
+    };
   }
 
   /** No block or mute hides such an entry. An author may read that a post was removed. */

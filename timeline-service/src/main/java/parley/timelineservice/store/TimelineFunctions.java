@@ -53,7 +53,7 @@ public final class TimelineFunctions {
 
   /**
    * Returns all commands that took effect: idx, slot, kind, name, other, text, posted_at,
-   * created_at. Of a command in a talk, it shows only the kind.
+   * created_at. Of a record or a command in a talk, it shows only the kind.
    */
   public static ResultSet timeline(Connection connection) throws SQLException {
     SimpleResultSet rows =
@@ -200,9 +200,13 @@ public final class TimelineFunctions {
         : lowerCase(command.getClass().getSimpleName().replaceAll("(?=\\B[A-Z])", " "));
   }
 
-  /** Returns null if the command has no user, or belongs to a talk. */
+  /** Returns null if the command has no user, or belongs to a talk or a record. */
   private static String name(Command command) {
-    return command.users().isEmpty() || command.revealsTalk() ? null : command.user();
+    return command.users().isEmpty()
+            || command.revealsTalk()
+            || command instanceof Command.RecordWrite
+        ? null
+        : command.user();
   }
 
   /** Returns the second user, or what else the command is about; null if there is nothing. */

@@ -2,6 +2,7 @@ package parley.timelineservice.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Server;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,6 +26,7 @@ import parley.common.config.HostFolder;
 import parley.common.config.OperatorKey;
 import parley.common.terminal.Printable;
 import parley.log.Entry;
+import parley.log.RecordKind;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.testing.CommandRun;
 import parley.timelineservice.testing.TalkLog;
@@ -92,6 +94,19 @@ class SqlMainTest {
             """);
     assertThat(run("--csv", NEWEST).out())
         .isEqualTo("IDX,TEXT\r\n3,\"say \"\"two\"\", please\"\r\n2,one\r\n");
+  }
+
+  @Test
+  void recordsShowNeitherOwnerNorValue() {
+    Script script =
+        Script.of(7, 1)
+            .create("ann")
+            .add(RecordKind.NOTE.put("ann", 1, ByteString.copyFromUtf8("secret"), 0));
+    TestLog.write(
+        other.resolve("host1/timeline"),
+        List.of(Script.register(7, 1, 0), script.entries(), List.of()));
+    String query = "SELECT kind, name, other, text FROM timeline() WHERE idx = 2";
+    assertThat(run(other, UnaryOperator.identity(), "--csv", query).out()).endsWith("\nput,,,\r\n");
   }
 
   @Test

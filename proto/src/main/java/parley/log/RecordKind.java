@@ -1,0 +1,104 @@
+package parley.log;
+
+import com.google.protobuf.ByteString;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The kinds of records that users keep in the log. A new kind is one line here, and needs no new
+ * log format. Its number is stored, so it is never changed or reused. The limits may change between
+ * releases.
+ *
+ * <p>Every replica keeps all records in memory, so mass data belongs in the posting index. A value
+ * is UTF-8 text or an encoded message, because a value of only zeros counts as erased.
+ */
+public enum RecordKind {
+  /** A list of people, by its id. */
+  LIST(1, 50, 8_192, Readers.OWNER),
+  /** A filter with its keywords, by its id. */
+  FILTER(2, 100, 8_192, Readers.OWNER),
+  /** A followed hashtag, by its hash. */
+  FOLLOWED_TAG(3, 200, 512, Readers.OWNER),
+  /** A muted thread, by the index of its first post. */
+  MUTED_THREAD(4, 1_000, 16, Readers.OWNER),
+  /** The defaults for new posts, under key 0. */
+  PREFERENCES(5, 1, 1_024, Readers.OWNER),
+  /** A request to be notified of each post of a user, by that user's id. */
+  POST_ALERT(6, 200, 16, Readers.OWNER),
+  /** A private note on a user, by that user's id. */
+  NOTE(7, 200, 8_192, Readers.OWNER),
+  /** The refresh token from a sign-on provider, under key 0. */
+  REFRESH_TOKEN(8, 1, 16_384, Readers.HOSTS);
+
+  /** Who may read the records of a kind. */
+  public enum Readers {
+    /** Callers who may act as the owner, and hosts. */
+    OWNER,
+    /** Only hosts. The values are secrets, so backups have zeros in their place. */
+    HOSTS
+  }
+
+  /** The longest value of any kind that the log accepts. */
+  static final int VALUE_BYTES_MAX = 32_768;
+
+  private final int number;
+  private final int limit;
+  private final int valueBytesMax;
+  private final Readers readers;
+
+  RecordKind(int number, int limit, int valueBytesMax, Readers readers) {
+    this.number = number;
+    this.limit = limit;
+    this.valueBytesMax = valueBytesMax;
+    this.readers = readers;
+  }
+
+  /** Finds the kind with a number. Empty for the kinds of later releases. */
+  public static Optional<RecordKind> of(int number) {
+    return Arrays.stream(values()).filter(kind -> kind.number == number).findFirst();
+  }
+
+  public int number() {
+    return number;
+  }
+
+  /** Returns how many records of this kind one owner may have. */
+  public int limit() {
+    return limit;
+  }
+
+  public int valueBytesMax() {
+    return valueBytesMax;
+  }
+
+  public Readers readers() {
+    return readers;
+  }
+
+  /**
+   * Returns the command that stores a record. Its outcome is {@link Outcome#TOO_MANY} if a new key
+   * exceeds the limit.
+   *
+   * @param replaces see {@link Command.RecordWrite#replaces}
+   * @throws IllegalArgumentException if the value is longer than {@link #valueBytesMax}
+   */
+  public Command.Put put(String owner, long key, ByteString value, long replaces) {
+    if (value.size() > valueBytesMax) {
+      throw new IllegalArgumentException(
+          "a %s record has %d bytes, more than %d".formatted(this, value.size(), valueBytesMax));
+    }
+    return readers == Readers.HOSTS
+        ? new Command.Put(owner, number, key, ByteString.EMPTY, value, limit, replaces)
+        : new Command.Put(owner, number, key, value, ByteString.EMPTY, limit, replaces);
+  }
+
+  /**
+   * Returns the command that deletes a record. Its outcome is {@link Outcome#NOT_FOLLOWING} if
+   * there is none.
+   *
+   * @param replaces see {@link Command.RecordWrite#replaces}
+   */
+  public Command.Drop drop(String owner, long key, long replaces) {
+    return new Command.Drop(owner, number, key, replaces);
+  }
+}

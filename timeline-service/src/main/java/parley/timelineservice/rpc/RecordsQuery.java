@@ -1,0 +1,73 @@
+package parley.timelineservice.rpc;
+
+import java.util.List;
+import java.util.Set;
+import parley.log.Deed;
+import parley.log.RecordKind;
+import parley.proto.store.RecordsReply;
+import parley.proto.store.RecordsRequest;
+import parley.timelineservice.state.Records;
+import parley.timelineservice.state.Visibility;
+
+/**
+ * Answers one request for an owner's records, or for the owners of a key.
+ *
+ * @param visibility has the owner as its viewer
+ */
+record RecordsQuery(RecordsRequest request, Records records, Visibility visibility) {
+  private static final int KEYS_MAX = 10_000;
+
+  RecordsReply answer() {
+    if (request.getOwner().isEmpty()) {
+      return owners();
+    }
+    if (request.getKeysCount() > KEYS_MAX) {
+      throw RpcErrors.invalid(
+          "the request has %d keys; the limit is %d".formatted(request.getKeysCount(), KEYS_MAX));
+    }
+    Set<Long> keys = Set.copyOf(request.getKeysList());
+    RecordsReply.Builder reply = RecordsReply.newBuilder();
+    request.getKindsList().stream()
+        .distinct()
+        .filter(this::mayRead)
+        .flatMap(kind -> records.of(request.getOwner(), kind).stream())
+        .filter(stored -> keys.isEmpty() || keys.contains(stored.put().key()))
+        .forEach(
+            stored ->
+                reply
+                    .addRecordsBuilder()
+                    .setIndex(stored.index())
+                    .setKind(stored.put().kind())
+                    .setKey(stored.put().key())
+                    .setValue(stored.put().content()));
+    return reply.build();
+  }
+
+  /** Refuses an unknown kind, because an empty answer would look as if the records were lost. */
+  private boolean mayRead(int kind) {
+    return visibility.mayRead(
+        RecordKind.of(kind)
+            .orElseThrow(
+                () ->
+                    RpcErrors.invalid(
+                        "record kind %d is unknown; upgrade this host".formatted(kind))));
+  }
+
+  private RecordsReply owners() {
+    if (request.getKindsCount() != 1 || request.getKeysCount() != 1) {
+      throw RpcErrors.invalid("a request without an owner needs exactly one kind and one key");
+    }
+    List<String> owners =
+        Deed.isHost(request.getCaller())
+            ? records.owners(
+                request.getKinds(0),
+                request.getKeys(0),
+                request.getAfterOwner(),
+                TimelineQueries.MAX_NAMES)
+            : List.of();
+    return RecordsReply.newBuilder()
+        .addAllOwners(owners)
+        .setMoreOwners(owners.size() == TimelineQueries.MAX_NAMES)
+        .build();
+  }
+}
