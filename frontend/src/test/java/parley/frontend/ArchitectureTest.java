@@ -1,6 +1,9 @@
 package parley.frontend;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -9,6 +12,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.grpc.Status;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -18,6 +22,8 @@ import java.util.Date;
 import java.util.Set;
 import parley.frontend.loop.Platform;
 import parley.frontend.replicas.Reader;
+import parley.frontend.web.Response;
+import parley.proto.v1.ErrorReason;
 import parley.testing.Determinism;
 
 /** The packages of the frontend depend only on those that they may know. */
@@ -76,14 +82,15 @@ class ArchitectureTest {
           .that()
           .resideInAPackage("parley.frontend.replicas..")
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "parley.frontend.call..",
-              "parley.frontend.hw2..",
-              "parley.frontend.v1..",
-              "parley.frontend.app..",
-              "parley.proto.hw2..",
-              "parley.proto.v1..")
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                      "parley.frontend.call..",
+                      "parley.frontend.hw2..",
+                      "parley.frontend.v1..",
+                      "parley.frontend.app..",
+                      "parley.proto.hw2..",
+                      "parley.proto.v1..")
+                  .and(not(equivalentTo(ErrorReason.class))))
           .because("all public interfaces use the same links");
 
   @ArchTest
@@ -92,13 +99,14 @@ class ArchitectureTest {
           .that()
           .resideInAPackage("parley.frontend.call..")
           .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage(
-              "parley.frontend.hw2..",
-              "parley.frontend.v1..",
-              "parley.frontend.app..",
-              "parley.proto.hw2..",
-              "parley.proto.v1..")
+          .dependOnClassesThat(
+              resideInAnyPackage(
+                      "parley.frontend.hw2..",
+                      "parley.frontend.v1..",
+                      "parley.frontend.app..",
+                      "parley.proto.hw2..",
+                      "parley.proto.v1..")
+                  .and(not(equivalentTo(ErrorReason.class))))
           .because("it serves all of them; hand in what is particular to one");
 
   @ArchTest
@@ -180,7 +188,7 @@ class ArchitectureTest {
                   access ->
                       access.getTargetOwner().isEquivalentTo(Reader.class)
                           && Set.of("withMessages", "<init>").contains(access.getName())))
-          .because("messages need a token of their reader: TalkReader.whenProven");
+          .because("messages need a token of their reader: TalkReader.reader");
 
   @ArchTest
   static final ArchRule onlyTheAppKnowsTheProcess =
@@ -236,6 +244,28 @@ class ArchitectureTest {
           .should()
           .accessField(Platform.class, "SYSTEM")
           .because("all other code must run on the platform of a test");
+
+  /** The class Door rewords errors for hw2. */
+  @ArchTest
+  static final ArchRule everyErrorHasAReason =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "..frontend.call", "..frontend.v1..", "..frontend.web", "..frontend.pictures")
+          .and()
+          .doNotHaveSimpleName("Door")
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "an error is created without a reason",
+                  access ->
+                      access.getTargetOwner().isEquivalentTo(Status.class)
+                              && access
+                                  .getName()
+                                  .matches("(?!OK|CANCELLED)[A-Z_]+|withDescription|fromCode.*")
+                          || access.getTargetOwner().isEquivalentTo(Response.class)
+                              && access.getName().equals("error")))
+          .because("clients branch on reasons, and translate them: use ApiError");
 
   @ArchTest
   static final ArchRule noSleep =

@@ -61,10 +61,10 @@ import parley.frontend.replicas.Replicas;
 import parley.frontend.replicas.TailBacklog;
 import parley.frontend.replicas.TimelineTail;
 import parley.frontend.v1.ClusterMethods;
-import parley.frontend.v1.HomeTimelineMessages;
 import parley.frontend.v1.ParleyService;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.push.PushSender;
+import parley.frontend.v1.timelines.HomeTimelineMessages;
 import parley.frontend.web.Web;
 import parley.frontend.web.WebSettings;
 
@@ -94,6 +94,7 @@ public final class Frontend implements AutoCloseable {
   private final CommandProducer producer;
   private final PrimaryLink primaryLink;
   private final PushSender pushSender;
+  private final ParleyService parley;
   private final GrpcServices grpc;
   private final ClientLimits limits;
   private final ClientMemory clients;
@@ -288,7 +289,7 @@ public final class Frontend implements AutoCloseable {
           addresses.put(id, store.getHostString());
           settings.publicPage(store.getHostString()).ifPresent(page -> pages.put(id, page));
         });
-    ParleyService parley =
+    parley =
         new ParleyService(
             loop,
             services,
@@ -470,6 +471,7 @@ public final class Frontend implements AutoCloseable {
       web.close(); // before the server's threads, on which its calls end
     }
     closePorts();
+    parley.close();
     pushSender.close();
 
     channels.close();

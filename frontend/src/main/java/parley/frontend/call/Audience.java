@@ -1,7 +1,7 @@
 package parley.frontend.call;
 
 /** The callers whom the {@link Gate} lets through to a method. */
-enum Audience {
+public enum Audience {
   /** Also strangers in a closed community. The method itself must keep members' data secret. */
   ANYBODY,
   /** As {@link #MEMBERS}, and also users who wait for approval. */

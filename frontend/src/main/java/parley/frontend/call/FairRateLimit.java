@@ -1,13 +1,11 @@
 package parley.frontend.call;
 
-import com.google.protobuf.Any;
 import com.google.protobuf.Duration;
-import com.google.rpc.Code;
 import com.google.rpc.RetryInfo;
-import io.grpc.StatusRuntimeException;
-import io.grpc.protobuf.StatusProto;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import parley.frontend.error.ApiError;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Limits heavy users, but only while others want to be served.
@@ -132,34 +130,28 @@ public final class FairRateLimit {
   }
 
   /** Returns the error for a call whose turn is too far away. */
-  StatusRuntimeException callRefusal(long waitMs) {
+  ApiError callRefusal(long waitMs) {
     return refusal("calls", callsPerSecond, waitMs);
   }
 
   /** Returns the error for a single post that would have to wait. */
-  public StatusRuntimeException postRefusal(long waitMs) {
+  public ApiError postRefusal(long waitMs) {
     return refusal("posts", postsPerSecond, waitMs);
   }
 
-  private StatusRuntimeException refusal(String what, int perSecond, long waitMs) {
+  private ApiError refusal(String what, int perSecond, long waitMs) {
     return refusal(
+        ErrorReason.RATE_LIMITED,
         "too many %s: while this host is busy, the limit is %d per second for a user, and %d for an address"
             .formatted(what, perSecond, perSecond * usersPerAddress),
         TimeUnit.MILLISECONDS.toSeconds(waitMs) + 1);
   }
 
   /** Returns an error that tells people and programs when to try again. */
-  public static StatusRuntimeException refusal(String why, long waitS) {
-    return StatusProto.toStatusRuntimeException(
-        com.google.rpc.Status.newBuilder()
-            .setCode(Code.RESOURCE_EXHAUSTED_VALUE)
-            .setMessage("%s; try again in %d s".formatted(why, waitS))
-            .addDetails(
-                Any.pack(
-                    RetryInfo.newBuilder()
-                        .setRetryDelay(Duration.newBuilder().setSeconds(waitS))
-                        .build()))
-            .build());
+  public static ApiError refusal(ErrorReason reason, String why, long waitS) {
+    return new ApiError(reason, "{}; try again in {seconds} s", why, waitS)
+        .with(
+            RetryInfo.newBuilder().setRetryDelay(Duration.newBuilder().setSeconds(waitS)).build());
   }
 
   /** Rounds up, so that a caller that waits for this time need not wait again. */

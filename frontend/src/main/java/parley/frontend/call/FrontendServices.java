@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.delivery.Followees;
+import parley.frontend.error.ApiError;
 import parley.frontend.loop.Platform;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.ClusterTime;
@@ -23,6 +24,7 @@ import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
+import parley.proto.v1.ErrorReason;
 
 /**
  * The parts of the frontend that the public interfaces use. All are owned by the loop.
@@ -53,8 +55,10 @@ public record FrontendServices(
 
   /** The error for a new user or follow when there is no memory for it. */
   public static final Status NO_ROOM =
-      Status.FAILED_PRECONDITION.withDescription(
-          "the hosts' memory is full: you can post, but not add users or follows");
+      new ApiError(
+              ErrorReason.MEMORY_FULL,
+              "the hosts' memory is full: you can post, but not add users or follows")
+          .status();
 
   /** Returns the error for a request that needs this format of the log before all hosts know it. */
   public static Status notYet(int format) {
@@ -72,8 +76,10 @@ public record FrontendServices(
           default ->
               "posts can't be unlisted, pictures can't be hidden, and mutes can't have an end";
         };
-    return Status.FAILED_PRECONDITION.withDescription(
-        "not all hosts run this release yet: until then " + missing);
+    return new ApiError(
+            ErrorReason.UPGRADE_PENDING,
+            "not all hosts run this release yet: until then " + missing)
+        .status();
   }
 
   /** Returns whether all hosts know this format of the log. If not, answer {@link #notYet}. */
@@ -102,11 +108,12 @@ public record FrontendServices(
    *
    * @param field the field of the request that makes the command large
    */
-  public void checkFits(String field, Principal principal, Command command) throws InvalidInput {
+  public void checkFits(String field, Principal principal, Command command) {
     int excess = producer.excessBytes(sender(principal, Integer.MAX_VALUE).deed(command), command);
     if (excess > 0) {
       throw new InvalidInput(
           field,
+          ErrorReason.REQUEST_TOO_LARGE,
           "the request is %d bytes too large for this cluster: send less in '%s', or ask an operator to raise batch.bytes.max"
               .formatted(excess, field));
     }

@@ -6,6 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import parley.frontend.error.ApiError;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Watches calls that wait for a reply, and streams that wait to be opened. It limits their number,
@@ -14,8 +16,8 @@ import java.util.function.BooleanSupplier;
 public final class OpenCalls {
   /** The error for a call beyond the limit. */
   public static final Status TOO_MANY =
-      Status.RESOURCE_EXHAUSTED.withDescription(
-          "this host is busy; try again later, or at another host");
+      new ApiError(ErrorReason.HOST_BUSY, "this host is busy; try again later, or at another host")
+          .status();
 
   /** The limit at a small frontend. One connection of gRPC can carry many calls. */
   static final int CALLS_MAX = 10_000;
@@ -88,8 +90,10 @@ public final class OpenCalls {
       }
       remove(call);
       call.giveUp(
-          Status.UNAVAILABLE.withDescription(
-              "no primary has answered within %d ms; try again".formatted(waitMs)));
+          new ApiError(
+                  ErrorReason.HOSTS_UNAVAILABLE,
+                  "no primary has answered within %d ms; try again".formatted(waitMs))
+              .status());
     }
   }
 }

@@ -1,8 +1,8 @@
 package parley.frontend.call;
 
-import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.function.Consumer;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 
@@ -30,7 +30,7 @@ public interface PendingCall {
 
   /** Ends the call because of who its caller is. */
   default void refuse(Status why) {
-    fail(why, new Metadata());
+    fail(why);
   }
 
   /** Creates a callback for a replica's answer. The question is dropped when this call ends. */
@@ -38,10 +38,11 @@ public interface PendingCall {
     return new ReplicaCallback<>(this::isPending, then);
   }
 
-  /**
-   * Ends the call with an error. Does nothing if the call has ended.
-   *
-   * @param details trailers, such as the details of a google.rpc.Status
-   */
-  void fail(Status status, Metadata details);
+  /** Ends the call with an error. Does nothing if the call has ended. */
+  void fail(Status status);
+
+  /** Does the same. */
+  default void fail(ApiError error) {
+    fail(error.status());
+  }
 }

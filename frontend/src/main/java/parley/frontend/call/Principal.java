@@ -2,8 +2,10 @@ package parley.frontend.call;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Reader;
 import parley.log.Standing;
+import parley.proto.v1.ErrorReason;
 
 /** The authenticated identity behind a call. */
 public sealed interface Principal {
@@ -71,7 +73,7 @@ public sealed interface Principal {
 
     @Override
     public Status refusal(String user) {
-      return Refusals.stranger(why, "sign in as %s to do this".formatted(InputRules.shown(user)));
+      return Refusals.stranger(why, "sign in as '{name}' to do this", user);
     }
   }
 
@@ -156,9 +158,12 @@ public sealed interface Principal {
       if (name.equals(user)) {
         return isMember() ? new Anybody(Refusals.TOKEN_ENDED).refusal(user) : Refusals.WAITING;
       }
-      return Status.PERMISSION_DENIED.withDescription(
-          "you are signed in as %s; sign in as %s to do this"
-              .formatted(InputRules.shown(name), InputRules.shown(user)));
+      return new ApiError(
+              ErrorReason.WRONG_USER,
+              "you are signed in as '{caller}'; sign in as '{name}' to do this",
+              name,
+              user)
+          .status();
     }
   }
 }

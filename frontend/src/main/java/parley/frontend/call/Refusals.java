@@ -1,15 +1,19 @@
 package parley.frontend.call;
 
 import io.grpc.Status;
+import parley.frontend.error.ApiError;
 import parley.log.CommunitySettings;
 import parley.log.Standing;
+import parley.proto.v1.ErrorReason;
 
 /** The errors for callers whom the community does not let in, or not that far. */
 public final class Refusals {
   /** For a user who waits for approval. */
   public static final Status WAITING =
-      Status.PERMISSION_DENIED.withDescription(
-          "An administrator will look at your request. You can read and post after that.");
+      new ApiError(
+              ErrorReason.AWAITING_APPROVAL,
+              "An administrator will look at your request. You can read and post after that.")
+          .status();
 
   /** Explains why a caller who has sent a token counts as a stranger. */
   static final String TOKEN_ENDED = "the token is no longer valid";
@@ -32,7 +36,7 @@ public final class Refusals {
   public static Status notAdministrator(Principal caller) {
     return caller instanceof Principal.Anybody anybody
         ? stranger(anybody.why(), "only administrators can do this: sign in")
-        : Status.PERMISSION_DENIED.withDescription("only administrators can do this");
+        : new ApiError(ErrorReason.ADMINISTRATORS_ONLY, "only administrators can do this").status();
   }
 
   /**
@@ -53,20 +57,26 @@ public final class Refusals {
       text.append(" If you have questions: ").append(settings.contact());
       text.append(settings.contact().endsWith(".") ? "" : ".");
     }
-    return Status.PERMISSION_DENIED.withDescription(text.toString());
+    return new ApiError(ErrorReason.ACCOUNT_SUSPENDED, text.toString()).with("rule", rule).status();
   }
 
   /** Returns the error for an operator who acts in the name of a user who may not act. */
   static Status nobodyActsAs(String user) {
-    return Status.PERMISSION_DENIED.withDescription(
-        "nobody can do this as %s, who is suspended, waits for approval, or is no member"
-            .formatted(InputRules.shown(user)));
+    return new ApiError(
+            ErrorReason.USER_INACTIVE,
+            "nobody can do this as '{name}', who is suspended, waits for approval, or is no member",
+            user)
+        .status();
   }
 
   /**
    * @param why see {@link Principal.Anybody}
    */
-  static Status stranger(String why, String advice) {
-    return Status.UNAUTHENTICATED.withDescription(why.isEmpty() ? advice : why + "; " + advice);
+  static Status stranger(String why, String advice, Object... values) {
+    ApiError error =
+        why.isEmpty()
+            ? new ApiError(ErrorReason.SIGN_IN_REQUIRED, advice, values)
+            : new ApiError(ErrorReason.SESSION_ENDED, why + "; " + advice, values);
+    return error.status();
   }
 }

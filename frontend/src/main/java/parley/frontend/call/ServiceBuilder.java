@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import parley.frontend.loop.FrontendLoop;
 
 /**
@@ -36,6 +35,7 @@ public final class ServiceBuilder {
   private final FrontendServices services;
   private Turn turn = Turn.SOON;
   private boolean hasSignIn = true;
+  private boolean isWatching;
 
   /** The audience of the next method, by its request. */
   private Function<Object, Audience> audience = request -> Audience.MEMBERS;
@@ -60,12 +60,9 @@ public final class ServiceBuilder {
     return this;
   }
 
-  /**
-   * Changes the methods that are added from here on. They are for programs that watch the cluster,
-   * so no other client gives way to them.
-   */
+  /** Marks the next method as one for monitoring, to which no other client gives way. */
   public ServiceBuilder watching() {
-    turn = Turn.BESIDE_OTHERS;
+    isWatching = true;
     return this;
   }
 
@@ -83,35 +80,19 @@ public final class ServiceBuilder {
    * refuses its {@link PendingCall#reader}.
    */
   public ServiceBuilder anybody() {
-    return next(request -> Audience.ANYBODY);
+    return audience(request -> Audience.ANYBODY);
   }
 
-  /** Does the same for some requests of the next method. */
-  public <Q> ServiceBuilder anybodyIf(Class<Q> type, Predicate<Q> test) {
-    return next(request -> test.test(type.cast(request)) ? Audience.ANYBODY : Audience.MEMBERS);
-  }
-
-  /** Opens the next method to users who wait for approval. */
-  public ServiceBuilder signedIn() {
-    return next(request -> Audience.SIGNED_IN);
-  }
-
-  /**
-   * Keeps the next method for administrators and operators, also in an open community. Until all
-   * hosts know communities, the gate answers {@link FrontendServices#notYet}.
-   */
-  public ServiceBuilder administrators() {
-    return next(request -> Audience.ADMINISTRATORS);
-  }
-
-  private ServiceBuilder next(Function<Object, Audience> ofNext) {
+  /** Sets the audience of the next method by its request, which is null for a stream. */
+  public ServiceBuilder audience(Function<Object, Audience> ofNext) {
     audience = ofNext;
     return this;
   }
 
   /** Uses up the mark, so that no method is opened by the one before it. */
   private Door takeDoor() {
-    Door door = new Door(turn, audience, hasSignIn);
+    Door door = new Door(isWatching ? Turn.BESIDE_OTHERS : turn, audience, hasSignIn);
+    isWatching = false;
     audience = request -> Audience.MEMBERS;
     return door;
   }

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Reader;
 
@@ -178,7 +179,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
         };
     gate.admit(authorization, door.audience().apply(null), door.turn(), atGate);
     if (state == State.IDENTIFYING && isLimited && !openCalls.add(this)) {
-      close(OpenCalls.TOO_MANY, new Metadata());
+      close(OpenCalls.TOO_MANY);
     }
   }
 
@@ -205,7 +206,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
   /** Ends the stream because of who its caller is. */
   private void refuse(Status why) {
     if (handler == null) {
-      close(door.worded(why), new Metadata());
+      close(door.worded(why));
     } else if (state != State.CLOSED) {
       handler.onBroken(door.worded(why));
     }
@@ -225,7 +226,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
 
   @Override
   public void giveUp(Status status) {
-    close(status, new Metadata());
+    close(status);
   }
 
   /** Returns the identity behind the stream. */
@@ -315,7 +316,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
   }
 
   /** Ends the stream. */
-  public void close(Status status, Metadata details) {
+  public void close(Status status) {
     if (state != State.CLOSED) {
       hold(-held);
       become(State.CLOSED);
@@ -324,7 +325,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
       }
       // A client that is gone hears nothing. Its connection's thread may have ended, too.
       if (!cancelled) {
-        call.close(status, details);
+        call.close(status, ApiError.trailers(status));
       }
     }
   }
@@ -339,7 +340,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
     signalled.set(false);
     if (handler == null) {
       if (cancelled) {
-        close(Status.CANCELLED, new Metadata());
+        close(Status.CANCELLED);
       }
       return;
     }
@@ -355,8 +356,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
       }
     } catch (RuntimeException e) {
       LOG.error("A stream has failed and is ended.", e);
-      handler.onBroken(
-          Status.INTERNAL.withDescription("internal error; the frontend's log has the details"));
+      handler.onBroken(ApiError.internal().status());
     }
   }
 }

@@ -5,11 +5,12 @@ import com.google.protobuf.MessageLite;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Takes a call with one request from gRPC's threads to the loop, and its reply back.
@@ -50,6 +51,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   private String client;
 
   private Runnable onGone = NOTHING;
+  private Runnable onEnd = NOTHING;
   private final long startedNanos;
 
   private UnaryCall(
@@ -99,9 +101,9 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   @Override
   public void onHalfClose() {
     if (request == null) {
-      call.close(Status.INVALID_ARGUMENT.withDescription("no request was sent"), new Metadata());
+      close(new ApiError(ErrorReason.MALFORMED_REQUEST, "no request was sent").status());
     } else if (!loop.offer(this::begin)) {
-      call.close(OpenCalls.TOO_MANY, new Metadata());
+      close(OpenCalls.TOO_MANY);
     }
   }
 
@@ -152,13 +154,18 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     onGone = task;
   }
 
+  /** Sets the task to run when the call ends in any way. */
+  public void onEnd(Runnable task) {
+    onEnd = task;
+  }
+
   /** Ends the call with a reply. */
   public void reply(R reply) {
     if (finish()) {
       fairRateLimit.takeAnswer(client, address, bytes(reply) / BYTES_PER_CALL);
       call.sendHeaders(new Metadata());
       call.sendMessage(reply);
-      call.close(Status.OK, new Metadata());
+      close(Status.OK);
     }
   }
 
@@ -183,15 +190,10 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     }
   }
 
-  /** Ends the call with an error without details. */
-  public void fail(Status status) {
-    fail(status, new Metadata());
-  }
-
   @Override
-  public void fail(Status status, Metadata details) {
+  public void fail(Status status) {
     if (finish()) {
-      call.close(status, details);
+      close(status);
     }
   }
 
@@ -223,8 +225,10 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
       fail(OpenCalls.TOO_MANY);
     } else if (taken == unreadable) {
       fail(
-          Status.INVALID_ARGUMENT.withDescription(
-              "the request can't be read: it must be valid UTF-8, and smaller than 128 KB"));
+          new ApiError(
+                  ErrorReason.MALFORMED_REQUEST,
+                  "the request can't be read: it must be valid UTF-8, and smaller than 128 KB")
+              .status());
     } else {
       gate.admit(authorization, door.audience().apply(taken), door.turn(), new AtGate(taken));
     }
@@ -290,9 +294,8 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     } else if (door.turn() == Turn.IN_THE_END) {
       loop.after(waitMs, () -> answerInTurn(answer));
     } else {
-      StatusRuntimeException refusal = fairRateLimit.callRefusal(waitMs);
-      loop.after(
-          FairRateLimit.CALL_WAIT_MS, () -> fail(refusal.getStatus(), refusal.getTrailers()));
+      ApiError refusal = fairRateLimit.callRefusal(waitMs);
+      loop.after(FairRateLimit.CALL_WAIT_MS, () -> fail(refusal));
     }
   }
 
@@ -311,6 +314,11 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
     if (pass != null) {
       pass.leave();
     }
+    onEnd.run();
     return true;
+  }
+
+  private void close(Status status) {
+    call.close(status, ApiError.trailers(status));
   }
 }

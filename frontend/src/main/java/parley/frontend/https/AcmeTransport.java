@@ -23,6 +23,7 @@ import org.shredzone.acme4j.connector.DefaultConnection;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeProtocolException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
+import parley.frontend.trust.WebTrust;
 
 /**
  * Carries requests to an authority. It reads times in answers by the authority's clock, because

@@ -1,6 +1,5 @@
 package parley.frontend.hw2;
 
-import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.List;
 import java.util.function.Consumer;
@@ -8,7 +7,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.FrontendServices;
-import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
@@ -16,6 +14,7 @@ import parley.frontend.delivery.Followees;
 import parley.frontend.delivery.Subscriber;
 import parley.frontend.delivery.Subscription;
 import parley.frontend.delivery.TimelineEvent;
+import parley.frontend.error.ApiError;
 import parley.frontend.presence.UserPresence;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.FoundPosts;
@@ -215,13 +214,13 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     maybeLeave();
   }
 
-  private void onFirst(Message message) throws InvalidInput {
+  private void onFirst(Message message) {
     services.rules().checkName(USER_NAME, message.getUsername());
     if (!message.getMsg().equals(FIRST_TEXT)) {
       throw new InvalidInput(
           "text",
           "the first message of a Chat must have the text '%s', not %s"
-              .formatted(FIRST_TEXT, InputRules.shown(message.getMsg())));
+              .formatted(FIRST_TEXT, ApiError.quote(message.getMsg())));
     }
     name = message.getUsername();
     become(State.FINDING_USER);
@@ -230,12 +229,12 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     services.access().find(name, this::isPending, this::onKnown, this::onUnknownUser);
   }
 
-  private void onPost(Message message) throws InvalidInput {
+  private void onPost(Message message) {
     if (!message.getUsername().equals(name)) {
       throw new InvalidInput(
           USER_NAME,
           "this Chat belongs to %s, but a message names %s as its author"
-              .formatted(InputRules.shown(name), InputRules.shown(message.getUsername())));
+              .formatted(ApiError.quote(name), ApiError.quote(message.getUsername())));
     }
     services.rules().checkText("text", message.getMsg());
     Command.Post post =
@@ -331,6 +330,6 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
     } else if (mayPost) {
       services.presence().endLogin(client.connection(), name);
     }
-    client.close(status, new Metadata());
+    client.close(status);
   }
 }

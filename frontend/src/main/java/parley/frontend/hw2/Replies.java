@@ -1,8 +1,8 @@
 package parley.frontend.hw2;
 
 import io.grpc.Status;
-import parley.frontend.call.InputRules;
 import parley.frontend.call.Principal;
+import parley.frontend.error.ApiError;
 import parley.log.Outcome;
 
 /** The texts of {@code hw2}. Its clients depend on each character of them. */
@@ -47,6 +47,6 @@ final class Replies {
 
   static Status unknownUser(String name) {
     return Status.NOT_FOUND.withDescription(
-        "no user named %s has ever logged in".formatted(InputRules.shown(name)));
+        "no user named %s has ever logged in".formatted(ApiError.quote(name)));
   }
 }

@@ -4,6 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import parley.common.PictureFormats;
+import parley.proto.v1.ErrorReason;
 
 /**
  * A user's file without everything that does not describe pixels. Decoders see nothing else,
@@ -36,13 +37,15 @@ record BareFile(
       throw tooShort();
     }
     throw new UnreadablePictureException(
+        ErrorReason.PICTURE_UNSUPPORTED,
         file.length == 0
             ? "the file is empty" + ADVICE
             : "Parley cannot read " + name(start) + ADVICE);
   }
 
   static UnreadablePictureException tooShort() {
-    return new UnreadablePictureException("the file is damaged or incomplete: it ends too early");
+    return new UnreadablePictureException(
+        ErrorReason.PICTURE_DAMAGED, "the file is damaged or incomplete: it ends too early");
   }
 
   /** Returns whether this is a GIF of several pictures. */

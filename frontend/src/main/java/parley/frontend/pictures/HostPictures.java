@@ -18,10 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.PictureFolder;
 import parley.common.StatusWords;
+import parley.frontend.error.ApiError;
 import parley.frontend.loop.Platform;
 import parley.proto.store.GetPictureRequest;
 import parley.proto.store.PicturePiece;
 import parley.proto.store.StoreGrpc;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Reads picture files from this host's disk. If this host has not copied a file yet, another one
@@ -63,9 +65,9 @@ public final class HostPictures implements PictureSource {
           });
     } catch (RejectedExecutionException e) {
       result.completeExceptionally(
-          Status.RESOURCE_EXHAUSTED
-              .withDescription("too many pictures are being read here; try again later")
-              .asRuntimeException());
+          new ApiError(
+                  ErrorReason.HOST_BUSY, "too many pictures are being read here; try again later")
+              .toGrpc());
     }
     return result;
   }
@@ -105,9 +107,10 @@ public final class HostPictures implements PictureSource {
       }
     }
     if (isUnknown) {
-      throw Status.UNAVAILABLE
-          .withDescription("the picture is not at this host, and another one does not answer")
-          .asRuntimeException();
+      throw new ApiError(
+              ErrorReason.HOSTS_UNAVAILABLE,
+              "the picture is not at this host, and another one does not answer")
+          .toGrpc();
     }
     return Optional.empty();
   }

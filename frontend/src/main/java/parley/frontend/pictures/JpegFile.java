@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import parley.proto.v1.ErrorReason;
 
 /** Parses a JPEG: a row of segments, each with a marker, and compressed pixels behind some. */
 final class JpegFile {
@@ -63,6 +64,7 @@ final class JpegFile {
       }
       if (isFrame(marker) && content.get(5) == 4) {
         throw new UnreadablePictureException(
+            ErrorReason.PICTURE_UNSUPPORTED,
             "this JPEG has the four colors of printers (CMYK); save it with RGB, and send it"
                 + " again");
       }

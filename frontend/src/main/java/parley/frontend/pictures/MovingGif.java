@@ -14,6 +14,7 @@ import javax.imageio.ImageWriter;
 import javax.imageio.metadata.IIOMetadata;
 import javax.imageio.metadata.IIOMetadataNode;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Writes a GIF of several pictures anew, so that it still moves, and chooses the one that stands
@@ -53,6 +54,7 @@ final class MovingGif {
 
   private static UnreadablePictureException tooLarge() {
     return new UnreadablePictureException(
+        ErrorReason.PICTURE_TOO_LARGE,
         "a GIF that moves can have up to 4 million pixels and 8 MB; send a smaller one");
   }
 

@@ -13,6 +13,7 @@ import javax.imageio.ImageIO;
 import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
 import javax.imageio.ImageTypeSpecifier;
+import parley.proto.v1.ErrorReason;
 
 /** Decodes pictures within limits of memory and time, even if their files lie about their size. */
 final class PixelReader {
@@ -49,6 +50,7 @@ final class PixelReader {
       }
       // Decoders fail in many ways, and their messages are for programmers.
       throw new UnreadablePictureException(
+          ErrorReason.PICTURE_DAMAGED,
           "this %s is damaged or of a rare kind; save it anew, and send it again"
               .formatted(file.format().toUpperCase(Locale.ROOT)),
           e);
@@ -116,11 +118,13 @@ final class PixelReader {
   private static void checkSize(PictureSize size, BareFile file) throws UnreadablePictureException {
     if (size.area() > PictureSize.SENT_MAX || Math.max(size.width(), size.height()) > SIDE_MAX) {
       throw new UnreadablePictureException(
+          ErrorReason.PICTURE_TOO_LARGE,
           "the picture has %,d x %,d pixels; Parley reads up to %d million, and %,d on a side"
               .formatted(size.width(), size.height(), PictureSize.SENT_MAX / 1_000_000, SIDE_MAX));
     }
     if (size.area() * file.scans() > SCANNED_PIXELS_MAX) {
       throw new UnreadablePictureException(
+          ErrorReason.PICTURE_TOO_LARGE,
           "the picture is made of %,d layers, which are too many; save it anew, and send it again"
               .formatted(file.scans()));
     }

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
+import parley.proto.v1.ErrorReason;
 
 /** Parses a PNG: a row of chunks, each with its length, its name and a checksum. */
 final class PngFile {
@@ -52,6 +53,7 @@ final class PngFile {
         profile = profile(in.slice(start + 8, length));
       } else if (name.equals("acTL")) {
         throw new UnreadablePictureException(
+            ErrorReason.PICTURE_UNSUPPORTED,
             "Parley reads no PNG that moves; send a GIF, or a single picture");
       }
     }

@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.TimeUnit;
 import javax.imageio.stream.ImageInputStreamImpl;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Gives a decoder the bytes of a file. Throws an exception when the decoder's thread has worked for
@@ -69,6 +70,7 @@ final class TimedInput extends ImageInputStreamImpl {
   private void checkTime() throws UnreadablePictureException {
     if (THREADS.getCurrentThreadCpuTime() > endNanos) {
       throw new UnreadablePictureException(
+          ErrorReason.PICTURE_TOO_LARGE,
           "to read this picture takes more than %d s; send a smaller one".formatted(seconds));
     }
   }

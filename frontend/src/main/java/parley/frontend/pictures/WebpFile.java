@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Parses a WebP: a row of chunks, each with its name and its length.
@@ -37,6 +38,7 @@ final class WebpFile {
         case "ICCP" -> profile = Arrays.copyOfRange(in.array(), start + 8, in.position());
         case "VP8L", "ALPH", "ANMF" ->
             throw new UnreadablePictureException(
+                ErrorReason.PICTURE_UNSUPPORTED,
                 "Parley reads no WebP that moves, is transparent or is compressed without loss"
                     + BareFile.ADVICE);
         default -> {}

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import parley.frontend.https.WebTrust;
 import parley.frontend.loop.Platform;
+import parley.frontend.trust.WebTrust;
 
 /**
  * Connects to push services, and never to an address that is not public. It looks a name up once,

@@ -6,10 +6,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.StatusWords;
+import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.proto.store.PicturePiece;
 import parley.proto.store.PutPictureReply;
 import parley.proto.store.StoreGrpc;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Sends picture files to all hosts that answer. The other hosts learn of the pictures from the log,
@@ -115,11 +117,14 @@ public final class PictureSender {
 
     private Status refusal() {
       return noRoom != null
-          ? Status.RESOURCE_EXHAUSTED.withDescription(
-              "the picture can't be stored: " + StatusWords.of(noRoom))
-          : Status.UNAVAILABLE.withDescription(
-              "a picture must be stored at %d hosts, and fewer can do so now; try again later"
-                  .formatted(needed));
+          ? new ApiError(
+                  ErrorReason.DISK_FULL, "the picture can't be stored: " + StatusWords.of(noRoom))
+              .status()
+          : new ApiError(
+                  ErrorReason.HOSTS_UNAVAILABLE,
+                  "a picture must be stored at %d hosts, and fewer can do so now; try again later"
+                      .formatted(needed))
+              .status();
     }
   }
 

@@ -1,14 +1,18 @@
 package parley.frontend.v1;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.call.AccessControl;
+import parley.frontend.call.Audience;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.steps.Rpc;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.GetClusterRequest;
+import parley.proto.v1.ParleyGrpc;
 
 /**
  * Answers GetCluster. It needs no primary, because people ask most when there is none.
@@ -24,6 +28,11 @@ public record ClusterMethods(
     int ownHost,
     Map<Integer, String> addresses,
     Map<Integer, String> pages) {
+  public static final List<Rpc<ClusterMethods>> CALLS =
+      List.of(
+          Rpc.onLoop(ParleyGrpc.getGetClusterMethod(), "GET /v1/cluster", ClusterMethods::get)
+              .allow(Audience.ANYBODY)
+              .forMonitoring());
 
   /** A frontend that has just started learns within this time who may read. */
   private static final long SETTINGS_NANOS = TimeUnit.SECONDS.toNanos(3);

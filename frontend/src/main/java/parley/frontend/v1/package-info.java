@@ -1,17 +1,13 @@
 /**
- * The interface {@code parley.v1.Parley}.
+ * The interface {@code parley.v1.Parley}, with one package for each feature.
  *
- * <p>Its calls arrive over gRPC, or from {@code web}. They become commands for the producer,
- * questions to replicas, or live home timelines. Begin with {@link
- * parley.frontend.v1.ParleyService}, which names the class behind each method. {@link
- * parley.frontend.v1.PostStream} and {@link parley.frontend.v1.HomeTimelineWatch} carry most of the
- * load. The methods for pictures are in {@code pictures}, those for messages in {@code talks}, and
- * those of a community in {@code community}. All methods share {@code steps}, and read with {@code
- * pages}.
+ * <p>Calls arrive over gRPC, or from {@code web}. They become commands, questions to replicas, or
+ * live home timelines. Each class declares its calls as {@link parley.frontend.v1.steps.Rpc}, and
+ * {@link parley.frontend.v1.ParleyService} lists the classes. All features share {@code steps} and
+ * {@code pages}. Begin with {@link parley.frontend.v1.posts.EditMethod}.
  *
- * <p>A step that waits takes the call, and the next step as its last argument {@code then}. It runs
- * {@code then} on the loop, or ends the call with an error. Questions to replicas are dropped when
- * the call ends. Give a next step a name, as a method or a variable, if it waits again. Futures
- * only bring results from other threads back to the loop, because they would hide its exceptions.
+ * <p>A handler blocks in the steps of {@link parley.frontend.v1.steps.Call}, and returns its reply
+ * or throws. Streams, new posts, new reactions, pages of posts and GetCluster take no thread. Their
+ * steps take a callback {@code then}, and either run it on the loop or end the call.
  */
 package parley.frontend.v1;

@@ -1,10 +1,12 @@
 package parley.frontend.web;
 
 import com.google.common.base.CaseFormat;
+import com.google.gson.JsonObject;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.rpc.BadRequest;
+import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -13,6 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.frontend.error.ApiError;
+import parley.proto.v1.ErrorReason;
 
 /** Converts gRPC's errors into HTTP's. */
 final class Errors {
@@ -20,17 +24,30 @@ final class Errors {
 
   private Errors() {}
 
+  static Response answer(ErrorReason reason, String message) {
+    return answer(new ApiError(reason, message).toGrpc());
+  }
+
   static Response answer(Throwable thrown) {
     Throwable why = thrown instanceof CompletionException ? thrown.getCause() : thrown;
     if (!(why instanceof StatusRuntimeException refusal)) {
       LOG.error("An HTTP request has failed.", why);
-      return Response.error(500, "INTERNAL", "the frontend has failed here; see its log", "");
+      return answer(ErrorReason.INTERNAL_ERROR, "the frontend has failed here; see its log");
     }
     Status status = refusal.getStatus();
     String message =
         status.getDescription() == null ? status.getCode().name() : status.getDescription();
-    Response answer =
-        Response.error(http(status.getCode()), status.getCode().name(), message, field(refusal));
+    JsonObject body = Response.errorBody(status.getCode().name(), message, field(refusal));
+
+    ErrorInfo info =
+        detail(refusal, ErrorInfo.class)
+            .orElse(
+                ErrorInfo.newBuilder().setReason(generalReason(status.getCode()).name()).build());
+    body.addProperty("reason", info.getReason());
+    JsonObject metadata = new JsonObject();
+    info.getMetadataMap().forEach(metadata::addProperty);
+    body.add("metadata", metadata);
+    Response answer = Response.json(body).withStatus(http(status.getCode()));
     return switch (status.getCode()) {
       case UNAUTHENTICATED -> answer.with("www-authenticate", "Bearer");
       case UNAVAILABLE, RESOURCE_EXHAUSTED ->
@@ -41,6 +58,17 @@ final class Errors {
                       .map(retry -> retry.getRetryDelay().getSeconds())
                       .orElse(1L)));
       default -> answer;
+    };
+  }
+
+  /** Returns the reason for an error of gRPC itself, or of Mastodon's API. */
+  private static ErrorReason generalReason(Status.Code code) {
+    return switch (code) {
+      case INVALID_ARGUMENT -> ErrorReason.INVALID_FIELD;
+      case UNAUTHENTICATED -> ErrorReason.SIGN_IN_REQUIRED;
+      case RESOURCE_EXHAUSTED -> ErrorReason.HOST_BUSY;
+      case UNAVAILABLE, CANCELLED -> ErrorReason.HOSTS_UNAVAILABLE;
+      default -> ErrorReason.ERROR_REASON_UNSPECIFIED;
     };
   }
 

@@ -35,6 +35,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Answers the requests of one HTTP client, one after the other. On the connection's thread only.
@@ -283,7 +284,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       context.close(); // another answer has begun
     } else {
       become(State.SENDING_LAST);
-      send(Response.error(status, "INVALID_ARGUMENT", why, ""));
+      send(Errors.answer(ErrorReason.MALFORMED_REQUEST, why).withStatus(status));
     }
   }
 

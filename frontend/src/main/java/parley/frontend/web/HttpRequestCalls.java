@@ -20,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import parley.frontend.error.ApiError;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Makes the calls of one HTTP request in the name of its client, and ends them with the request. On
@@ -33,9 +35,12 @@ final class HttpRequestCalls implements ClientInterceptor {
   private static final int DEADLINE_S = 30;
 
   private static final Status LATE =
-      Status.DEADLINE_EXCEEDED.withDescription(
-          "the hosts have not answered within %d s; look whether your change was made all the same, and try again"
-              .formatted(DEADLINE_S));
+      new ApiError(
+              ErrorReason.TIMED_OUT,
+              "the hosts have not answered within {seconds} s; look whether your change was made"
+                  + " all the same, and try again",
+              DEADLINE_S)
+          .status();
 
   private static final CharMatcher SURROGATE =
       CharMatcher.inRange(Character.MIN_SURROGATE, Character.MAX_SURROGATE);
@@ -84,7 +89,11 @@ final class HttpRequestCalls implements ClientInterceptor {
               public void onClose(Status status, Metadata trailers) {
                 calls.remove(call);
                 deadline.cancel(false);
-                super.onClose(isLate && !status.isOk() ? LATE : status, trailers);
+                if (isLate && !status.isOk()) {
+                  super.onClose(LATE, ApiError.trailers(LATE));
+                } else {
+                  super.onClose(status, trailers);
+                }
               }
             },
             headers);

@@ -22,6 +22,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import parley.frontend.error.ApiError;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Offers the services of the gRPC port inside this process, for HTTP's clients. Each call has the
@@ -33,9 +35,11 @@ final class InProcessServer implements ServerInterceptor, AutoCloseable {
       Metadata.Key.of("parley-caller-bin", new ByReference());
 
   private static final Status PLAINTEXT =
-      Status.PERMISSION_DENIED.withDescription(
-          "a password would cross the network readable by others, so it is taken from this host"
-              + " only; for a network that you trust, set web.plaintext=yes in parley.conf");
+      new ApiError(
+              ErrorReason.INSECURE_CONNECTION,
+              "a password would cross the network readable by others, so it is taken from this host"
+                  + " only; for a network that you trust, set web.plaintext=yes in parley.conf")
+          .status();
 
   private final boolean takesPlaintext;
   private final Server server;
@@ -108,7 +112,7 @@ final class InProcessServer implements ServerInterceptor, AutoCloseable {
       Map<FieldDescriptor, Object> fields = ((Message) message).getAllFields();
       if (fields.keySet().stream().anyMatch(field -> field.getName().endsWith("password"))) {
         refused = true;
-        call.close(PLAINTEXT, new Metadata());
+        call.close(PLAINTEXT, ApiError.trailers(PLAINTEXT));
       } else {
         super.onMessage(message);
       }

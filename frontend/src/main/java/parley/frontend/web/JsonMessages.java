@@ -14,6 +14,8 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import parley.frontend.error.ApiError;
+import parley.proto.v1.ErrorReason;
 
 /** Converts protobuf messages to and from JSON, and sets fields from addresses. */
 final class JsonMessages {
@@ -32,14 +34,16 @@ final class JsonMessages {
       JsonFormat.parser().merge(json, message);
     } catch (InvalidProtocolBufferException e) {
       Matcher unknown = UNKNOWN_FIELD.matcher(e.getMessage());
-      throw Request.invalid(
-          unknown.lookingAt()
-              ? "there is no field %s; there are %s"
-                  .formatted(unknown.group(1), names(message.getDescriptorForType()))
-              // An error with a cause comes from the parser, and speaks of Java.
-              : e.getCause() != null
-                  ? "the body is no JSON object"
-                  : "the JSON is not what is asked for: " + e.getMessage());
+      throw new ApiError(
+              unknown.lookingAt() ? ErrorReason.UNKNOWN_FIELD : ErrorReason.MALFORMED_REQUEST,
+              unknown.lookingAt()
+                  ? "there is no field %s; there are %s"
+                      .formatted(unknown.group(1), names(message.getDescriptorForType()))
+                  // An error with a cause comes from the parser, and speaks of Java.
+                  : e.getCause() != null
+                      ? "the body is no JSON object"
+                      : "the JSON is not what is asked for: " + e.getMessage())
+          .toGrpc();
     }
   }
 
@@ -55,9 +59,11 @@ final class JsonMessages {
     if (field != null && dot >= 0 && isMessage(field) && !field.isRepeated()) {
       set(message.getFieldBuilder(field), name.substring(dot + 1), values);
     } else if (field == null || dot >= 0 || isMessage(field)) {
-      throw Request.invalid(
-          "there is no parameter %s; there are %s"
-              .formatted(name, names(message.getDescriptorForType())));
+      throw new ApiError(
+              ErrorReason.UNKNOWN_FIELD,
+              "there is no parameter %s; there are %s"
+                  .formatted(name, names(message.getDescriptorForType())))
+          .toGrpc();
     } else if (field.isRepeated()) {
       values.forEach(value -> message.addRepeatedField(field, parse(field, value)));
     } else {

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import parley.frontend.v1.ParleyService;
 import parley.proto.v1.AddPictureRequest.Opening;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
 import parley.proto.v1.WatchHomeTimelineResponse;
@@ -30,81 +32,9 @@ final class ParleyRoutes {
   record Route(String path, MethodDescriptor<? extends Message, ? extends Message> call) {}
 
   static final List<Route> ROUTES =
-      List.of(
-          new Route("POST /v1/users", ParleyGrpc.getCreateUserMethod()),
-          new Route("GET /v1/users", ParleyGrpc.getListUsersMethod()),
-          new Route("GET /v1/users:batchGet", ParleyGrpc.getBatchGetUsersMethod()),
-          new Route("GET /v1/users/{name}", ParleyGrpc.getGetUserMethod()),
-          new Route("PATCH /v1/users/{name}", ParleyGrpc.getUpdateUserMethod()),
-          new Route("DELETE /v1/users/{name}", ParleyGrpc.getDeleteUserMethod()),
-          new Route("POST /v1/users/{name}/tokens", ParleyGrpc.getSignInMethod()),
-          new Route("GET /v1/users/{name}/tokens", ParleyGrpc.getListTokensMethod()),
-          new Route("DELETE /v1/users/{name}/tokens", ParleyGrpc.getSignOutMethod()),
-          new Route("DELETE /v1/users/{name}/tokens/{tokenId}", ParleyGrpc.getSignOutMethod()),
-          new Route("PUT /v1/users/{user}/push", ParleyGrpc.getSetPushMethod()),
-          new Route("GET /v1/users/{user}/push", ParleyGrpc.getGetPushMethod()),
-          new Route("DELETE /v1/users/{user}/push", ParleyGrpc.getDeletePushMethod()),
-          new Route("PUT /v1/users/{name}/password", ParleyGrpc.getSetPasswordMethod()),
-          new Route(
-              "PUT /v1/users/{follower}/followees/{followee}", ParleyGrpc.getFollowUserMethod()),
-          new Route(
-              "DELETE /v1/users/{follower}/followees/{followee}",
-              ParleyGrpc.getUnfollowUserMethod()),
-          new Route("GET /v1/users/{user}/followees", ParleyGrpc.getListFolloweesMethod()),
-          new Route("GET /v1/users/{user}/followers", ParleyGrpc.getListFollowersMethod()),
-          new Route(
-              "DELETE /v1/users/{user}/followers/{follower}", ParleyGrpc.getRemoveFollowerMethod()),
-          new Route("POST /v1/users/{author}/posts", ParleyGrpc.getCreatePostMethod()),
-          new Route("POST /v1/users/{author}/posts:stream", ParleyGrpc.getStreamPostsMethod()),
-          new Route("POST /v1/users/{user}/pictures", ParleyGrpc.getAddPictureMethod()),
-          new Route("GET /v1/users/{user}/pictures/{id}", ParleyGrpc.getGetPictureMethod()),
-          new Route("PATCH /v1/users/{user}/pictures/{id}", ParleyGrpc.getUpdatePictureMethod()),
-          new Route("DELETE /v1/pictures/{name}", ParleyGrpc.getDeletePictureMethod()),
-          new Route("GET /v1/users/{author}/posts", ParleyGrpc.getListPostsMethod()),
-          new Route("DELETE /v1/users/{author}/posts/{index}", ParleyGrpc.getDeletePostMethod()),
-          new Route("PUT /v1/users/{author}/posts/{index}", ParleyGrpc.getUpdatePostMethod()),
-          new Route("GET /v1/announcements", ParleyGrpc.getListAnnouncementsMethod()),
-          new Route(
-              "PUT /v1/users/{user}/reactions/{reaction}/{index}",
-              ParleyGrpc.getAddReactionMethod()),
-          new Route(
-              "DELETE /v1/users/{user}/reactions/{reaction}/{index}",
-              ParleyGrpc.getRemoveReactionMethod()),
-          new Route(
-              "GET /v1/users/{user}/reactions/{reaction}", ParleyGrpc.getListReactedPostsMethod()),
-          new Route("GET /v1/users/{user}/notifications", ParleyGrpc.getListNotificationsMethod()),
-          new Route("PUT /v1/users/{user}/muted/{muted}", ParleyGrpc.getMuteUserMethod()),
-          new Route("DELETE /v1/users/{user}/muted/{muted}", ParleyGrpc.getUnmuteUserMethod()),
-          new Route("GET /v1/users/{user}/muted", ParleyGrpc.getListMutedMethod()),
-          new Route("GET /v1/posts", ParleyGrpc.getListPublicTimelineMethod()),
-          new Route("GET /v1/posts:search", ParleyGrpc.getSearchPostsMethod()),
-          new Route("GET /v1/posts/{index}", ParleyGrpc.getGetPostMethod()),
-          new Route("GET /v1/posts/{index}/thread", ParleyGrpc.getGetThreadMethod()),
-          new Route(
-              "GET /v1/posts/{index}/reactions/{reaction}", ParleyGrpc.getListReactorsMethod()),
-          new Route("GET /v1/users/{user}/home", ParleyGrpc.getListHomeTimelineMethod()),
-          new Route("PUT /v1/users/{user}/home/read", ParleyGrpc.getMarkReadMethod()),
-          new Route("GET /v1/users/{user}/home/events", ParleyGrpc.getWatchHomeTimelineMethod()),
-          new Route("POST /v1/users/{author}/messages", ParleyGrpc.getSendMessageMethod()),
-          new Route(
-              "DELETE /v1/users/{author}/messages/{index}", ParleyGrpc.getDeleteMessageMethod()),
-          new Route("GET /v1/users/{user}/talks", ParleyGrpc.getListTalksMethod()),
-          new Route("GET /v1/users/{user}/talks/{talk}", ParleyGrpc.getListMessagesMethod()),
-          new Route("DELETE /v1/users/{user}/talks/{talk}", ParleyGrpc.getLeaveTalkMethod()),
-          new Route("GET /v1/community", ParleyGrpc.getGetCommunityMethod()),
-          new Route("PATCH /v1/community", ParleyGrpc.getUpdateCommunityMethod()),
-          new Route("GET /v1/community/deeds", ParleyGrpc.getListDeedsMethod()),
-          new Route("PUT /v1/users/{name}/standing", ParleyGrpc.getSetStandingMethod()),
-          new Route("POST /v1/invitations", ParleyGrpc.getAddInvitationsMethod()),
-          new Route("GET /v1/invitations", ParleyGrpc.getListInvitationsMethod()),
-          new Route("DELETE /v1/invitations/{index}", ParleyGrpc.getRemoveInvitationMethod()),
-          new Route("PUT /v1/users/{user}/blocked/{blocked}", ParleyGrpc.getBlockUserMethod()),
-          new Route("DELETE /v1/users/{user}/blocked/{blocked}", ParleyGrpc.getUnblockUserMethod()),
-          new Route("GET /v1/users/{user}/blocked", ParleyGrpc.getListBlockedMethod()),
-          new Route("POST /v1/reports", ParleyGrpc.getAddReportMethod()),
-          new Route("GET /v1/reports", ParleyGrpc.getListReportsMethod()),
-          new Route("DELETE /v1/reports/{index}", ParleyGrpc.getCloseReportMethod()),
-          new Route("GET /v1/cluster", ParleyGrpc.getGetClusterMethod()));
+      ParleyService.calls()
+          .flatMap(call -> call.routes().stream().map(path -> new Route(path, call.method())))
+          .toList();
 
   private ParleyRoutes() {}
 
@@ -128,12 +58,11 @@ final class ParleyRoutes {
         .toLowerCase(Locale.ROOT)
         .startsWith("multipart/")) {
       return CompletableFuture.completedStage(
-          Response.error(
-              415,
-              "INVALID_ARGUMENT",
-              "the body must be the picture itself, not a form; for example: curl --data-binary"
-                  + " @cat.jpg",
-              ""));
+          Errors.answer(
+                  ErrorReason.MALFORMED_REQUEST,
+                  "the body must be the picture itself, not a form; for example: curl --data-binary"
+                      + " @cat.jpg")
+              .withStatus(415));
     }
     Opening.Builder opening = Opening.newBuilder();
     setFields(opening, request);
@@ -195,7 +124,8 @@ final class ParleyRoutes {
     // Many programs call every body a form, even JSON.
     if (!type.contains("json") && !body.isEmpty() && !body.startsWith("{")) {
       return CompletableFuture.completedStage(
-          Response.error(415, "INVALID_ARGUMENT", "JSON is taken here, not " + type, ""));
+          Errors.answer(ErrorReason.MALFORMED_REQUEST, "JSON is taken here, not " + type)
+              .withStatus(415));
     }
     return request
         .call(call, question(request, call))

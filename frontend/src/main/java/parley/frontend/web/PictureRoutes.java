@@ -8,10 +8,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.OpenCalls;
+import parley.frontend.error.ApiError;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.LetterAvatar;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSource;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Serves pictures at {@code /media/NAME}, and smaller ones at {@code /media/NAME/small}. A user
@@ -43,7 +45,7 @@ final class PictureRoutes {
     try {
       return CompletableFuture.supplyAsync(() -> LetterAvatar.of(name), drawing);
     } catch (RejectedExecutionException full) {
-      return CompletableFuture.failedFuture(OpenCalls.TOO_MANY.asRuntimeException());
+      return CompletableFuture.failedFuture(ApiError.of(OpenCalls.TOO_MANY).toGrpc());
     }
   }
 
@@ -75,8 +77,9 @@ final class PictureRoutes {
                                 .with(Web.POLICY, NOTHING))
                     .orElseGet(
                         () ->
-                            Response.error(
-                                404, "NOT_FOUND", "there is no such picture, or no longer", "")));
+                            Errors.answer(
+                                ErrorReason.PICTURE_NOT_FOUND,
+                                "there is no such picture, or no longer")));
   }
 
   private static Response picture(byte[] picture) {

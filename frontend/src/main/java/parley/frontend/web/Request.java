@@ -12,7 +12,6 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpRequest;
@@ -41,7 +40,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import parley.frontend.error.ApiError;
 import parley.proto.v1.AddPictureRequest.Opening;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Picture;
 
 /** A request of an HTTP client. On the connection's thread only. */
@@ -329,7 +330,7 @@ public final class Request {
   }
 
   static RuntimeException invalid(String why) {
-    return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
+    return new ApiError(ErrorReason.MALFORMED_REQUEST, why).toGrpc();
   }
 
   private void addField(String name, JsonElement value) {

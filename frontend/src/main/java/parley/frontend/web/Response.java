@@ -97,13 +97,17 @@ public record Response(
    * @param field the wrong field of the request; empty for none
    */
   public static Response error(int status, String code, String message, String field) {
+    return json(errorBody(code, message, field)).withStatus(status);
+  }
+
+  static JsonObject errorBody(String code, String message, String field) {
     JsonObject error = new JsonObject();
     error.addProperty("error", message);
     error.addProperty("code", code);
     if (!field.isEmpty()) {
       error.addProperty("field", field);
     }
-    return json(error).withStatus(status);
+    return error;
   }
 
   /** Creates an answer from an error of {@code parley.v1}. */

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Finds the handler for a request. A route looks like {@code GET /v1/users/{name}}. The first one
@@ -220,12 +221,11 @@ public final class Router {
 
   /** Creates the error for a method that the path does not have. It names the others. */
   static Response refuse(Request request, String others) {
-    return Response.error(
-            405,
-            "UNIMPLEMENTED",
+    return Errors.answer(
+            ErrorReason.METHOD_NOT_ALLOWED,
             "%s is not possible at %s; there is %s"
-                .formatted(request.method(), request.path(), others),
-            "")
+                .formatted(request.method(), request.path(), others))
+        .withStatus(405)
         .with("allow", others);
   }
 }

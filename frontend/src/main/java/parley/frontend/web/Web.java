@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import parley.frontend.call.Connections;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.PictureSource;
+import parley.proto.v1.ErrorReason;
 
 /** Creates the parts of the HTTP interface and connects them. {@code app} opens its ports. */
 public final class Web implements AutoCloseable {
@@ -224,7 +225,8 @@ public final class Web implements AutoCloseable {
         files
             .find(path.substring(Math.min(1, path.length())), request)
             .map(found -> request.method().equals("GET") ? found : Router.refuse(request, "GET"))
-            .orElseGet(() -> Response.error(404, "NOT_FOUND", "there is nothing at " + path, "")));
+            .orElseGet(
+                () -> Errors.answer(ErrorReason.UNKNOWN_PATH, "there is nothing at " + path)));
   }
 
   private static CompletionStage<Response> done(Response response) {

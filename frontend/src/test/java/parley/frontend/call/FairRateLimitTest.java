@@ -121,7 +121,7 @@ class FairRateLimitTest {
 
   @Test
   void aRefusalSaysWhichLimitItIsAndWhenToTryAgain() throws InvalidProtocolBufferException {
-    StatusRuntimeException refusal = fairRateLimit.callRefusal(2_500);
+    StatusRuntimeException refusal = fairRateLimit.callRefusal(2_500).toGrpc();
     assertThat(refusal.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
     assertThat(refusal.getStatus().getDescription())
         .isEqualTo(

@@ -19,7 +19,7 @@ import parley.frontend.fake.MemoryNetwork;
 import parley.frontend.fake.Simulation;
 import parley.frontend.hw2.OutgoingMessages;
 import parley.frontend.loop.FrontendLoop;
-import parley.frontend.v1.HomeTimelineMessages;
+import parley.frontend.v1.timelines.HomeTimelineMessages;
 import parley.proto.hw2.Message;
 
 /** When a replica fails, a reader of the log goes on at another one. */

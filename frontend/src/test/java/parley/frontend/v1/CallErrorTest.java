@@ -13,6 +13,7 @@ import com.google.protobuf.Timestamp;
 import com.google.rpc.BadRequest;
 import com.google.rpc.BadRequest.FieldViolation;
 import com.google.rpc.Code;
+import com.google.rpc.ErrorInfo;
 import com.google.rpc.PreconditionFailure;
 import com.google.rpc.PreconditionFailure.Violation;
 import com.google.rpc.ResourceInfo;
@@ -41,6 +42,7 @@ import parley.frontend.fake.ClientStream;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.Loopback;
 import parley.frontend.fake.ParleyClient;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 
 /**
@@ -472,7 +474,7 @@ class CallErrorTest {
     if (!refusal.text().isEmpty()) {
       assertThat(end.getMessage()).isEqualTo(refusal.text());
     }
-    List<Any> details = end.getDetailsList();
+    List<Any> details = withoutReason(end);
     assertThat(field(details.get(details.size() - 1), end.getMessage())).isEqualTo(refusal.field());
     boolean isAboutAUser = end.getMessage().matches(".*( user named | is already taken).*");
     assertThat(details).hasSize(isAboutAUser ? 2 : 1);
@@ -562,7 +564,16 @@ class CallErrorTest {
 
   private static void assertNamesNoField(Status end, Code code) {
     assertThat(end.getCode()).as(end.getMessage()).isEqualTo(code.getNumber());
-    assertThat(end.getDetailsList()).isEmpty();
+    assertThat(code == Code.INVALID_ARGUMENT ? withoutReason(end) : end.getDetailsList()).isEmpty();
+  }
+
+  /** Checks the last detail, and returns the others. */
+  private static List<Any> withoutReason(Status end) {
+    int last = end.getDetailsCount() - 1;
+    ErrorInfo info = unpack(end.getDetails(last), ErrorInfo.class);
+    assertThat(ErrorReason.valueOf(info.getReason()).getNumber() / 100).isEqualTo(end.getCode());
+    assertThat(end.getMessage()).doesNotContainPattern("\\{\\w*}");
+    return end.getDetailsList().subList(0, last);
   }
 
   /** The end of a call with any messages, and any number of them: stubs would not send them. */

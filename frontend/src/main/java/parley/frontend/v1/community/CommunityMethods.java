@@ -1,82 +1,69 @@
 package parley.frontend.v1.community;
 
-import io.grpc.Status;
 import java.util.List;
-import java.util.function.Consumer;
 import parley.common.InvitationCode;
+import parley.frontend.call.Audience;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
-import parley.frontend.call.UnaryCall;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommunityView;
-import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.Standings;
 import parley.frontend.v1.push.PushKeys;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.ReadBarrier;
-import parley.frontend.v1.steps.Submissions;
+import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.proto.v1.Community;
 import parley.proto.v1.Community.Who;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetCommunityRequest;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SetStandingRequest;
 import parley.proto.v1.UpdateCommunityRequest;
 import parley.proto.v1.User;
 
-/** Answers GetCommunity, UpdateCommunity and SetStanding. Owned by the loop. */
-public final class CommunityMethods {
-  private static final Status OPENING =
-      Status.PERMISSION_DENIED.withDescription(
+/** Answers GetCommunity, UpdateCommunity and SetStanding. */
+public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
+  public static final List<Rpc<CommunityMethods>> CALLS =
+      List.of(
+          Rpc.of(ParleyGrpc.getGetCommunityMethod(), "GET /v1/community", CommunityMethods::get)
+              .allow(Audience.ANYBODY),
+          Rpc.of(
+                  ParleyGrpc.getUpdateCommunityMethod(),
+                  "PATCH /v1/community",
+                  CommunityMethods::update)
+              .allow(Audience.ADMINISTRATORS),
+          Rpc.of(
+                  ParleyGrpc.getSetStandingMethod(),
+                  "PUT /v1/users/{name}/standing",
+                  CommunityMethods::setStanding)
+              .allow(Audience.ADMINISTRATORS));
+
+  private static final ApiError OPENING =
+      new ApiError(
+          ErrorReason.OPERATORS_ONLY,
           "only an operator can open a closed community, because that publishes what people wrote"
               + " for members; on a host: parley community --readers everybody");
 
-  private final FrontendServices services;
-  private final ReadBarrier readings;
-  private final CommunityReader community;
-  private final Profiles profiles;
-  private final PushKeys pushKeys;
-
-  public CommunityMethods(
-      FrontendServices services,
-      ReadBarrier readings,
-      CommunityReader community,
-      Profiles profiles,
-      PushKeys pushKeys) {
-    this.services = services;
-    this.readings = readings;
-    this.community = community;
-    this.profiles = profiles;
-    this.pushKeys = pushKeys;
-  }
-
-  /** Answers GetCommunity. Until all hosts know communities, it shows an open one. */
-  public void get(UnaryCall<?, Community> call, GetCommunityRequest request) throws InvalidInput {
-    CommunityReader.checkCode(request.getInvitation());
+  /** Shows an open community until all hosts know communities. */
+  private Community get(Call call, GetCommunityRequest request) {
     String code = request.getInvitation();
-    read(
-        call,
-        code,
-        view -> {
-          if (pushKeys.isMissing(view)) {
-            pushKeys.make(call, () -> reply(call, code));
-          } else {
-            call.reply(encode(view, call.caller(), code));
-          }
-        });
+    CommunityReader.checkCode(code);
+    CommunityView view = current(call, code);
+    return encode(
+        pushKeys.maybeCreate(call, view) ? current(call, code) : view, call.caller(), code);
   }
 
-  private void reply(UnaryCall<?, Community> call, String code) {
-    read(call, code, view -> call.reply(encode(view, call.caller(), code)));
-  }
-
-  private void read(PendingCall call, String code, Consumer<CommunityView> then) {
-    readings.whenCurrent(call, () -> community.read(call, code, then));
+  private static CommunityView current(Call call, String code) {
+    call.sync();
+    return CommunityReader.read(call, call.reader(), code);
   }
 
   private Community encode(CommunityView view, Principal caller, String code) {
@@ -121,50 +108,26 @@ public final class CommunityMethods {
    *   <li>Her frontend reads the settings of index 90, sets the name in them, and sends these.
    * </ol>
    */
-  public void update(UnaryCall<?, Community> call, UpdateCommunityRequest request)
-      throws InvalidInput {
-    update(call, new SettingsChange(request));
+  private Community update(Call call, UpdateCommunityRequest request) {
+    SettingsChange change = new SettingsChange(request);
+    while (true) {
+      CommunityView view = current(call, "");
+      CommunitySettings wanted = change.applyTo(view.settings());
+      if (wanted.equals(view.settings())) {
+        return encode(view, call.caller(), "");
+      }
+      if (view.settings().closed() && !wanted.closed() && call.caller() != Principal.OPERATOR) {
+        throw OPENING;
+      }
+      Command set = new Command.SetCommunity(wanted, view.settingsIndex());
+      if (call.submitIfFits("rules", set).asAdministrator().check(Outcome.OUT_OF_SEQUENCE)) {
+        return encode(current(call, ""), call.caller(), "");
+      }
+    }
   }
 
-  private void update(UnaryCall<?, Community> call, SettingsChange change) {
-    read(
-        call,
-        "",
-        view -> {
-          CommunitySettings wanted = change.applyTo(view.settings());
-          if (wanted.equals(view.settings())) {
-            call.reply(encode(view, call.caller(), ""));
-          } else if (view.settings().closed()
-              && !wanted.closed()
-              && call.caller() != Principal.OPERATOR) {
-            call.fail(OPENING);
-
-          } else {
-            submit(call, change, new Command.SetCommunity(wanted, view.settingsIndex()));
-          }
-        });
-  }
-
-  private void submit(
-      UnaryCall<?, Community> call, SettingsChange change, Command.SetCommunity command) {
-    Submissions.submitIfFits(
-        services,
-        call,
-        "rules",
-        command,
-        (done, outcome, index) -> {
-          switch (outcome) {
-            case DONE -> reply(call, "");
-            case OUT_OF_SEQUENCE -> update(call, change);
-            case NOT_PROVEN -> CallError.notAdministrator(call.caller()).end(call);
-            default -> CallError.unexpected(outcome).end(call);
-          }
-        });
-  }
-
-  /** Answers SetStanding. */
-  public void setStanding(UnaryCall<?, User> call, SetStandingRequest request) throws InvalidInput {
-    NamedUser user = NamedUser.checked(services.rules(), "name", request.getName());
+  private User setStanding(Call call, SetStandingRequest request) {
+    NamedUser user = call.user("name", request.getName());
     Standing standing =
         Standings.read(request.getStanding())
             .filter(wanted -> wanted != Standing.WAITING)
@@ -174,21 +137,20 @@ public final class CommunityMethods {
                         "standing", "the standing must be MEMBER, SUSPENDED or ADMINISTRATOR"));
     if (call.caller() instanceof Principal.SignedIn caller && caller.mayActAs(user.name())) {
       throw new InvalidInput(
-          "name", "you can't change your own standing: ask another administrator");
+          "name",
+          ErrorReason.SELF_NOT_ALLOWED,
+          "you can't change your own standing: ask another administrator");
     }
-    int rule = request.getRule();
-    List<Command> commands = List.of(new Command.SetStanding(user.name(), standing));
-    OutcomeListener listener = (done, outcome, index) -> onStanding(call, user, outcome);
-    readings.whenRuleExists(call, rule, () -> services.submit(call, rule, commands, listener));
-  }
-
-  private void onStanding(UnaryCall<?, User> call, NamedUser user, Outcome outcome) {
-    switch (outcome) {
-      case DONE, ALREADY_FOLLOWING -> profiles.reply(call, user, "");
-      case INVALID_USER ->
-          readings.whenExisting(call, user, () -> CallError.noPassword(user).end(call));
-      case NOT_PROVEN -> CallError.notAdministrator(call.caller()).end(call);
-      default -> CallError.unexpected(outcome).end(call);
+    call.requireRule(request.getRule());
+    CommandResult sent =
+        call.submit(new Command.SetStanding(user.name(), standing), request.getRule());
+    if (sent.outcome() == Outcome.INVALID_USER) {
+      call.requireExisting(user);
+      // Anybody can act in a name without a password, so such a name can have no standing.
+      String text = "'{name}' has no password, and needs one first: make a link for a new password";
+      throw CallError.unmet(ErrorReason.USER_HAS_NO_PASSWORD, text, user);
     }
+    sent.asAdministrator().check(Outcome.ALREADY_FOLLOWING);
+    return Profiles.current(call, user, "");
   }
 }

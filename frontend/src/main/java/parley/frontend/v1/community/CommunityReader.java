@@ -4,33 +4,24 @@ import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.Consumer;
 import parley.common.InvitationCode;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.steps.Call;
 import parley.log.Command;
 
-/**
- * Reads the community from a replica, and finds the links that people send. It answers as of the
- * newest index that this frontend has applied. Owned by the loop.
- */
+/** Reads the community from a replica, and finds the links that people send. */
 public final class CommunityReader {
   /** Far above any code. A link that was copied badly is refused as one that does not work. */
   private static final int CODE_CHARS_MAX = 200;
 
-  private final FrontendServices services;
-
-  public CommunityReader(FrontendServices services) {
-    this.services = services;
-  }
+  private CommunityReader() {}
 
   /**
    * Refuses a request's field {@code invitation} that is too long. The error does not repeat it.
    */
-  public static void checkCode(String code) throws InvalidInput {
+  public static void checkCode(String code) {
     if (code.length() > CODE_CHARS_MAX && InvitationCode.find(code).isEmpty()) {
       throw new InvalidInput(
           "invitation",
@@ -44,38 +35,28 @@ public final class CommunityReader {
    *
    * @return empty for an empty code
    */
-  public ByteString digest(String code) {
+  public static ByteString digest(Call call, String code) {
     if (code.isEmpty()) {
       return ByteString.EMPTY;
     }
     return ByteString.copyFrom(
         Hashing.sha256()
             .newHasher()
-            .putLong(services.timeline().cluster())
+            .putLong(call.cluster())
             .putString(InvitationCode.find(code).orElse(code), StandardCharsets.UTF_8)
             .hash()
             .asBytes());
   }
 
-  /**
-   * Reads as much as the caller may know.
-   *
-   * @param code that of a link to look up; empty for none
-   */
-  void read(PendingCall call, String code, Consumer<CommunityView> then) {
-    read(call, call.reader(), code, then);
+  /** Reads as much as the reader may know, and the link with this code, if any. */
+  static CommunityView read(Call call, Reader reader, String code) {
+    return call.ask(
+        reader, (replica, then) -> replica.community(digest(call, code), call.asOf(), then));
   }
 
   /** Does the same with all administrators, for a command. The caller must not see the answer. */
-  public void readAsHost(PendingCall call, String code, Consumer<CommunityView> then) {
-    read(call, Reader.HOST, code, then);
-  }
-
-  private void read(PendingCall call, Reader reader, String code, Consumer<CommunityView> then) {
-    services
-        .replicas()
-        .as(reader)
-        .community(digest(code), services.timeline().appliedIndex(), call.callback(then));
+  public static CommunityView readAsHost(Call call, String code) {
+    return read(call, Reader.HOST, code);
   }
 
   /**

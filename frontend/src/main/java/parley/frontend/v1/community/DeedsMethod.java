@@ -1,60 +1,42 @@
 package parley.frontend.v1.community;
 
 import java.util.List;
-import parley.frontend.call.FrontendServices;
-import parley.frontend.call.InvalidInput;
-import parley.frontend.call.UnaryCall;
+import parley.frontend.call.Audience;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
-import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.PostingKind;
 import parley.proto.v1.Deed;
 import parley.proto.v1.ListDeedsRequest;
 import parley.proto.v1.ListDeedsResponse;
+import parley.proto.v1.ParleyGrpc;
 
 /**
  * Answers ListDeeds: the entries of the log that administrators and operators have sent, in plain
- * words. Owned by the loop.
+ * words.
  */
-public final class DeedsMethod {
-  private final FrontendServices services;
-  private final Pages pages;
+public record DeedsMethod(Pages pages) {
+  public static final List<Rpc<DeedsMethod>> CALLS =
+      List.of(
+          Rpc.of(ParleyGrpc.getListDeedsMethod(), "GET /v1/community/deeds", DeedsMethod::list)
+              .allow(Audience.ADMINISTRATORS));
 
-  public DeedsMethod(FrontendServices services, Pages pages) {
-    this.services = services;
-    this.pages = pages;
-  }
-
-  /** Answers ListDeeds. */
-  public void list(UnaryCall<?, ListDeedsResponse> call, ListDeedsRequest request)
-      throws InvalidInput {
-    PostingPage.Selection selection =
-        new PostingPage.Selection(
-            List.of(PostingKind.DEEDS.key(PostingKind.EVERYBODY)),
-            call.reader(),
-            posting -> true,
-            PageSize.of(request.getPageSize()),
-            PageSize.BYTES_MAX);
-    pages.whenHere(
-        call, ResumeToken.DEEDS, request.getPageToken(), stretch -> read(call, selection, stretch));
-  }
-
-  private void read(
-      UnaryCall<?, ListDeedsResponse> call, PostingPage.Selection selection, Stretch stretch) {
-    PostingPage.Receiver found =
-        (postings, next) ->
-            call.reply(
-                ListDeedsResponse.newBuilder()
-                    .addAllDeeds(postings.stream().map(DeedsMethod::encode).toList())
-                    .setNextPageToken(stretch.token(next))
-                    .build());
-    new PostingPage(services, call::isPending, selection, found).read(stretch);
+  private ListDeedsResponse list(Call call, ListDeedsRequest request) {
+    int size = PageSize.of(request.getPageSize());
+    Stretch stretch = pages.range(call, ResumeToken.DEEDS, request.getPageToken());
+    long list = PostingKind.DEEDS.key(PostingKind.EVERYBODY);
+    Pages.Postings page = pages.postings(call, call.reader(), list, stretch, size);
+    return ListDeedsResponse.newBuilder()
+        .addAllDeeds(page.entries().stream().map(DeedsMethod::encode).toList())
+        .setNextPageToken(page.nextPageToken())
+        .build();
   }
 
   private static Deed encode(Posting posting) {

@@ -1,84 +1,125 @@
 package parley.frontend.v1.community;
 
-import io.grpc.Status;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import parley.common.InvitationCode;
+import parley.frontend.call.Audience;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.Refusals;
-import parley.frontend.call.UnaryCall;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.ReadBarrier;
-import parley.frontend.v1.steps.Submissions;
+import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.Outcome;
 import parley.proto.v1.AddInvitationsRequest;
 import parley.proto.v1.AddInvitationsResponse;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Invitation;
 import parley.proto.v1.ListInvitationsRequest;
 import parley.proto.v1.ListInvitationsResponse;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.RemoveInvitationRequest;
 import parley.proto.v1.RemoveInvitationResponse;
 
 /**
  * Answers AddInvitations, ListInvitations and RemoveInvitation. Only the answer to AddInvitations
- * has the codes of links. No error and no log file may repeat one. Owned by the loop.
+ * has the codes of links. No error and no log file may repeat one.
  */
-public final class InvitationMethods {
+public record InvitationMethods(FrontendServices services, Pages pages) {
+  public static final List<Rpc<InvitationMethods>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getAddInvitationsMethod(),
+                  "POST /v1/invitations",
+                  InvitationMethods::add)
+              .allow(Audience.ADMINISTRATORS),
+          Rpc.of(
+                  ParleyGrpc.getListInvitationsMethod(),
+                  "GET /v1/invitations",
+                  InvitationMethods::list)
+              .allow(Audience.ADMINISTRATORS),
+          Rpc.of(
+                  ParleyGrpc.getRemoveInvitationMethod(),
+                  "DELETE /v1/invitations/{index}",
+                  InvitationMethods::remove)
+              .allow(Audience.ADMINISTRATORS));
+
   private static final int MEMBER_DAYS = 7;
   private static final int PASSWORD_DAYS = 1;
 
   /** A hundred years. */
   private static final int DAYS_MAX = 36_500;
 
-  private static final Status MANY_LINKS =
-      Status.RESOURCE_EXHAUSTED.withDescription(
+  private static final ApiError MANY_LINKS =
+      new ApiError(
+          ErrorReason.TOO_MANY_INVITATIONS,
           "too many links would work at once: withdraw some first");
-  private static final Status FOR_ADMINISTRATOR =
-      Status.PERMISSION_DENIED.withDescription(
+  private static final ApiError FOR_ADMINISTRATOR =
+      new ApiError(
+          ErrorReason.OPERATORS_ONLY,
           "only an operator can make a link for an administrator's password; on a host: parley"
               + " invite --for NAME");
 
-  private final SecureRandom random = new SecureRandom();
-  private final FrontendServices services;
-  private final ReadBarrier readings;
-  private final CommunityReader community;
-  private final Pages pages;
+  private static final SecureRandom RANDOM = new SecureRandom();
 
   /** What a request wants; see {@link Command.AddLinks}. 0 days stand for no end. */
   private record Wish(int links, String forUser, int people, int days) {}
 
-  public InvitationMethods(
-      FrontendServices services, ReadBarrier readings, CommunityReader community, Pages pages) {
-    this.services = services;
-    this.readings = readings;
-    this.community = community;
-    this.pages = pages;
-  }
-
-  /** Answers AddInvitations. */
-  public void add(UnaryCall<?, AddInvitationsResponse> call, AddInvitationsRequest request)
-      throws InvalidInput {
+  private AddInvitationsResponse add(Call call, AddInvitationsRequest request) {
     Wish wish = wish(request);
-    if (services.full().getAsBoolean()) {
-      CallError.noRoom().end(call);
-    } else {
-      // A frontend that has just started learns the cluster's time with the newest index.
-      readings.whenCurrent(call, () -> submit(call, wish));
+    call.requireRoom("blocks, reports or links");
+    // A frontend that has just started learns the cluster's time with the newest index.
+    call.sync();
+    List<String> codes =
+        Stream.generate(() -> InvitationCode.generate(RANDOM)).limit(wish.links()).toList();
+    long untilMs =
+        wish.days() == 0 ? 0 : services.time().nowMs() + TimeUnit.DAYS.toMillis(wish.days());
+    Command command =
+        new Command.AddLinks(
+            codes.stream().map(code -> CommunityReader.digest(call, code)).toList(),
+            wish.forUser(),
+            wish.people(),
+            untilMs,
+            services.timeline().cluster());
+    call.submitIfFits("links", command)
+        .failWith(CallError.noUser(new NamedUser("for_user", wish.forUser())), Outcome.INVALID_USER)
+        .failWith(MANY_LINKS, Outcome.TOO_MANY)
+        .failWith(
+            wish.forUser().isEmpty()
+                ? CallError.notAdministrator(call.caller())
+                : FOR_ADMINISTRATOR,
+            Outcome.NOT_PROVEN)
+        .check();
+    // The outcome lacks the index if the first answer was lost. A replica has it.
+    call.sync();
+    CommunityView view = CommunityReader.read(call, call.reader(), codes.get(0));
+    if (view.ofLink().isEmpty()) {
+      throw new ApiError(
+          ErrorReason.INVITATION_WITHDRAWN, "the links were withdrawn at once: make new ones");
     }
+    AddInvitationsResponse.Builder response =
+        AddInvitationsResponse.newBuilder()
+            .setInvitation(encode(view.ofLink().get()))
+            .addAllCodes(codes);
+    String page = services.thisHost().page();
+    if (!page.isEmpty()) {
+      codes.forEach(code -> response.addAddresses(page + "/invite/" + code));
+    }
+    return response.build();
   }
 
-  private Wish wish(AddInvitationsRequest request) throws InvalidInput {
+  private Wish wish(AddInvitationsRequest request) {
     checkNumber("links", request.getLinks(), Command.AddLinks.LINKS_MAX);
     checkNumber("people", request.getPeople(), Integer.MAX_VALUE);
     checkNumber("days", request.getDays(), DAYS_MAX);
@@ -100,80 +141,17 @@ public final class InvitationMethods {
     return wish;
   }
 
-  private static void checkNumber(String field, int number, int max) throws InvalidInput {
+  private static void checkNumber(String field, int number, int max) {
     if (number < 0 || number > max) {
       throw new InvalidInput(field, "the %s are %d; use 0 to %d".formatted(field, number, max));
     }
   }
 
-  private void submit(UnaryCall<?, AddInvitationsResponse> call, Wish wish) {
-    List<String> codes =
-        Stream.generate(() -> InvitationCode.generate(random)).limit(wish.links()).toList();
-    long untilMs =
-        wish.days() == 0 ? 0 : services.time().nowMs() + TimeUnit.DAYS.toMillis(wish.days());
-    Command command =
-        new Command.AddLinks(
-            codes.stream().map(community::digest).toList(),
-            wish.forUser(),
-            wish.people(),
-            untilMs,
-            services.timeline().cluster());
-    Submissions.submitIfFits(
-        services,
-        call,
-        "links",
-        command,
-        (done, outcome, index) -> {
-          switch (outcome) {
-            // The outcome lacks the index if the first answer was lost. A replica has it.
-            case DONE ->
-                readings.whenCurrent(
-                    call,
-                    () -> community.read(call, codes.get(0), view -> reply(call, view, codes)));
-            case INVALID_USER ->
-                CallError.noUser(new NamedUser("for_user", wish.forUser())).end(call);
-            case TOO_MANY -> call.fail(MANY_LINKS);
-            case NOT_PROVEN ->
-                call.fail(
-                    wish.forUser().isEmpty()
-                        ? Refusals.notAdministrator(call.caller())
-                        : FOR_ADMINISTRATOR);
-            default -> CallError.unexpected(outcome).end(call);
-          }
-        });
-  }
-
-  private void reply(
-      UnaryCall<?, AddInvitationsResponse> call, CommunityView view, List<String> codes) {
-    if (view.ofLink().isEmpty()) {
-      call.fail(Status.ABORTED.withDescription("the links were withdrawn at once: make new ones"));
-      return;
-    }
-    AddInvitationsResponse.Builder response =
-        AddInvitationsResponse.newBuilder()
-            .setInvitation(encode(view.ofLink().get()))
-            .addAllCodes(codes);
-    String page = services.thisHost().page();
-    if (!page.isEmpty()) {
-      codes.forEach(code -> response.addAddresses(page + "/invite/" + code));
-    }
-    call.reply(response.build());
-  }
-
-  /** Answers ListInvitations. */
-  public void list(UnaryCall<?, ListInvitationsResponse> call, ListInvitationsRequest request)
-      throws InvalidInput {
+  private ListInvitationsResponse list(Call call, ListInvitationsRequest request) {
     int size = PageSize.of(request.getPageSize());
-    pages.whenHere(
-        call,
-        ResumeToken.INVITATIONS,
-        request.getPageToken(),
-        stretch -> community.read(call, "", view -> call.reply(page(view, stretch, size))));
-  }
-
-  private ListInvitationsResponse page(CommunityView view, Stretch stretch, int size) {
+    Stretch stretch = pages.range(call, ResumeToken.INVITATIONS, request.getPageToken());
     List<CommunityView.Invitation> rest =
-        view.invitations().stream()
+        call.community().invitations().stream()
             .filter(one -> one.cluster() == services.timeline().cluster())
             .filter(one -> one.index() <= stretch.upTo())
             .toList();
@@ -183,21 +161,15 @@ public final class InvitationMethods {
         .build();
   }
 
-  /** Answers RemoveInvitation. */
-  public void remove(UnaryCall<?, RemoveInvitationResponse> call, RemoveInvitationRequest request)
-      throws InvalidInput {
-    InputRules.checkIndex("index", request.getIndex());
-    services.submit(
-        call,
-        List.of(new Command.RemoveLinks(request.getIndex())),
-        (done, outcome, index) -> {
-          switch (outcome) {
-            case DONE -> call.reply(RemoveInvitationResponse.getDefaultInstance());
-            case NO_SUCH_POST -> CallError.nothingAt("invitation", request.getIndex()).end(call);
-            case NOT_PROVEN -> CallError.notAdministrator(call.caller()).end(call);
-            default -> CallError.unexpected(outcome).end(call);
-          }
-        });
+  private RemoveInvitationResponse remove(Call call, RemoveInvitationRequest request) {
+    long index = request.getIndex();
+    InputRules.checkIndex("index", index);
+    ApiError gone = CallError.nothingAt(ErrorReason.INVITATION_NOT_FOUND, "invitation", index);
+    call.submit(new Command.RemoveLinks(index))
+        .asAdministrator()
+        .failWith(gone, Outcome.NO_SUCH_POST)
+        .check();
+    return RemoveInvitationResponse.getDefaultInstance();
   }
 
   private static Invitation encode(CommunityView.Invitation invitation) {

@@ -2,18 +2,14 @@ package parley.frontend.v1.community;
 
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Ints;
-import io.grpc.Status;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import parley.frontend.call.FrontendServices;
+import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.PendingCall;
-import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.CommunityView;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
@@ -24,270 +20,164 @@ import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.ReadBarrier;
-import parley.frontend.v1.steps.Relations;
-import parley.frontend.v1.steps.Submissions;
+import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkReader;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.log.Standing;
 import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.CloseReportRequest;
 import parley.proto.v1.CloseReportResponse;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListReportsRequest;
 import parley.proto.v1.ListReportsResponse;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Report;
 
-/** Answers AddReport, ListReports and CloseReport. Owned by the loop. */
-public final class ReportMethods {
+/** Answers AddReport, ListReports and CloseReport. */
+public record ReportMethods(Pages pages, TalkReader talks) {
+  public static final List<Rpc<ReportMethods>> CALLS =
+      List.of(
+          Rpc.of(ParleyGrpc.getAddReportMethod(), "POST /v1/reports", ReportMethods::add)
+              .since(EntryCodec.COMMUNITY_FORMAT),
+          Rpc.of(ParleyGrpc.getListReportsMethod(), "GET /v1/reports", ReportMethods::list)
+              .allow(Audience.ADMINISTRATORS),
+          Rpc.of(
+                  ParleyGrpc.getCloseReportMethod(),
+                  "DELETE /v1/reports/{index}",
+                  ReportMethods::close)
+              .allow(Audience.ADMINISTRATORS));
+
   /** This many reports of any length fit into one answer of a replica. */
   private static final int AT_ONCE = 100;
 
   /** How many of the reported user's newest messages are searched for those to the reporter. */
   private static final int SEARCHED_MESSAGES = 1_024;
 
-  private static final Status MANY_REPORTS =
-      Status.RESOURCE_EXHAUSTED.withDescription(
+  private static final ApiError MANY_REPORTS =
+      new ApiError(
+          ErrorReason.TOO_MANY_REPORTS,
           "Many of your reports are still open. Try again when administrators have looked at"
               + " them.");
 
-  private final FrontendServices services;
-  private final ReadBarrier readings;
-  private final CommunityReader community;
-  private final Pages pages;
-  private final Relations relations;
-  private final TalkReader talks;
-
-  public ReportMethods(
-      FrontendServices services,
-      ReadBarrier readings,
-      CommunityReader community,
-      Pages pages,
-      Relations relations,
-      TalkReader talks) {
-    this.services = services;
-    this.readings = readings;
-    this.community = community;
-    this.pages = pages;
-    this.relations = relations;
-    this.talks = talks;
-  }
-
-  /** Answers AddReport. */
-  public void add(UnaryCall<?, Report> call, AddReportRequest request) throws InvalidInput {
-    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
-    if (!request.getAbout().isEmpty() || request.getAboutId() < 1) {
-      relations.check(user, new NamedUser("about", request.getAbout()), "report");
-    }
-    InputRules.checkChars("text", request.getText(), Command.Report.TEXT_CHARS_MAX);
-    List<Long> posts = request.getPostsList().stream().distinct().sorted().toList();
-    if (posts.size() > Command.Report.POSTS_MAX) {
-      throw new InvalidInput(
-          "posts",
-          "%d posts are too many: the limit is %d for a report"
-              .formatted(posts.size(), Command.Report.POSTS_MAX));
-    }
-    for (long index : posts) {
-      InputRules.checkIndex("posts", index);
-    }
-    if (services.full().getAsBoolean()) {
-      CallError.noRoom().end(call);
-      return;
-    }
-    Consumer<PrivateAccount> admitted =
-        account -> new Reporting(call, request, user, account, posts).findReported();
-    readings.whenCurrent(
-        call, EntryCodec.COMMUNITY_FORMAT, () -> readings.whenAdmitted(call, user, admitted));
-  }
-
   /**
-   * One call of AddReport, with its steps in order. It reads as the host, because a block must not
-   * prevent a report. So the response and the errors repeat only what the request has named.
+   * Reads as the host, because a block must not prevent a report. So the response and the errors
+   * repeat only what the request has named.
    */
-  private final class Reporting {
-    private final UnaryCall<?, Report> call;
-    private final AddReportRequest request;
-    private final NamedUser user;
-    private final PrivateAccount account;
-    private final List<Long> named;
-    private final boolean isById;
-
-    Reporting(
-        UnaryCall<?, Report> call,
-        AddReportRequest request,
-        NamedUser user,
-        PrivateAccount account,
-        List<Long> named) {
-      this.call = call;
-      this.request = request;
-      this.user = user;
-      this.account = account;
-      this.named = named;
-      isById = request.getAbout().isEmpty();
+  private Report add(Call call, AddReportRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    if (!request.getAbout().isEmpty() || request.getAboutId() < 1) {
+      user.checkDiffers(call.user("about", request.getAbout()), "report");
     }
-
-    void findReported() {
-      Consumer<List<PublicProfile>> answer =
-          found -> {
-            if (found.isEmpty() || found.get(0).standing() == Standing.WAITING) {
-              endWithoutUser();
-            } else if (found.get(0).name().equals(user.name())) {
-              String text = "users can't report themselves";
-              CallError.invalid(new InvalidInput("about_id", text)).end(call);
-            } else {
-              findEvidence(found.get(0));
-            }
-          };
-      // Ids begin with 1 in this interface, and with 0 inside.
-      List<Integer> ids =
-          isById ? List.of(Ints.saturatedCast(request.getAboutId()) - 1) : List.of();
-      List<String> names = isById ? List.of() : List.of(request.getAbout());
-      long asOf = services.timeline().appliedIndex();
-      services.replicas().as(Reader.HOST).profiles(names, ids, "", asOf, call.callback(answer));
-    }
-
-    private void findEvidence(PublicProfile reported) {
-      long asOf = services.timeline().appliedIndex();
-      Lookup lookup = new Lookup(asOf);
-      named.forEach(lookup::command);
-      if (request.getWithNewestMessages()) {
-        lookup.list(PostingKind.SENT.key(reported.id())).part(0, asOf, false, SEARCHED_MESSAGES);
-      }
-      Consumer<Map<Long, Command.TalkMessage>> findPosts =
-          messages ->
-              lookUp(call, Reader.HOST, named, posts -> select(reported.name(), posts, messages));
-      talks.readForReport(call, user, account, lookup, findPosts);
-    }
-
-    private void select(
-        String author, Map<Long, Command> posts, Map<Long, Command.TalkMessage> messages) {
-      Map<Long, Command> found = new HashMap<>(posts);
-      found.putAll(messages);
-      ReportEvidence evidence = ReportEvidence.of(author, named, found);
-      boolean hasOnlyIndexes =
-          !named.isEmpty() && request.getText().isEmpty() && !request.getWithNewestMessages();
-      if (hasOnlyIndexes && evidence.indexes().isEmpty()) {
-        (isById
-                ? CallError.nothingAt("post by this user", named.get(0))
-                : CallError.noPost("posts", author, named.get(0)))
-            .end(call);
-      } else if (evidence.fits()) {
-        ReportEvidence all = evidence.withNewest(messages);
-        community.readAsHost(call, "", view -> submit(all, CommunityReader.toTell(view, author)));
-      } else {
-        String text = "the posts are too long for one report: name fewer, or describe them";
-        CallError.invalid(new InvalidInput("posts", text)).end(call);
-      }
-    }
-
-    private void submit(ReportEvidence evidence, List<String> told) {
-      Submissions.submitIfFits(
-          services,
-          call,
-          "posts",
-          new Command.Report(
-              user.name(),
-              evidence.author(),
-              evidence.indexes(),
-              request.getText(),
-              evidence.copy(),
-              told,
-              0),
-          (done, outcome, index) -> {
-            switch (outcome) {
-              case DONE -> reply(index, (Command.Report) done);
-              case INVALID_USER -> endWithoutUser();
-              case TOO_MANY -> call.fail(MANY_REPORTS);
-              case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
-              default -> CallError.unexpected(outcome).end(call);
-            }
-          });
-    }
-
-    private void reply(long index, Command.Report report) {
-      Report.Builder encoded =
-          withoutPosts(index, report)
-              .setAbout(request.getAbout())
-              .addAllMessages(report.copiedMessages().stream().filter(named::contains).toList());
-      report.posts().stream()
-          .filter(named::contains)
-          .forEach(post -> encoded.addPostsBuilder().setIndex(post).setAuthor(request.getAbout()));
-      call.reply(encoded.build());
-    }
-
-    private void endWithoutUser() {
-      if (isById) {
-        call.fail(Status.NOT_FOUND.withDescription("no user has the id " + request.getAboutId()));
-      } else {
-        CallError.noUser(new NamedUser("about", request.getAbout())).end(call);
-      }
-    }
+    String text = request.getText();
+    InputRules.checkChars("text", text, Command.Report.TEXT_CHARS_MAX);
+    List<Long> named = request.getPostsList().stream().distinct().sorted().toList();
+    InputRules.checkCount("posts", named.size(), Command.Report.POSTS_MAX, "posts", "for a report");
+    named.forEach(index -> InputRules.checkIndex("posts", index));
+    call.requireRoom("blocks, reports or links");
+    call.sync();
+    ReportEvidence evidence = findEvidence(call, request, user, named);
+    String about = evidence.author();
+    List<String> told = CommunityReader.toTell(CommunityReader.readAsHost(call, ""), about);
+    Command.Report report =
+        new Command.Report(user.name(), about, evidence.indexes(), text, evidence.copy(), told, 0);
+    CommandResult sent = call.submitIfFits("posts", report);
+    sent.failWith(noUser(request), Outcome.INVALID_USER)
+        .failWith(MANY_REPORTS, Outcome.TOO_MANY)
+        .check();
+    Report.Builder encoded =
+        withoutPosts(sent.index(), (Command.Report) sent.command())
+            .setAbout(request.getAbout())
+            .addAllMessages(report.copiedMessages().stream().filter(named::contains).toList());
+    report.posts().stream()
+        .filter(named::contains)
+        .forEach(post -> encoded.addPostsBuilder().setIndex(post).setAuthor(request.getAbout()));
+    return encoded.build();
   }
 
-  /** Answers ListReports. */
-  public void list(UnaryCall<?, ListReportsResponse> call, ListReportsRequest request)
-      throws InvalidInput {
+  private ReportEvidence findEvidence(
+      Call call, AddReportRequest request, NamedUser user, List<Long> named) {
+    PrivateAccount account = call.actAs(user);
+    PublicProfile reported = findReported(call, request);
+    Lookup lookup =
+        request.getWithNewestMessages()
+            ? call.newest(PostingKind.SENT.key(reported.id()), SEARCHED_MESSAGES)
+            : new Lookup(call.asOf());
+    named.forEach(lookup::command);
+    Map<Long, Command.TalkMessage> messages = talks.readForReport(call, user, account, lookup);
+    Map<Long, Command> found = new HashMap<>(call.commands(Reader.HOST, named));
+    found.putAll(messages);
+    ReportEvidence evidence = ReportEvidence.of(reported.name(), named, found);
+    boolean hasOnlyIndexes =
+        !named.isEmpty() && request.getText().isEmpty() && !request.getWithNewestMessages();
+    if (hasOnlyIndexes && evidence.indexes().isEmpty()) {
+      throw request.getAbout().isEmpty()
+          ? CallError.nothingAt(ErrorReason.POST_NOT_FOUND, "post by this user", named.get(0))
+          : CallError.noPost("posts", reported.name(), named.get(0));
+    } else if (!evidence.fits()) {
+      String text = "the posts are too long for one report: name fewer, or describe them";
+      throw new InvalidInput("posts", ErrorReason.REQUEST_TOO_LARGE, text);
+    }
+    return evidence.withNewest(messages);
+  }
+
+  private static PublicProfile findReported(Call call, AddReportRequest request) {
+    boolean isById = request.getAbout().isEmpty();
+    // Ids begin with 1 in this interface, and with 0 inside.
+    List<Integer> ids = isById ? List.of(Ints.saturatedCast(request.getAboutId()) - 1) : List.of();
+    List<String> names = isById ? List.of() : List.of(request.getAbout());
+    List<PublicProfile> found = call.profiles(Reader.HOST, names, ids, "");
+    if (found.isEmpty() || found.get(0).standing() == Standing.WAITING) {
+      throw noUser(request);
+    } else if (found.get(0).name().equals(request.getUser())) {
+      throw new InvalidInput(
+          "about_id", ErrorReason.SELF_NOT_ALLOWED, "users can't report themselves");
+    }
+    return found.get(0);
+  }
+
+  private static ApiError noUser(AddReportRequest request) {
+    return request.getAbout().isEmpty()
+        ? new ApiError(ErrorReason.USER_NOT_FOUND, "no user has the id {id}", request.getAboutId())
+        : CallError.noUser(new NamedUser("about", request.getAbout()));
+  }
+
+  private ListReportsResponse list(Call call, ListReportsRequest request) {
     int size = Math.min(AT_ONCE, PageSize.of(request.getPageSize()));
-    pages.whenHere(
-        call,
-        ResumeToken.REPORTS,
-        request.getPageToken(),
-        stretch -> community.read(call, "", view -> readPage(call, view, stretch, size)));
-  }
-
-  private void readPage(
-      UnaryCall<?, ListReportsResponse> call, CommunityView view, Stretch stretch, int size) {
-    List<Long> rest = view.reports().stream().filter(index -> index <= stretch.upTo()).toList();
+    Stretch stretch = pages.range(call, ResumeToken.REPORTS, request.getPageToken());
+    List<Long> rest =
+        call.community().reports().stream().filter(index -> index <= stretch.upTo()).toList();
     List<Long> wanted = rest.subList(0, Math.min(size, rest.size()));
-    lookUp(
-        call,
-        call.reader(),
-        wanted,
-        found -> {
-          ListReportsResponse.Builder page = ListReportsResponse.newBuilder();
-          int taken = 0;
-          for (int bytes = 0; taken < wanted.size() && bytes < PageSize.BYTES_MAX; taken++) {
-            // Somebody may have closed the report a moment ago.
-            if (found.get(wanted.get(taken)) instanceof Command.Report report) {
-              Report encoded = encode(wanted.get(taken), report);
-              page.addReports(encoded);
-              bytes += encoded.getSerializedSize();
-            }
-          }
-          long next = taken < rest.size() ? rest.get(taken - 1) : 0;
-          call.reply(page.setNextPageToken(stretch.token(next)).build());
-        });
+    Map<Long, Command> found = call.commands(call.reader(), wanted);
+    ListReportsResponse.Builder page = ListReportsResponse.newBuilder();
+    int taken = 0;
+    for (int bytes = 0; taken < wanted.size() && bytes < PageSize.BYTES_MAX; taken++) {
+      // Somebody may have closed the report a moment ago.
+      if (found.get(wanted.get(taken)) instanceof Command.Report report) {
+        Report encoded = encode(wanted.get(taken), report);
+        page.addReports(encoded);
+        bytes += encoded.getSerializedSize();
+      }
+    }
+    long next = taken < rest.size() ? rest.get(taken - 1) : 0;
+    return page.setNextPageToken(stretch.token(next)).build();
   }
 
-  /** Answers CloseReport. */
-  public void close(UnaryCall<?, CloseReportResponse> call, CloseReportRequest request)
-      throws InvalidInput {
-    InputRules.checkIndex("index", request.getIndex());
-    services.submit(
-        call,
-        List.of(new Command.CloseReport(request.getIndex())),
-        (done, outcome, index) -> {
-          switch (outcome) {
-            case DONE -> call.reply(CloseReportResponse.getDefaultInstance());
-            case NO_SUCH_POST -> CallError.nothingAt("open report", request.getIndex()).end(call);
-            case NOT_PROVEN -> CallError.notAdministrator(call.caller()).end(call);
-            default -> CallError.unexpected(outcome).end(call);
-          }
-        });
-  }
-
-  /** Reads the commands at some indexes, as far as they last and the reader may see them. */
-  private void lookUp(
-      PendingCall call, Reader reader, List<Long> indexes, Consumer<Map<Long, Command>> then) {
-    Lookup lookup = new Lookup(services.timeline().appliedIndex());
-    indexes.forEach(lookup::command);
-    services
-        .replicas()
-        .as(reader)
-        .lookup(lookup, call.callback(found -> then.accept(found.commands())));
+  private CloseReportResponse close(Call call, CloseReportRequest request) {
+    long index = request.getIndex();
+    InputRules.checkIndex("index", index);
+    ApiError gone = CallError.nothingAt(ErrorReason.REPORT_NOT_FOUND, "open report", index);
+    call.submit(new Command.CloseReport(index))
+        .asAdministrator()
+        .failWith(gone, Outcome.NO_SUCH_POST)
+        .check();
+    return CloseReportResponse.getDefaultInstance();
   }
 
   private static Report encode(long index, Command.Report report) {

@@ -7,6 +7,7 @@ import parley.frontend.call.InvalidInput;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
 import parley.proto.v1.Community.Who;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.UpdateCommunityRequest;
 
 /** The settings that an UpdateCommunity wants to change. It leaves all others as they are. */
@@ -16,7 +17,7 @@ final class SettingsChange {
   /**
    * @throws InvalidInput if no community can have one of the settings
    */
-  SettingsChange(UpdateCommunityRequest request) throws InvalidInput {
+  SettingsChange(UpdateCommunityRequest request) {
     this.request = request;
     if (!Set.of(Who.WHO_UNSPECIFIED, Who.EVERYBODY, Who.MEMBERS).contains(request.getReaders())) {
       throw new InvalidInput("readers", "the readers can be EVERYBODY or MEMBERS");
@@ -31,15 +32,17 @@ final class SettingsChange {
     if (rules.size() > CommunitySettings.RULES_MAX) {
       throw new InvalidInput(
           "rules",
-          "%d rules are too many: the limit is %d"
-              .formatted(rules.size(), CommunitySettings.RULES_MAX));
+          ErrorReason.TOO_MANY_ITEMS,
+          "{size} rules are too many: the limit is {limit}",
+          rules.size(),
+          CommunitySettings.RULES_MAX);
     }
     for (String rule : rules) {
       checkLine("rules.texts", rule, CommunitySettings.LINE_CHARS_MAX);
     }
   }
 
-  private static void checkLine(String field, String text, int charsMax) throws InvalidInput {
+  private static void checkLine(String field, String text, int charsMax) {
     InputRules.checkChars(field, text, charsMax);
     InputRules.checkOneLine(field, text);
   }

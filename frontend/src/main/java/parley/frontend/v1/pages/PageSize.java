@@ -18,7 +18,7 @@ public final class PageSize {
   private PageSize() {}
 
   /** Returns the requested size, or the default. */
-  public static int of(int asked) throws InvalidInput {
+  public static int of(int asked) {
     if (asked < 0 || asked > MAX) {
       throw new InvalidInput("page_size", "the page_size is %d; use 0 to %d".formatted(asked, MAX));
     }

@@ -1,10 +1,11 @@
 package parley.frontend.v1.pages;
 
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -14,8 +15,10 @@ import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReaderQuestions;
 import parley.frontend.replicas.UserPage;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
+import parley.log.Command;
 import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 
@@ -33,25 +36,66 @@ public final class Pages {
   }
 
   /**
-   * Continues when this frontend can read a page of users or replies.
+   * Waits until this frontend can read a page of users or replies.
    *
    * @param kind its first number says where the page begins; its last one is an index
-   * @param then takes the token's first number; 0 for the first page
+   * @return the token's first number; 0 for the first page
    */
-  public void whenResumed(PendingCall call, ResumeToken kind, String pageToken, LongConsumer then)
-      throws InvalidInput {
+  public long resume(Call call, ResumeToken kind, String pageToken) {
     if (pageToken.isEmpty()) {
-      readings.whenCurrent(call, () -> then.accept(0));
-      return;
+      call.sync();
+      return 0;
     }
     ResumeToken.Place token = kind.read("page_token", pageToken);
     long[] numbers = token.numbers();
-    readings.whenReached(
+    call.syncTo(token.cluster(), numbers[numbers.length - 1]);
+    return numbers[0];
+  }
+
+  /** Waits until this frontend has the part of the timeline that a request wants. */
+  public Stretch range(Call call, ResumeToken kind, String pageToken, Range range) {
+    return call.await(then -> whenHere(call, kind, pageToken, range, then));
+  }
+
+  /** Does the same for a list whose requests have no range. */
+  public Stretch range(Call call, ResumeToken kind, String pageToken) {
+    return range(call, kind, pageToken, Range.getDefaultInstance());
+  }
+
+  /** A page of a list of the posting index, newest first. */
+  public record Postings(List<PostingPage.Posting> entries, String nextPageToken) {}
+
+  /** Reads a page of a list of the posting index. */
+  public Postings postings(Call call, Reader reader, long list, Stretch stretch, int size) {
+    return postings(
         call,
-        token.field(),
-        token.cluster(),
-        numbers[numbers.length - 1],
-        () -> then.accept(numbers[0]));
+        new PostingPage.Selection(List.of(list), reader, posting -> true, size, PageSize.BYTES_MAX),
+        stretch,
+        Map.of());
+  }
+
+  /** Does the same for any selection, {@linkplain PostingPage#with with} entries from elsewhere. */
+  public Postings postings(
+      Call call, PostingPage.Selection selection, Stretch stretch, Map<Long, Command> others) {
+    return call.await(
+        then ->
+            new PostingPage(
+                    services,
+                    call::isPending,
+                    selection,
+                    (found, next) -> then.accept(new Postings(found, stretch.token(next))))
+                .with(others)
+                .read(stretch));
+  }
+
+  /** Returns a function that adds counts and the viewer's reactions to any of these posts. */
+  public UnaryOperator<Post> details(Call call, Viewer viewer, List<Post> posts) {
+    return call.await(then -> details.read(call, viewer, posts, then));
+  }
+
+  /** Returns the posts with their counts and the viewer's reactions. */
+  public List<Post> detailed(Call call, Viewer viewer, List<Post> posts) {
+    return posts.stream().map(details(call, viewer, posts)).toList();
   }
 
   /**
@@ -63,8 +107,7 @@ public final class Pages {
 
   /** Continues when this frontend has the part of the timeline that a request wants. */
   public void whenHere(
-      PendingCall call, ResumeToken kind, String pageToken, Range range, Consumer<Stretch> then)
-      throws InvalidInput {
+      PendingCall call, ResumeToken kind, String pageToken, Range range, Consumer<Stretch> then) {
     InputRules.checkIndexIfAny("range.before", range.getBefore());
     InputRules.checkIndexIfAny("range.after", range.getAfter());
     if (pageToken.isEmpty()) {
@@ -85,12 +128,6 @@ public final class Pages {
     readings.whenReached(call, token.field(), token.cluster(), asOf, () -> then.accept(rest));
   }
 
-  /** Does the same for a list whose requests have no range. */
-  public void whenHere(PendingCall call, ResumeToken kind, String pageToken, Consumer<Stretch> then)
-      throws InvalidInput {
-    whenHere(call, kind, pageToken, Range.getDefaultInstance(), then);
-  }
-
   /** Does the same, and also finds the user for whom posts are shown. */
   public void whenHere(
       PendingCall call,
@@ -98,8 +135,7 @@ public final class Pages {
       ResumeToken kind,
       String pageToken,
       Range range,
-      BiConsumer<Stretch, Viewer> then)
-      throws InvalidInput {
+      BiConsumer<Stretch, Viewer> then) {
     Viewer.check(services.rules(), viewer);
     whenHere(
         call,

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.log.Command;
@@ -31,8 +32,7 @@ public final class PostMapping {
       Timestamp time,
       boolean hasTime,
       long writer,
-      long sequence)
-      throws InvalidInput {
+      long sequence) {
     Command.Post post =
         new Command.Post(
             author,
@@ -60,14 +60,14 @@ public final class PostMapping {
    * @param path the path of the request's fields, such as "post."
    * @throws InvalidInput if no post can have one of them
    */
-  public static More readMore(String path, MessageOrBuilder request) throws InvalidInput {
+  public static More readMore(String path, MessageOrBuilder request) {
     More more = More.NONE.withPlainFieldsOf(request);
     InputRules.checkIndexIfAny(path + "reply_to", more.replyTo());
     More.Flaw flaw = more.flaw().orElse(null);
     if (flaw != null) {
       String field = path + flaw.field();
       throw new InvalidInput(
-          field, "the %s %s %s".formatted(field, InputRules.shown(flaw.value()), flaw.reason()));
+          field, "the %s %s %s".formatted(field, ApiError.quote(flaw.value()), flaw.reason()));
     }
     return more;
   }

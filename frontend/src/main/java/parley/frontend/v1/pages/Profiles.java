@@ -1,97 +1,45 @@
 package parley.frontend.v1.pages;
 
 import java.util.List;
-import java.util.function.Consumer;
-import parley.frontend.call.FrontendServices;
-import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReaderQuestions;
-import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.pictures.PictureMethods;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Standing;
 import parley.proto.v1.User;
 
-/** Reads users as a caller may see them, and encodes them. Owned by the loop. */
+/** Reads users as a caller may see them, and encodes them. */
 public final class Profiles {
-  private final FrontendServices services;
-  private final ReadBarrier readings;
+  private Profiles() {}
 
-  public Profiles(FrontendServices services, ReadBarrier readings) {
-    this.services = services;
-    this.readings = readings;
+  /** Reads the current state of a user, for a viewer if any. */
+  public static User current(Call call, NamedUser user, String viewer) {
+    call.sync();
+    return read(call, List.of(user.name()), List.of(), viewer).stream()
+        .findFirst()
+        .orElseThrow(() -> CallError.noUser(user));
   }
 
-  /**
-   * Replies with a user, once this frontend is up to date.
-   *
-   * @param viewer the user who asks, or empty
-   */
-  public void reply(UnaryCall<?, User> call, NamedUser user, String viewer) {
-    Consumer<List<User>> then = found -> replyWithFirst(call, user, found);
-    readings.whenCurrent(call, () -> read(call, List.of(user.name()), List.of(), viewer, then));
+  /** Reads the user whom this call has created. Its caller has no token yet to read with. */
+  public static User created(Call call, NamedUser user) {
+    call.sync();
+    return encode(
+        call.profile(Reader.HOST, user.name(), "").orElseThrow(() -> CallError.noUser(user)));
   }
 
-  /** Replies with the user whom this call has created. Its caller has no token yet to read with. */
-  public void replyWithNew(UnaryCall<?, User> call, NamedUser user) {
-    ReplicaCallback<List<PublicProfile>> then =
-        call.callback(found -> replyWithFirst(call, user, encode(found)));
-    ReaderQuestions host = services.replicas().as(Reader.HOST);
-    readings.whenCurrent(
-        call,
-        () ->
-            host.profiles(
-                List.of(user.name()), List.of(), "", services.timeline().appliedIndex(), then));
-  }
-
-  private static void replyWithFirst(UnaryCall<?, User> call, NamedUser user, List<User> found) {
-    if (found.isEmpty()) {
-      CallError.noUser(user).end(call);
-    } else {
-      call.reply(found.get(0));
-    }
-  }
-
-  /**
-   * Reads users as of the newest index that this frontend has applied. Leaves out users who do not
-   * exist.
-   *
-   * @param viewer the user who asks, or empty
-   */
-  public void read(
-      UnaryCall<?, ?> call,
-      List<String> names,
-      List<Integer> ids,
-      String viewer,
-      Consumer<List<User>> then) {
-    if (names.isEmpty() && ids.isEmpty()) {
-      then.accept(List.of());
-      return;
-    }
-    long asOf = services.timeline().appliedIndex();
-    Consumer<List<PublicProfile>> answer = profiles -> encode(call, viewer, profiles, then);
-    services.replicas().as(call.reader()).profiles(names, ids, viewer, asOf, call.callback(answer));
+  /** Reads those users who exist for the caller, for a viewer if any. */
+  public static List<User> read(Call call, List<String> names, List<Integer> ids, String viewer) {
+    return encodeFor(call, viewer, call.profiles(call.reader(), names, ids, viewer));
   }
 
   /** Encodes users. Only the viewer may learn whom the viewer has muted or blocks. */
-  public void encode(
-      UnaryCall<?, ?> call,
-      String viewer,
-      List<PublicProfile> profiles,
-      Consumer<List<User>> then) {
+  public static List<User> encodeFor(Call call, String viewer, List<PublicProfile> profiles) {
+    boolean hasSecrets =
+        profiles.stream().anyMatch(user -> user.mutedByViewer() || user.blockedByViewer());
     List<User> users = encode(profiles);
-    if (profiles.stream().noneMatch(user -> user.mutedByViewer() || user.blockedByViewer())) {
-      then.accept(users);
-      return;
-    }
-    Viewer.find(
-        services,
-        call,
-        viewer,
-        found -> then.accept(found.mayActAs() ? users : withoutSecrets(users)));
+    return hasSecrets && !Viewer.find(call, viewer).mayActAs() ? withoutSecrets(users) : users;
   }
 
   private static List<User> withoutSecrets(List<User> users) {

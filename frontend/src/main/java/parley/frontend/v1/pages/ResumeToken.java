@@ -1,7 +1,8 @@
 package parley.frontend.v1.pages;
 
-import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
+import parley.proto.v1.ErrorReason;
 
 /**
  * A token with which a client continues a page or a stream. To the client it is an opaque text. All
@@ -109,7 +110,7 @@ public enum ResumeToken {
    * @param field the request's field with the token
    * @throws InvalidInput if no response can have had this token
    */
-  public Place read(String field, String token) throws InvalidInput {
+  public Place read(String field, String token) {
     String[] parts = token.length() > LENGTH_MAX ? new String[0] : token.split("\\.", -1);
     int given = parts.length - 2;
     if (given != numbers && !(bounded && given == numbers + 1) || !parts[0].equals(name)) {
@@ -135,7 +136,7 @@ public enum ResumeToken {
   static InvalidInput invalid(String field, String token) {
     return new InvalidInput(
         field,
-        "the %s %s is not valid: use one from a response"
-            .formatted(field, InputRules.shown(token)));
+        ErrorReason.INVALID_CURSOR,
+        "the %s %s is not valid: use one from a response".formatted(field, ApiError.quote(token)));
   }
 }

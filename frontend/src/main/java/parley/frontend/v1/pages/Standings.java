@@ -19,7 +19,7 @@ public final class Standings {
   }
 
   /** Converts the field {@code standing} of a request; empty if the request has none. */
-  public static Optional<parley.log.Standing> read(Standing standing) throws InvalidInput {
+  public static Optional<parley.log.Standing> read(Standing standing) {
     return switch (standing) {
       case STANDING_UNSPECIFIED -> Optional.empty();
       case MEMBER -> Optional.of(parley.log.Standing.MEMBER);

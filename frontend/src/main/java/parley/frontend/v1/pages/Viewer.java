@@ -5,10 +5,10 @@ import java.util.function.Consumer;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
-import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.steps.Call;
 
 /**
  * The user for whom posts are shown.
@@ -20,7 +20,7 @@ public record Viewer(String name, int id, boolean mayActAs) {
   static final Viewer NOBODY = new Viewer("", -1, false);
 
   /** Refuses names that no user can have. An empty name stands for nobody. */
-  public static void check(InputRules rules, String name) throws InvalidInput {
+  public static void check(InputRules rules, String name) {
     if (!name.isEmpty()) {
       rules.checkAsked("viewer", name);
     }
@@ -53,5 +53,10 @@ public record Viewer(String name, int id, boolean mayActAs) {
             then.accept(
                 new Viewer(name, account.id(), access.admits(call.caller(), name, account)));
     access.read(name, call::isPending, found, () -> then.accept(NOBODY));
+  }
+
+  /** Returns the user of this name, or nobody if there is no such user. */
+  public static Viewer find(Call call, String name) {
+    return call.await(then -> find(call.services(), call, name, then));
   }
 }

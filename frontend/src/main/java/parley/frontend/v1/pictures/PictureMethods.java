@@ -1,183 +1,132 @@
 package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Status;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Consumer;
 import parley.common.PictureFolder;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.PendingCall;
-import parley.frontend.call.UnaryCall;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.proto.v1.DeletePictureRequest;
 import parley.proto.v1.DeletePictureResponse;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetPictureRequest;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
 import parley.proto.v1.UpdatePictureRequest;
 
-/** Answers GetPicture, UpdatePicture and DeletePicture. Owned by the loop. */
-public final class PictureMethods {
-  private static final Status ADMINISTRATORS_ONLY =
-      Status.PERMISSION_DENIED.withDescription(
+/** Answers GetPicture, UpdatePicture and DeletePicture. */
+public record PictureMethods(MessageReader messages) {
+  public static final List<Rpc<PictureMethods>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getGetPictureMethod(),
+                  "GET /v1/users/{user}/pictures/{id}",
+                  PictureMethods::get)
+              .since(EntryCodec.PICTURE_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getUpdatePictureMethod(),
+                  "PATCH /v1/users/{user}/pictures/{id}",
+                  PictureMethods::update)
+              .since(EntryCodec.PICTURE_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getDeletePictureMethod(),
+                  "DELETE /v1/pictures/{name}",
+                  PictureMethods::delete)
+              .since(EntryCodec.PICTURE_FORMAT));
+
+  private static final ApiError ADMINISTRATORS_ONLY =
+      new ApiError(
+          ErrorReason.ADMINISTRATORS_ONLY,
           "only operators of a host and administrators can delete pictures; users delete the posts"
               + " that show them");
 
-  private static final Status POSTED =
-      Status.FAILED_PRECONDITION.withDescription(
+  private static final ApiError POSTED =
+      new ApiError(
+          ErrorReason.PICTURE_ALREADY_POSTED,
           "This picture is already posted. Edit the post to change its description.");
 
-  private static final Status SENT =
-      Status.FAILED_PRECONDITION.withDescription(
+  private static final ApiError SENT =
+      new ApiError(
+          ErrorReason.PICTURE_ALREADY_SENT,
           "This picture is already in a message, and messages can't be edited. Delete the message,"
               + " and send it again.");
 
   /** How many of a picture's newest uses are searched for a message. */
   private static final int SEARCHED_USES = 64;
 
-  /** Reads direct messages for their user. Called on the loop. */
-  @FunctionalInterface
+  /** Reads direct messages for their user. */
   public interface MessageReader {
-    /**
-     * Continues with the selected messages that the user may read; none without the user's token.
-     */
-    void read(
-        PendingCall call,
-        NamedUser user,
-        PrivateAccount account,
-        Lookup lookup,
-        Consumer<Collection<Command.TalkMessage>> then);
+    /** Returns the selected messages that the user may read; none without the user's token. */
+    Collection<Command.TalkMessage> read(
+        Call call, NamedUser user, PrivateAccount account, Lookup lookup);
   }
 
-  private final FrontendServices services;
-  private final ReadBarrier readings;
-  private final UploadedPictures pictures;
-  private final MessageReader messages;
-
-  public PictureMethods(
-      FrontendServices services,
-      ReadBarrier readings,
-      UploadedPictures pictures,
-      MessageReader messages) {
-    this.services = services;
-    this.readings = readings;
-    this.pictures = pictures;
-    this.messages = messages;
+  private Picture get(Call call, GetPictureRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    long id = request.getId();
+    InputRules.checkIndex("id", id);
+    return encode(UploadedPictures.find(call, user, "id", List.of(id)).get(0).picture());
   }
 
-  /** Answers GetPicture. */
-  public void get(UnaryCall<?, Picture> call, GetPictureRequest request) throws InvalidInput {
-    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
-    InputRules.checkIndex("id", request.getId());
-    pictures.find(
-        call,
-        user,
-        "id",
-        List.of(request.getId()),
-        found -> call.reply(encode(found.get(0).picture())));
-  }
-
-  /** Answers UpdatePicture. */
-  public void update(UnaryCall<?, Picture> call, UpdatePictureRequest request) throws InvalidInput {
-    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
-    InputRules.checkIndex("id", request.getId());
+  private Picture update(Call call, UpdatePictureRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    long id = request.getId();
+    InputRules.checkIndex("id", id);
     InputRules.checkDescription("description", request.getDescription());
-    pictures.findUsable(
-        call,
-        user,
-        "id",
-        List.of(request.getId()),
-        found -> {
-          parley.log.Picture picture = found.get(0).withAbout(request.getDescription());
-          if (request.getUnlessPosted()) {
-            readings.whenAdmitted(
-                call, user, account -> describeUnlessPosted(call, user, account, picture));
-          } else {
-            describe(call, user, picture);
-          }
-        });
+    parley.log.Picture picture =
+        UploadedPictures.findUsable(call, user, "id", List.of(id))
+            .get(0)
+            .withAbout(request.getDescription());
+    if (request.getUnlessPosted()) {
+      requireUnposted(call, user, picture.file());
+    }
+    call.submit(new Command.AddPicture(user.name(), picture, id))
+        .failWith(CallError.noPicture("id", user.name(), id), Outcome.NO_SUCH_POST)
+        .failWith(CallError.noUser(user), Outcome.INVALID_USER)
+        .check();
+    return encode(picture);
   }
 
-  private void describeUnlessPosted(
-      UnaryCall<?, Picture> call,
-      NamedUser user,
-      PrivateAccount account,
-      parley.log.Picture picture) {
-    Consumer<Boolean> decide =
-        isPosted -> {
-          if (isPosted) {
-            call.fail(POSTED);
-          } else {
-            describeUnlessSent(call, user, account, picture);
-          }
-        };
-    pictures.findWhetherPosted(call, account.id(), picture.file(), decide);
+  private void requireUnposted(Call call, NamedUser user, ByteString file) {
+    PrivateAccount account = call.actAs(user);
+    if (UploadedPictures.isPosted(call, account.id(), file)) {
+      throw POSTED;
+    }
+    Lookup uses = call.newest(PostingKind.picture(file), SEARCHED_USES);
+    if (messages.read(call, user, account, uses).stream()
+        .anyMatch(message -> UploadedPictures.isPostWith(message.asPost(), file))) {
+      throw SENT;
+    }
   }
 
-  private void describeUnlessSent(
-      UnaryCall<?, Picture> call,
-      NamedUser user,
-      PrivateAccount account,
-      parley.log.Picture picture) {
-    long asOf = services.timeline().appliedIndex();
-    Lookup uses =
-        new Lookup(asOf)
-            .list(PostingKind.picture(picture.file()))
-            .part(0, asOf, false, SEARCHED_USES);
-    Consumer<Collection<Command.TalkMessage>> decide =
-        found -> {
-          if (found.stream()
-              .anyMatch(message -> UploadedPictures.isPostWith(message.asPost(), picture.file()))) {
-            call.fail(SENT);
-          } else {
-            describe(call, user, picture);
-          }
-        };
-    messages.read(call, user, account, uses, decide);
-  }
-
-  private void describe(UnaryCall<?, Picture> call, NamedUser user, parley.log.Picture picture) {
-    services.submit(
-        call,
-        List.of(new Command.AddPicture(user.name(), picture, picture.upload())),
-        (command, outcome, index) -> {
-          switch (outcome) {
-            case DONE -> call.reply(encode(picture));
-            case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), user.name()).end(call);
-            case NO_SUCH_POST -> CallError.noPicture("id", user.name(), picture.upload()).end(call);
-            default -> CallError.noUser(user).end(call);
-          }
-        });
-  }
-
-  /** Answers DeletePicture. */
-  public void delete(UnaryCall<?, DeletePictureResponse> call, DeletePictureRequest request)
-      throws InvalidInput {
+  private DeletePictureResponse delete(Call call, DeletePictureRequest request) {
     String name = request.getName();
     if (!PictureFolder.isName(name)) {
       throw new InvalidInput(
           "name",
           "the name %s is not a picture's: these have 64 digits from 0 to 9 and a to f"
-              .formatted(InputRules.shown(name)));
+              .formatted(ApiError.quote(name)));
     }
     if (!call.caller().administers()) {
-      call.fail(ADMINISTRATORS_ONLY);
-      return;
+      throw ADMINISTRATORS_ONLY;
     }
+    call.requireRule(request.getRule());
+    call.sync();
     ByteString file = ByteString.copyFrom(HexFormat.of().parseHex(name));
-    PictureDeletion deletion =
-        new PictureDeletion(services, pictures, call, file, request.getRule());
-    readings.whenRuleExists(
-        call, request.getRule(), () -> readings.whenCurrentWithPictures(call, deletion::begin));
+    int posts = new PictureDeletion(call, file, request.getRule()).run();
+    return DeletePictureResponse.newBuilder().setPosts(posts).build();
   }
 
   /** Converts a picture of the log for {@code parley.v1}. */

@@ -1,7 +1,6 @@
 package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -10,6 +9,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.StreamCall;
+import parley.frontend.error.ApiError;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.UnreadablePictureException;
 import parley.frontend.replicas.CommandLane;
@@ -21,9 +21,11 @@ import parley.frontend.v1.steps.OpeningStream;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.UserNames;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.proto.v1.AddPictureRequest;
 import parley.proto.v1.AddPictureRequest.Opening;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Picture;
 
 /**
@@ -45,18 +47,22 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
   private static final int PIECES_AT_ONCE = 4;
 
   private static final Status NO_PASSWORD =
-      Status.PERMISSION_DENIED.withDescription(
-          "only users with a password can upload pictures; an operator can set one on a host:"
-              + " parley account NAME");
+      new ApiError(
+              ErrorReason.ACCOUNT_NEEDS_PASSWORD,
+              "only users with a password can upload pictures; an operator can set one on a host:"
+                  + " parley account NAME")
+          .status();
 
   private static final Status GIVES_WAY =
-      Status.RESOURCE_EXHAUSTED.withDescription(
-          "others wait, and the file did not arrive within %d s; try again, or send a smaller one"
-              .formatted(UploadPlaces.ARRIVAL_S));
+      new ApiError(
+              ErrorReason.UPLOAD_TOO_SLOW,
+              "others wait, and the file did not arrive within {seconds} s; try again, or send a"
+                  + " smaller one",
+              UploadPlaces.ARRIVAL_S)
+          .status();
 
   private final FrontendServices services;
   private final ReadBarrier readings;
-  private final UploadedPictures pictures;
   private final PictureUploads uploads;
   private final UploadPlaces places;
   private final CommandLane commands;
@@ -77,14 +83,12 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
       FrontendServices services,
       ReadBarrier readings,
       UserNames userNames,
-      UploadedPictures pictures,
       PictureUploads uploads,
       UploadPlaces places,
       StreamCall<AddPictureRequest, Picture> client) {
     super(services, readings, userNames, client);
     this.services = services;
     this.readings = readings;
-    this.pictures = pictures;
     this.uploads = uploads;
     this.places = places;
     this.commands = services.commands(client.caller(), this::onOutcome);
@@ -92,7 +96,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
   }
 
   @Override
-  protected void onFirst(AddPictureRequest message) throws InvalidInput {
+  protected void onFirst(AddPictureRequest message) {
     if (!message.hasOpening()) {
       throw new InvalidInput("opening", "the first message must have an opening");
     }
@@ -100,7 +104,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
     user = NamedUser.checked(services.rules(), "opening.user", opening.getUser());
     description = opening.getDescription();
     InputRules.checkDescription("opening.description", description);
-    readings.whenCurrentWithPictures(this, () -> enter(user, this::checkAccount));
+    readings.whenCurrent(this, EntryCodec.PICTURE_FORMAT, () -> enter(user, this::checkAccount));
   }
 
   private void checkAccount(PrivateAccount account) {
@@ -108,7 +112,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
       userId = account.id();
       places.join(this);
     } else {
-      fail(NO_PASSWORD, new Metadata());
+      fail(NO_PASSWORD);
     }
   }
 
@@ -131,7 +135,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
   }
 
   @Override
-  protected void onFurther(AddPictureRequest message) throws InvalidInput {
+  protected void onFurther(AddPictureRequest message) {
     ByteString piece = message.getPiece();
     if (!message.hasPiece()) {
       throw new InvalidInput("piece", "each message after the first must have a piece");
@@ -144,7 +148,10 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
     }
     if (received.size() + piece.size() > PictureFile.BYTES_MAX) {
       throw new InvalidInput(
-          "piece", "the file has more than %d MB".formatted(PictureFile.BYTES_MAX >> 20));
+          "piece",
+          ErrorReason.FILE_TOO_LARGE,
+          "the file has more than {limit} MB",
+          PictureFile.BYTES_MAX >> 20);
     }
     client().hold(piece.size());
     received = received.concat(piece);
@@ -157,7 +164,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
       return;
     }
     if (received.isEmpty()) {
-      CallError.invalid(new InvalidInput("piece", "no file was sent")).end(this);
+      fail(new InvalidInput("piece", ErrorReason.FIELD_EMPTY, "no file was sent"));
       return;
     }
     isAtWork = true;
@@ -185,12 +192,14 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
       return;
     }
     if (why != null && why.getCause() instanceof UnreadablePictureException unreadable) {
-      CallError.invalid(new InvalidInput("piece", unreadable.getMessage())).end(this);
+      fail(new InvalidInput("piece", unreadable.reason(), unreadable.getMessage()));
     } else if (why != null) {
       LOG.error("A picture could not be drawn.", why);
       onBroken(
-          Status.INTERNAL.withDescription(
-              "the picture can't be drawn; the frontend's log has the details"));
+          new ApiError(
+                  ErrorReason.INTERNAL_ERROR,
+                  "the picture can't be drawn; the frontend's log has the details")
+              .status());
     }
     onReleased();
   }
@@ -204,7 +213,7 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
 
   @Override
   public void onRefused(Status why) {
-    fail(why, new Metadata());
+    fail(why);
   }
 
   @Override
@@ -217,26 +226,27 @@ final class PictureUpload extends OpeningStream<AddPictureRequest, Picture>
 
   private void onOutcome(Command command, Outcome outcome, long index) {
     if (outcome == Outcome.NOT_PROVEN) {
-      CallError.mayNotActAs(caller(), user.name()).end(this);
+      fail(CallError.mayNotActAs(caller(), user.name()));
     } else if (outcome != Outcome.DONE) {
-      CallError.noUser(user).end(this);
+      fail(CallError.noUser(user));
     } else if (index > 0) {
       reply(index);
     } else {
       // Another primary has answered, which does not know the index.
-      readings.whenCurrent(this, () -> pictures.findId(this, picture.file(), this::reply));
+      readings.whenCurrent(
+          this, () -> UploadedPictures.findId(services, this, picture.file(), this::reply));
     }
   }
 
   private void reply(long id) {
     client().send(PictureMethods.encode(picture.withUpload(id)));
-    end(Status.OK, new Metadata());
+    end(Status.OK);
   }
 
   @Override
   public void giveWay() {
     if (!isAtWork && picture == null) {
-      fail(GIVES_WAY, new Metadata());
+      fail(GIVES_WAY);
     }
   }
 

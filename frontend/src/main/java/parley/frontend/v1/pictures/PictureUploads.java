@@ -2,22 +2,25 @@ package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.grpc.Metadata;
-import io.grpc.Status;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.function.BiConsumer;
 import parley.common.PictureFolder;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
+import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.pictures.TranscodedPicture;
 import parley.frontend.replicas.PictureSender;
 import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.proto.v1.AddPictureRequest;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
 
 /**
@@ -25,12 +28,18 @@ import parley.proto.v1.Picture;
  * hosts' disks. Owned by the loop.
  */
 public final class PictureUploads {
+  public static final List<Rpc<Rpc.Opener<AddPictureRequest, Picture>>> CALLS =
+      List.of(
+          Rpc.stream(
+              ParleyGrpc.getAddPictureMethod(),
+              "POST /v1/users/{user}/pictures",
+              ParleyGrpc.getAddPictureMethod().getResponseMarshaller()));
+
   private static final int TICK_MS = 5_000;
 
   private final FrontendLoop loop;
   private final FrontendServices services;
   private final ReadBarrier readings;
-  private final UploadedPictures pictures;
   private final PictureTranscoder transcoder;
   private final PictureSender sender;
   private final long dayBytesMax;
@@ -56,7 +65,6 @@ public final class PictureUploads {
     this.places = new UploadPlaces(loop::nanoTime);
     this.services = services;
     this.readings = new ReadBarrier(services);
-    this.pictures = new UploadedPictures(services, readings);
     this.transcoder = transcoder;
     this.sender = sender;
     this.dayBytesMax = dayBytesMax;
@@ -70,14 +78,15 @@ public final class PictureUploads {
   /** Returns the handler for a new call. */
   public StreamHandler<AddPictureRequest> open(
       UserNames userNames, StreamCall<AddPictureRequest, Picture> call) {
-    return new PictureUpload(services, readings, userNames, pictures, this, places, call);
+    return new PictureUpload(services, readings, userNames, this, places, call);
   }
 
   /**
    * Continues if the user's uploads of the last day are below the limit. Otherwise ends the call.
    */
   void whenBelowLimit(PendingCall call, int user, Runnable then) {
-    pictures.readDaysBytes(
+    UploadedPictures.readDaysBytes(
+        services,
         call,
         user,
         dayBytesMax,
@@ -86,11 +95,10 @@ public final class PictureUploads {
             then.run();
           } else {
             String why =
-                "your pictures of the last 24 hours take %d MB on each host, which is the limit;"
-                    + " try again later";
+                "your pictures of the last 24 hours take {limit} MB on each host, which is the"
+                    + " limit; try again later";
             call.fail(
-                Status.RESOURCE_EXHAUSTED.withDescription(why.formatted(dayBytesMax >> 20)),
-                new Metadata());
+                new ApiError(ErrorReason.UPLOAD_QUOTA_REACHED, why, dayBytesMax >> 20).status());
           }
         });
   }

@@ -1,9 +1,10 @@
 package parley.frontend.v1.pictures;
 
-import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -11,26 +12,24 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
-import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
-import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.Command.AddPicture;
+import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.proto.v1.CreatePostRequest.ShownPicture;
+import parley.proto.v1.ErrorReason;
 
-/**
- * Finds a user's pictures by their ids, and decides whether posts and profiles may show them. Owned
- * by the loop.
- */
+/** Finds a user's pictures by their ids, and decides whether posts and profiles may show them. */
 public final class UploadedPictures {
   private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
   private static final int DAYS_UPLOADS_MAX = 1_000;
@@ -42,13 +41,7 @@ public final class UploadedPictures {
 
   private static final int SEARCHED_POSTS = 1_024;
 
-  private final FrontendServices services;
-  private final ReadBarrier readings;
-
-  public UploadedPictures(FrontendServices services, ReadBarrier readings) {
-    this.services = services;
-    this.readings = readings;
-  }
+  private UploadedPictures() {}
 
   /**
    * An uploaded picture.
@@ -59,67 +52,61 @@ public final class UploadedPictures {
   record Upload(Picture picture, boolean isUsed) {}
 
   /**
-   * Reads pictures. Ends the call if the caller may not act as their user, or if a picture was
-   * removed.
+   * Reads pictures in the order of their ids. Fails if the caller may not act as their user, or if
+   * a picture was removed.
    *
    * @param field the request's field with the ids
-   * @param then takes the pictures in the order of their ids
    */
-  void find(
-      PendingCall call, NamedUser user, String field, List<Long> ids, Consumer<List<Upload>> then) {
-    readings.whenCurrentWithPictures(
-        call,
-        () ->
-            readings.whenAdmitted(
-                call, user, account -> findUploads(call, user.name(), field, ids, then)));
+  static List<Upload> find(Call call, NamedUser user, String field, List<Long> ids) {
+    call.sync();
+    call.requireFormat(EntryCodec.PICTURE_FORMAT);
+    call.actAs(user);
+    Map<Long, Command> firsts = call.commands(Reader.HOST, ids);
+    Lookup lookup = new Lookup(call.asOf()).part(0, call.asOf(), false, USES);
+    for (long id : ids) {
+      if (!(firsts.get(id) instanceof AddPicture add
+          && add.name().equals(user.name())
+          && add.again() == 0
+          && !add.removed())) {
+        throw CallError.noPicture(field, user.name(), id);
+      }
+      lookup.list(PostingKind.picture(add.picture().file()));
+    }
+    Lookup.Found found = call.lookUp(Reader.HOST, lookup);
+    List<Upload> uploads = new ArrayList<>();
+    for (int i = 0; i < ids.size(); i++) {
+      List<Command> uses =
+          found.lists().get(i).stream()
+              .map(found.commands()::get)
+              .filter(Objects::nonNull)
+              .toList();
+      uploads.add(upload(call, ids.get(i), (AddPicture) firsts.get(ids.get(i)), uses));
+    }
+    return uploads;
   }
 
   /**
-   * Does the same for pictures that a post or profile will show. Also ends the call if hosts will
-   * soon remove one.
+   * Does the same for pictures that a post or profile will show. Also fails if hosts will soon
+   * remove one.
    */
-  public void findUsable(
-      PendingCall call,
-      NamedUser user,
-      String field,
-      List<Long> ids,
-      Consumer<List<Picture>> then) {
-    find(
-        call,
-        user,
-        field,
-        ids,
-        uploads -> {
-          List<Picture> pictures = uploads.stream().map(Upload::picture).toList();
-          List<Picture> unused =
-              uploads.stream().filter(u -> !u.isUsed()).map(Upload::picture).toList();
-          if (unused.isEmpty()) {
-            then.accept(pictures);
-            return;
-          }
-          readProfile(
-              call,
-              user,
-              profile -> {
-                for (Picture picture : unused) {
-                  if (!picture.file().equals(profile.picture().file())) {
-                    CallError.unusedPicture(field, picture.upload()).end(call);
-                    return;
-                  }
-                }
-                then.accept(pictures);
-              });
-        });
+  public static List<Picture> findUsable(Call call, NamedUser user, String field, List<Long> ids) {
+    List<Upload> uploads = find(call, user, field, ids);
+    for (Upload upload : uploads) {
+      Picture picture = upload.picture();
+      if (!upload.isUsed()
+          && !picture.file().equals(readProfile(call, user.name()).picture().file())) {
+        String text =
+            "the picture {id} was not shown for a day, and will be removed; upload it again";
+        throw CallError.unmet(
+            "PICTURE", field, new ApiError(ErrorReason.PICTURE_EXPIRED, text, picture.upload()));
+      }
+    }
+    return uploads.stream().map(Upload::picture).toList();
   }
 
   /** Refuses a request's field {@code pictures} if no post or message can have it. */
-  public static void checkShown(List<ShownPicture> shown) throws InvalidInput {
-    if (shown.size() > Picture.EACH_MAX) {
-      throw new InvalidInput(
-          "pictures",
-          "%d pictures are too many: the limit is %d for a post"
-              .formatted(shown.size(), Picture.EACH_MAX));
-    }
+  public static void checkShown(List<ShownPicture> shown) {
+    InputRules.checkCount("pictures", shown.size(), Picture.EACH_MAX, "pictures", "for a post");
     for (ShownPicture picture : shown) {
       InputRules.checkIndex("pictures.id", picture.getId());
       InputRules.checkDescription("pictures.description", picture.getDescription());
@@ -127,145 +114,52 @@ public final class UploadedPictures {
   }
 
   /**
-   * Continues with the usable pictures of such a field, described as it wants. Continues at once if
-   * it has none.
+   * Returns the usable pictures of such a field, with the descriptions that it gives them.
+   *
+   * @param present the pictures of an edited post, which otherwise keep their descriptions there
    */
-  public void findShown(
-      PendingCall call, NamedUser user, List<ShownPicture> shown, Consumer<List<Picture>> then) {
-    if (shown.isEmpty()) {
-      then.accept(List.of());
-      return;
+  public static List<Picture> findShown(
+      Call call, NamedUser user, List<ShownPicture> shown, List<Picture> present) {
+    Map<Long, Picture> byId = new HashMap<>();
+    present.forEach(picture -> byId.put(picture.upload(), picture));
+    List<Long> added =
+        shown.stream().map(ShownPicture::getId).filter(id -> !byId.containsKey(id)).toList();
+    if (!added.isEmpty()) {
+      findUsable(call, user, "pictures.id", added).forEach(it -> byId.put(it.upload(), it));
     }
-    List<Long> ids = shown.stream().map(ShownPicture::getId).toList();
-    findUsable(call, user, "pictures.id", ids, found -> then.accept(describe(found, shown)));
+    return shown.stream().map(wanted -> describe(byId.get(wanted.getId()), wanted)).toList();
   }
 
-  /** Gives pictures the descriptions that a request has for them. */
-  public static List<Picture> describe(List<Picture> pictures, List<ShownPicture> shown) {
-    return Streams.zip(
-            pictures.stream(),
-            shown.stream(),
-            (picture, wanted) ->
-                wanted.hasDescription() ? picture.withAbout(wanted.getDescription()) : picture)
-        .toList();
+  private static Picture describe(Picture picture, ShownPicture wanted) {
+    return wanted.hasDescription() ? picture.withAbout(wanted.getDescription()) : picture;
   }
 
-  /**
-   * Reads a user's profile as of the newest index that this frontend has applied. It is empty if
-   * there is no such user.
-   */
-  public void readProfile(PendingCall call, NamedUser user, Consumer<Command.Profile> then) {
-    long asOf = services.timeline().appliedIndex();
-    ReplicaCallback<List<PublicProfile>> answer =
-        call.callback(
-            found -> then.accept(found.isEmpty() ? Command.Profile.EMPTY : found.get(0).own()));
-    services.replicas().as(Reader.HOST).profiles(List.of(user.name()), List.of(), "", asOf, answer);
-  }
-
-  /**
-   * Adds up the sizes of a user's uploads of the last day. Each upload counts at least a thousandth
-   * of the limit, and so does each new description. So the newest thousand suffice.
-   */
-  void readDaysBytes(PendingCall call, int user, long limit, LongConsumer then) {
-    long asOf = services.timeline().appliedIndex();
-    long since = services.time().nowMs() - DAY_MS;
-    long least = limit / DAYS_UPLOADS_MAX + 1;
-    lookup(
-        call,
-        new Lookup(asOf).list(PostingKind.UPLOADS.key(user)).part(0, asOf, false, DAYS_UPLOADS_MAX),
-        found ->
-            then.accept(
-                found.commands().values().stream()
-                    .filter(command -> command instanceof AddPicture add && add.timeMs() > since)
-                    .map(AddPicture.class::cast)
-                    .mapToLong(add -> add.again() == 0 ? add.picture().bytes() : 0)
-                    .map(bytes -> Math.max(least, bytes))
-                    .sum()));
+  /** Reads a user's profile. It is empty if there is no such user. */
+  public static Command.Profile readProfile(Call call, String user) {
+    return call.profile(Reader.HOST, user, "")
+        .map(PublicProfile::own)
+        .orElse(Command.Profile.EMPTY);
   }
 
   /**
    * Finds whether a post of a user shows this user's picture. The picture's list has an edit that
    * added it, but no reader gets edits. So after such a use it searches the user's newest posts.
    */
-  void findWhetherPosted(PendingCall call, int user, ByteString file, Consumer<Boolean> then) {
-    long asOf = services.timeline().appliedIndex();
+  static boolean isPosted(Call call, int user, ByteString file) {
     Predicate<Lookup.Found> showsIt =
         found -> found.commands().values().stream().anyMatch(use -> isPostWith(use, file));
-    lookup(
-        call,
-        new Lookup(asOf).list(PostingKind.picture(file)).part(0, asOf, false, USES),
-        uses -> {
-          if (showsIt.test(uses) || uses.commands().keySet().containsAll(uses.lists().get(0))) {
-            then.accept(showsIt.test(uses));
-          } else {
-            lookup(
-                call,
-                new Lookup(asOf)
-                    .list(PostingKind.POSTS.key(user))
-                    .part(0, asOf, false, SEARCHED_POSTS),
-                posts -> then.accept(showsIt.test(posts)));
-          }
-        });
-  }
-
-  /** Finds the id of a picture that was just added. */
-  void findId(PendingCall call, ByteString file, LongConsumer then) {
-    lookup(
-        call,
-        new Lookup(services.timeline().appliedIndex()).list(PostingKind.picture(file)),
-        found -> then.accept(found.lists().get(0).get(0)));
-  }
-
-  private void findUploads(
-      PendingCall call, String user, String field, List<Long> ids, Consumer<List<Upload>> then) {
-    Lookup lookup = new Lookup(services.timeline().appliedIndex());
-    ids.forEach(lookup::command);
-    lookup(
-        call,
-        lookup,
-        found -> {
-          List<AddPicture> firsts = new ArrayList<>();
-          for (long id : ids) {
-            if (found.commands().get(id) instanceof AddPicture add
-                && add.name().equals(user)
-                && add.again() == 0
-                && !add.removed()) {
-              firsts.add(add);
-            } else {
-              CallError.noPicture(field, user, id).end(call);
-              return;
-            }
-          }
-          findUses(call, ids, firsts, then);
-        });
-  }
-
-  private void findUses(
-      PendingCall call, List<Long> ids, List<AddPicture> firsts, Consumer<List<Upload>> then) {
-    long asOf = services.timeline().appliedIndex();
-    Lookup lookup = new Lookup(asOf).part(0, asOf, false, USES);
-    firsts.forEach(add -> lookup.list(PostingKind.picture(add.picture().file())));
-    lookup(
-        call,
-        lookup,
-        found -> {
-          List<Upload> uploads = new ArrayList<>();
-          for (int i = 0; i < ids.size(); i++) {
-            List<Command> uses =
-                found.lists().get(i).stream()
-                    .map(found.commands()::get)
-                    .filter(Objects::nonNull)
-                    .toList();
-            uploads.add(upload(ids.get(i), firsts.get(i), uses));
-          }
-          then.accept(uploads);
-        });
+    Lookup.Found uses = call.lookUp(Reader.HOST, call.newest(PostingKind.picture(file), USES));
+    if (showsIt.test(uses) || uses.commands().keySet().containsAll(uses.lists().get(0))) {
+      return showsIt.test(uses);
+    }
+    return showsIt.test(
+        call.lookUp(Reader.HOST, call.newest(PostingKind.POSTS.key(user), SEARCHED_POSTS)));
   }
 
   /**
    * @param uses newest first; other pictures may share the list, because its key is a hash
    */
-  private Upload upload(long id, AddPicture first, List<Command> uses) {
+  private static Upload upload(Call call, long id, AddPicture first, List<Command> uses) {
     ByteString file = first.picture().file();
     AddPicture newest =
         uses.stream()
@@ -275,7 +169,7 @@ public final class UploadedPictures {
             .orElse(first);
     // Hosts remove a picture two days after its last use. The second day leaves time for posts that
     // are still on their way.
-    boolean isNew = services.time().nowMs() - newest.timeMs() < DAY_MS;
+    boolean isNew = call.services().time().nowMs() - newest.timeMs() < DAY_MS;
     return new Upload(
         newest.picture().withUpload(id),
         isNew || uses.stream().anyMatch(use -> isPostWith(use, file)));
@@ -288,8 +182,42 @@ public final class UploadedPictures {
             .anyMatch(shown -> shown.file().equals(file));
   }
 
+  /**
+   * Adds up the sizes of a user's uploads of the last day. Each upload counts at least a thousandth
+   * of the limit, and so does each new description. So the newest thousand suffice.
+   */
+  static void readDaysBytes(
+      FrontendServices services, PendingCall call, int user, long limit, LongConsumer then) {
+    long asOf = services.timeline().appliedIndex();
+    long since = services.time().nowMs() - DAY_MS;
+    long least = limit / DAYS_UPLOADS_MAX + 1;
+    lookup(
+        services,
+        call,
+        new Lookup(asOf).list(PostingKind.UPLOADS.key(user)).part(0, asOf, false, DAYS_UPLOADS_MAX),
+        found ->
+            then.accept(
+                found.commands().values().stream()
+                    .filter(command -> command instanceof AddPicture add && add.timeMs() > since)
+                    .map(AddPicture.class::cast)
+                    .mapToLong(add -> add.again() == 0 ? add.picture().bytes() : 0)
+                    .map(bytes -> Math.max(least, bytes))
+                    .sum()));
+  }
+
+  /** Finds the id of a picture that was just added. */
+  static void findId(
+      FrontendServices services, PendingCall call, ByteString file, LongConsumer then) {
+    lookup(
+        services,
+        call,
+        new Lookup(services.timeline().appliedIndex()).list(PostingKind.picture(file)),
+        found -> then.accept(found.lists().get(0).get(0)));
+  }
+
   /** Asks the posting index for uses of pictures, also those that the caller may not read. */
-  private void lookup(PendingCall call, Lookup lookup, Consumer<Lookup.Found> then) {
+  private static void lookup(
+      FrontendServices services, PendingCall call, Lookup lookup, Consumer<Lookup.Found> then) {
     services.replicas().as(Reader.HOST).lookup(lookup, call.callback(then));
   }
 }

@@ -4,11 +4,12 @@ import com.google.protobuf.ByteString;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
-import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.Subscription;
 import parley.log.Command;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.SetPushRequest;
 
 /** Checks the fields of a SetPushRequest. Together, its limits keep a command small enough. */
@@ -26,8 +27,7 @@ final class PushRequests {
    *
    * @param page the origin for a request that names none
    */
-  static Subscription subscription(SetPushRequest request, PushSettings settings, String page)
-      throws InvalidInput {
+  static Subscription subscription(SetPushRequest request, PushSettings settings, String page) {
     return new Subscription(
         endpoint(request.getEndpoint(), settings),
         key(request.getP256Dh()),
@@ -39,7 +39,7 @@ final class PushRequests {
         request.getRing());
   }
 
-  static List<String> alerts(SetPushRequest request) throws InvalidInput {
+  static List<String> alerts(SetPushRequest request) {
     List<String> alerts = request.getAlertsList().stream().distinct().toList();
     if (alerts.size() > ALERTS_MAX || !alerts.stream().allMatch(ALERT.asMatchPredicate())) {
       throw new InvalidInput(
@@ -50,33 +50,36 @@ final class PushRequests {
     return alerts;
   }
 
-  static String policy(SetPushRequest request) throws InvalidInput {
+  static String policy(SetPushRequest request) {
     String policy = request.getPolicy().isEmpty() ? "all" : request.getPolicy();
     if (!List.of("all", "followed", "follower", "none").contains(policy)) {
       throw new InvalidInput(
           "policy",
           "the policy is %s; use all, followed, follower or none"
-              .formatted(InputRules.shown(policy)));
+              .formatted(ApiError.quote(policy)));
     }
     return policy;
   }
 
-  private static String endpoint(String text, PushSettings settings) throws InvalidInput {
+  private static String endpoint(String text, PushSettings settings) {
     if (text.length() > Command.SetPush.ENDPOINT_CHARS_MAX) {
       throw new InvalidInput(
           "endpoint",
-          "the endpoint has %d characters; at most %d are allowed"
-              .formatted(text.length(), Command.SetPush.ENDPOINT_CHARS_MAX));
+          ErrorReason.TOO_MANY_CHARACTERS,
+          "the endpoint has {size} characters; at most {limit} are allowed",
+          text.length(),
+          Command.SetPush.ENDPOINT_CHARS_MAX);
     } else if (!PRINTABLE.matcher(text).matches() || settings.endpoint(text).isEmpty()) {
       throw new InvalidInput(
           "endpoint",
+          ErrorReason.PUSH_ENDPOINT_REFUSED,
           "the endpoint must be a public address with https at port 443; an operator can allow"
               + " another push service with push.local in parley.conf");
     }
     return text;
   }
 
-  private static ByteString key(String text) throws InvalidInput {
+  private static ByteString key(String text) {
     ByteString key = bytes("p256dh", text);
     if (!Subscription.isKey(key)) {
       throw new InvalidInput(
@@ -85,7 +88,7 @@ final class PushRequests {
     return key;
   }
 
-  private static ByteString auth(String text) throws InvalidInput {
+  private static ByteString auth(String text) {
     ByteString auth = bytes("auth", text);
     if (auth.size() != Subscription.AUTH_BYTES) {
       throw new InvalidInput(
@@ -96,7 +99,7 @@ final class PushRequests {
   }
 
   /** Takes both alphabets of base64, and the line breaks that Android's encoder adds. */
-  private static ByteString bytes(String field, String text) throws InvalidInput {
+  private static ByteString bytes(String field, String text) {
     try {
       String plain = text.replaceAll("[\r\n=]", "").replace('+', '-').replace('/', '_');
       return ByteString.copyFrom(Base64.getUrlDecoder().decode(plain));
@@ -105,12 +108,12 @@ final class PushRequests {
     }
   }
 
-  private static String origin(String text) throws InvalidInput {
+  private static String origin(String text) {
     if (!ORIGIN.matcher(text).matches()) {
       throw new InvalidInput(
           "origin",
           "the origin is %s; write it like https://talk.example.org, without a path"
-              .formatted(InputRules.shown(text)));
+              .formatted(ApiError.quote(text)));
     }
     return text;
   }

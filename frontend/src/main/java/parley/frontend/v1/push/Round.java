@@ -1,7 +1,6 @@
 package parley.frontend.v1.push;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -254,7 +253,7 @@ final class Round implements PendingCall {
 
   /** A replica has refused the user, who was suspended or deleted during the round. */
   @Override
-  public void fail(Status status, Metadata details) {
+  public void fail(Status status) {
     LOG.debug("the news of {} cannot be read: {}", user, status);
     ready.forEach(recipient -> recipient.phone().forget());
     end();

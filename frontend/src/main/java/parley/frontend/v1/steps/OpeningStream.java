@@ -1,7 +1,6 @@
 package parley.frontend.v1.steps;
 
 import com.google.protobuf.Message;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.function.Consumer;
 import parley.frontend.call.AccessControl;
@@ -12,7 +11,9 @@ import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
 import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
+import parley.proto.v1.ErrorReason;
 
 /**
  * A stream whose first message names its purpose and its user.
@@ -61,9 +62,9 @@ public abstract class OpeningStream<Q extends Message, R>
   }
 
   /** Handles the first message. Becomes {@link State#OPEN} once the stream can be opened. */
-  protected abstract void onFirst(Q message) throws InvalidInput;
+  protected abstract void onFirst(Q message);
 
-  protected abstract void onFurther(Q message) throws InvalidInput;
+  protected abstract void onFurther(Q message);
 
   /** The client has sent its first message, and will send nothing more. */
   protected abstract void onLast();
@@ -80,8 +81,7 @@ public abstract class OpeningStream<Q extends Message, R>
         this,
         user,
         privateAccount -> {
-          userStream =
-              services.access().enter(caller(), user.name(), why -> end(why, new Metadata()));
+          userStream = services.access().enter(caller(), user.name(), why -> end(why));
           then.accept(privateAccount);
         });
   }
@@ -115,12 +115,12 @@ public abstract class OpeningStream<Q extends Message, R>
   }
 
   /** Ends the stream. A second call does nothing. */
-  protected final void end(Status status, Metadata details) {
+  protected final void end(Status status) {
     if (state != State.CLOSED) {
       become(State.CLOSED);
       services.access().leave(userStream);
       onEnd();
-      client.close(status, details);
+      client.close(status);
     }
   }
 
@@ -133,7 +133,7 @@ public abstract class OpeningStream<Q extends Message, R>
         onFurther(message);
       }
     } catch (InvalidInput e) {
-      CallError.invalid(e).end(this);
+      fail(e);
     }
   }
 
@@ -143,7 +143,7 @@ public abstract class OpeningStream<Q extends Message, R>
     if (services.openCalls().add(this)) {
       userNames.find(this, first, this::begin);
     } else {
-      end(OpenCalls.TOO_MANY, new Metadata());
+      end(OpenCalls.TOO_MANY);
     }
   }
 
@@ -151,22 +151,22 @@ public abstract class OpeningStream<Q extends Message, R>
     try {
       onFirst(first);
     } catch (InvalidInput e) {
-      CallError.invalid(e).end(this);
+      fail(e);
     }
   }
 
   @Override
   public final void onUnreadable() {
     end(
-        Status.INVALID_ARGUMENT.withDescription(
-            "the message can't be read: it must be valid UTF-8"),
-        new Metadata());
+        new ApiError(
+                ErrorReason.MALFORMED_REQUEST, "the message can't be read: it must be valid UTF-8")
+            .status());
   }
 
   @Override
   public final void onHalfClose() {
     if (state == State.AWAITING_OPENING) {
-      end(Status.INVALID_ARGUMENT.withDescription("no message was sent"), new Metadata());
+      end(new ApiError(ErrorReason.MALFORMED_REQUEST, "no message was sent").status());
     } else {
       onLast();
     }
@@ -174,17 +174,17 @@ public abstract class OpeningStream<Q extends Message, R>
 
   @Override
   public final void onCancel() {
-    end(Status.CANCELLED, new Metadata());
+    end(Status.CANCELLED);
   }
 
   @Override
   public final void onBroken(Status status) {
-    end(status, new Metadata());
+    end(status);
   }
 
   @Override
   public void giveUp(Status status) {
-    end(status, new Metadata());
+    end(status);
   }
 
   @Override
@@ -208,7 +208,7 @@ public abstract class OpeningStream<Q extends Message, R>
   }
 
   @Override
-  public final void fail(Status status, Metadata details) {
-    end(status, details);
+  public final void fail(Status status) {
+    end(status);
   }
 }

@@ -1,11 +1,10 @@
 package parley.frontend.v1.steps;
 
-import io.grpc.Metadata;
-import io.grpc.StatusRuntimeException;
 import java.util.function.Function;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.OutcomeListener;
 import parley.log.Command;
@@ -31,7 +30,13 @@ public final class PostSender {
         call, command, counted -> services.commands(call.caller(), call.host(), counted), listener);
   }
 
-  /** Does the same for a post that is an announcement. */
+  /** Sends the command of a request with a field {@code text}, and waits for its outcome. */
+  public CommandResult submit(Call call, Command command) {
+    services.checkFits("text", call.caller(), command);
+    return call.outcomes(1, listener -> send(call.unary(), command, listener)).get(0);
+  }
+
+  /** Sends a post that is an announcement. */
   public void announce(UnaryCall<?, ?> call, Command.Post post, OutcomeListener listener) {
     send(
         call,
@@ -46,13 +51,13 @@ public final class PostSender {
       Function<OutcomeListener, CommandLane> lanes,
       OutcomeListener listener) {
     if (underWay == UNDER_WAY_MAX) {
-      call.fail(OpenCalls.TOO_MANY, new Metadata());
+      call.fail(OpenCalls.TOO_MANY);
       return;
     }
     long waitMs = services.fairRateLimit().postWaitMs(command.user(), call.address());
     if (waitMs > 0) {
-      StatusRuntimeException refusal = services.fairRateLimit().postRefusal(waitMs);
-      call.fail(refusal.getStatus(), refusal.getTrailers());
+      ApiError refusal = services.fairRateLimit().postRefusal(waitMs);
+      call.fail(refusal);
       return;
     }
     services.fairRateLimit().takePost(command.user(), call.address());

@@ -1,14 +1,12 @@
 package parley.frontend.v1.steps;
 
-import io.grpc.Metadata;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.frontend.replicas.PrivateAccount;
-import parley.frontend.replicas.ReadIndex;
-import parley.log.EntryCodec;
+import parley.proto.v1.ErrorReason;
 
 /**
  * Delays calls until this frontend's timeline is recent enough for them. Ends calls that name
@@ -23,22 +21,7 @@ public final class ReadBarrier {
 
   /** Continues when this frontend has applied everything that was committed before. */
   public void whenCurrent(PendingCall call, Runnable then) {
-    services
-        .reads()
-        .read(
-            new ReadIndex.Read() {
-              @Override
-              public void onCurrent() {
-                if (call.isPending()) {
-                  then.run();
-                }
-              }
-
-              @Override
-              public boolean isWanted() {
-                return call.isPending();
-              }
-            });
+    services.access().whenCurrent(call::isPending, then);
   }
 
   /**
@@ -61,40 +44,7 @@ public final class ReadBarrier {
           if (services.knows(format)) {
             then.run();
           } else {
-            call.fail(FrontendServices.notYet(format), new Metadata());
-          }
-        });
-  }
-
-  /** Continues if all hosts know replies, reactions and mutes. */
-  public void whenConversing(PendingCall call, Runnable then) {
-    whenKnown(call, EntryCodec.CONVERSATION_FORMAT, then);
-  }
-
-  /** Continues when this frontend is up to date, if all hosts know pictures. */
-  public void whenCurrentWithPictures(PendingCall call, Runnable then) {
-    whenCurrent(call, EntryCodec.PICTURE_FORMAT, then);
-  }
-
-  /**
-   * Continues if the community has the rule that a request names as its reason.
-   *
-   * @param rule the request's field of this name; 0 for none
-   */
-  public void whenRuleExists(PendingCall call, int rule, Runnable then) {
-    if (rule == 0) {
-      then.run();
-      return;
-    }
-    whenCurrent(
-        call,
-        EntryCodec.COMMUNITY_FORMAT,
-        () -> {
-          if (services.settings().rule(rule).isEmpty()) {
-            String text = "the community has no rule %d; use 0 to name none".formatted(rule);
-            CallError.invalid(new InvalidInput("rule", text)).end(call);
-          } else {
-            then.run();
+            call.fail(FrontendServices.notYet(format));
           }
         });
   }
@@ -107,7 +57,7 @@ public final class ReadBarrier {
             user.name(),
             call::isPending,
             privateAccount -> then.run(),
-            () -> CallError.noUser(user).end(call));
+            () -> call.fail(CallError.noUser(user)));
   }
 
   /**
@@ -117,7 +67,7 @@ public final class ReadBarrier {
    */
   public void whenAdmitted(PendingCall call, NamedUser user, Consumer<PrivateAccount> then) {
     if (services.access().isClosed() && !call.caller().mayActAs(user.name())) {
-      CallError.mayNotActAs(call.caller(), user.name()).end(call);
+      call.fail(CallError.mayNotActAs(call.caller(), user.name()));
       return;
     }
     services
@@ -129,10 +79,10 @@ public final class ReadBarrier {
               if (services.access().admits(call.caller(), user.name(), privateAccount)) {
                 then.accept(privateAccount);
               } else {
-                CallError.mayNotActAs(call.caller(), user.name()).end(call);
+                call.fail(CallError.mayNotActAs(call.caller(), user.name()));
               }
             },
-            () -> CallError.noUser(user).end(call));
+            () -> call.fail(CallError.noUser(user)));
   }
 
   /**
@@ -158,7 +108,9 @@ public final class ReadBarrier {
                 cluster == services.timeline().cluster()
                     ? "is beyond the end of the timeline"
                     : "is from before this cluster was restored: start again without it";
-            CallError.invalid(new InvalidInput(field, "the %s %s".formatted(field, why))).end(call);
+            call.fail(
+                new InvalidInput(
+                    field, ErrorReason.INVALID_CURSOR, "the %s %s".formatted(field, why)));
           }
         });
   }

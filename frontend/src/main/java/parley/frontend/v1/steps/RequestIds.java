@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
 
 /**
  * Makes keys of the log from the request_id of a post or a message. Each request_id stands for a
@@ -17,7 +17,7 @@ public final class RequestIds {
   private RequestIds() {}
 
   /** Refuses a request_id that is empty or too long. */
-  public static void check(String id) throws InvalidInput {
+  public static void check(String id) {
     int bytes = id.getBytes(StandardCharsets.UTF_8).length;
     if (bytes == 0) {
       throw new InvalidInput(
@@ -27,7 +27,7 @@ public final class RequestIds {
       throw new InvalidInput(
           "request_id",
           "the request_id %s is too long: it has %d bytes, and the limit is %d"
-              .formatted(InputRules.shown(id), bytes, BYTES_MAX));
+              .formatted(ApiError.quote(id), bytes, BYTES_MAX));
     }
   }
 

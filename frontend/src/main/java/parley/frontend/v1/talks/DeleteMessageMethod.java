@@ -1,139 +1,72 @@
 package parley.frontend.v1.talks;
 
-import com.google.protobuf.ByteString;
+import com.google.common.collect.Lists;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
-import parley.frontend.call.InvalidInput;
-import parley.frontend.call.UnaryCall;
-import parley.frontend.replicas.CommunityView;
-import parley.frontend.replicas.Lookup;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
-import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.Outcome;
 import parley.proto.v1.DeleteMessageRequest;
 import parley.proto.v1.DeleteMessageResponse;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ParleyGrpc;
 
 /**
  * Answers DeleteMessage. It reads the message first, because the state machine does not know who
- * wrote it. Owned by the loop.
+ * wrote it.
  */
-public final class DeleteMessageMethod {
-  private final FrontendServices services;
-  private final ReadBarrier readings;
-  private final TalkReader talks;
+public record DeleteMessageMethod(TalkReader talks) {
+  public static final List<Rpc<DeleteMessageMethod>> CALLS =
+      List.of(
+          Rpc.of(
+              ParleyGrpc.getDeleteMessageMethod(),
+              "DELETE /v1/users/{author}/messages/{index}",
+              DeleteMessageMethod::delete));
 
-  public DeleteMessageMethod(FrontendServices services, ReadBarrier readings, TalkReader talks) {
-    this.services = services;
-    this.readings = readings;
-    this.talks = talks;
+  private DeleteMessageResponse delete(Call call, DeleteMessageRequest request) {
+    NamedUser author = call.user("author", request.getAuthor());
+    long index = request.getIndex();
+    InputRules.checkIndex("index", index);
+    boolean moderates = call.caller().administers() && !call.caller().proves(author.name());
+    call.requireRule(request.getRule());
+    call.sync();
+    ApiError gone =
+        CallError.nothingAt(
+            ErrorReason.MESSAGE_NOT_FOUND, "message by " + ApiError.quote(author.name()), index);
+    // An administrator learns of no message, unless an open report has it.
+    if (moderates && !isReported(call, index)) {
+      throw gone;
+    }
+    Reader reader = moderates ? Reader.HOST.withMessages() : talks.reader(call, author);
+    Command.TalkMessage message =
+        talks.messages(call, reader, talks.lookup().command(index)).get(index);
+    if (message == null || !message.author().equals(author.name())) {
+      throw gone;
+    }
+    long talk = message.talkAt(index);
+    // The author notifies only the people who are still in the talk.
+    List<String> others =
+        moderates ? message.others() : talks.find(call, reader, talk).talks().get(0).others();
+    call.submit(new Command.RemoveMessage(author.name(), index, talk, others), request.getRule())
+        .failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
+        .check();
+    return DeleteMessageResponse.getDefaultInstance();
   }
 
-  /** Answers DeleteMessage. */
-  public void delete(UnaryCall<?, DeleteMessageResponse> call, DeleteMessageRequest request)
-      throws InvalidInput {
-    NamedUser author = NamedUser.checked(services.rules(), "author", request.getAuthor());
-    InputRules.checkIndex("index", request.getIndex());
-    Deletion deletion = new Deletion(call, author.name(), request.getIndex(), request.getRule());
-    Runnable find =
-        call.caller().administers() && !call.caller().proves(author.name())
-            ? () -> readings.whenCurrent(call, deletion::findReports)
-            : () -> talks.whenProven(call, author, deletion::findOwn);
-    readings.whenRuleExists(call, request.getRule(), find);
-  }
-
-  /** One call on its way. */
-  private final class Deletion {
-    private final UnaryCall<?, DeleteMessageResponse> call;
-    private final String author;
-    private final long index;
-    private final int rule;
-
-    Deletion(UnaryCall<?, DeleteMessageResponse> call, String author, long index, int rule) {
-      this.call = call;
-      this.author = author;
-      this.index = index;
-      this.rule = rule;
-    }
-
-    /** Tells only the people who are still in the talk. */
-    void findOwn(Reader reader) {
-      findMessage(
-          reader,
-          message -> {
-            long talk = message.talkAt(index);
-            talks.find(call, reader, talk, found -> remove(talk, found.talks().get(0).others()));
-          });
-    }
-
-    void findReports() {
-      Consumer<CommunityView> answer =
-          view -> findReported(view.reports().stream().filter(report -> report > index).toList());
-      long asOf = services.timeline().appliedIndex();
-      services
-          .replicas()
-          .as(call.reader())
-          .community(ByteString.EMPTY, asOf, call.callback(answer));
-    }
-
-    /** An administrator learns of no message, unless one of these open reports has it. */
-    private void findReported(List<Long> reports) {
-      if (reports.isEmpty()) {
-        endWithoutMessage();
-        return;
+  private static boolean isReported(Call call, long index) {
+    List<Long> later = call.community().reports().stream().filter(at -> at > index).toList();
+    for (List<Long> reports : Lists.partition(later, TalkMethods.AT_ONCE)) {
+      for (Command command : call.commands(call.reader(), reports).values()) {
+        if (command instanceof Command.Report report && report.copiedMessages().contains(index)) {
+          return true;
+        }
       }
-      int some = Math.min(TalkMethods.AT_ONCE, reports.size());
-      Lookup lookup = talks.lookup();
-      reports.subList(0, some).forEach(lookup::command);
-      Consumer<Lookup.Found> answer =
-          found -> {
-            if (found.commands().values().stream().anyMatch(this::reportsIt)) {
-              findMessage(
-                  Reader.HOST.withMessages(),
-                  message -> remove(message.talkAt(index), message.others()));
-            } else {
-              findReported(reports.subList(some, reports.size()));
-            }
-          };
-      services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
     }
-
-    private boolean reportsIt(Command command) {
-      return command instanceof Command.Report report && report.copiedMessages().contains(index);
-    }
-
-    private void findMessage(Reader reader, Consumer<Command.TalkMessage> then) {
-      talks.read(
-          call,
-          reader,
-          List.of(index),
-          found ->
-              Optional.ofNullable(found.get(index))
-                  .filter(message -> message.author().equals(author))
-                  .ifPresentOrElse(then, this::endWithoutMessage));
-    }
-
-    private void remove(long talk, List<String> others) {
-      services.submit(
-          call,
-          rule,
-          List.of(new Command.RemoveMessage(author, index, talk, others)),
-          (command, outcome, at) -> {
-            switch (outcome) {
-              case DONE -> call.reply(DeleteMessageResponse.getDefaultInstance());
-              case NOT_PROVEN -> CallError.mayNotActAs(call.caller(), author).end(call);
-              case NO_SUCH_POST, INVALID_USER -> endWithoutMessage();
-              default -> CallError.unexpected(outcome).end(call);
-            }
-          });
-    }
-
-    private void endWithoutMessage() {
-      CallError.nothingAt("message by " + InputRules.shown(author), index).end(call);
-    }
+    return false;
   }
 }

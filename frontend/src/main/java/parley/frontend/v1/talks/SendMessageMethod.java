@@ -1,40 +1,38 @@
 package parley.frontend.v1.talks;
 
-import io.grpc.Metadata;
-import io.grpc.Status;
+import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.call.UnaryCall;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.FoundTalks;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PostPlace;
-import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pictures.UploadedPictures;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PostSender;
-import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.RequestIds;
+import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.More;
-import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.log.Standing;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SendMessageRequest;
 import parley.proto.v1.TalkMessage;
 
 /**
  * Answers SendMessage. A message names all people of its talk, so this class reads them first.
- * Owned by the loop.
  *
  * <p>Example: Carol leaves while Alice writes to her and to Bob ({@code SendMessageTest}).
  *
@@ -45,7 +43,15 @@ import parley.proto.v1.TalkMessage;
  *       this happens at most once for each person.
  * </ol>
  */
-public final class SendMessageMethod {
+public record SendMessageMethod(TalkReader talks, PostSender sender) {
+  public static final List<Rpc<SendMessageMethod>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getSendMessageMethod(),
+                  "POST /v1/users/{author}/messages",
+                  SendMessageMethod::send)
+              .since(EntryCodec.TALK_FORMAT));
+
   private static final long SEQUENCE = 1;
 
   /** A repeated message is looked for among this many of its author's newest ones. */
@@ -54,223 +60,132 @@ public final class SendMessageMethod {
   /** Keeps the request_ids of messages apart from those of posts. */
   private static final String ID_PREFIX = "\0message\0";
 
-  private static final Status UNHEARD =
-      Status.FAILED_PRECONDITION.withDescription(
+  private static final ApiError UNHEARD =
+      new ApiError(
+          ErrorReason.NO_RECIPIENTS_LEFT,
           "Nobody else in this conversation can get your messages any more.");
-  private static final Status UNREACHABLE =
-      Status.NOT_FOUND.withDescription("One of these people can't get your messages.");
-  private static final Status MANY_TALKS =
-      Status.RESOURCE_EXHAUSTED.withDescription(
-          "You have too many conversations. Leave some of them first.");
-  private static final Status NO_ROOM =
-      Status.FAILED_PRECONDITION.withDescription(
+  private static final ApiError UNREACHABLE =
+      new ApiError(
+          ErrorReason.RECIPIENT_UNREACHABLE, "One of these people can't get your messages.");
+  private static final ApiError MANY_TALKS =
+      new ApiError(
+          ErrorReason.TOO_MANY_TALKS, "You have too many conversations. Leave some of them first.");
+  private static final ApiError NO_ROOM =
+      new ApiError(
+          ErrorReason.MEMORY_FULL,
           "the hosts' memory is full: you can write in your conversations, but not begin one");
 
-  private final FrontendServices services;
-  private final ReadBarrier readings;
-  private final TalkReader talks;
-  private final UploadedPictures pictures;
-  private final PostSender sender;
-
-  public SendMessageMethod(
-      FrontendServices services,
-      ReadBarrier readings,
-      TalkReader talks,
-      UploadedPictures pictures,
-      PostSender sender) {
-    this.services = services;
-    this.readings = readings;
-    this.talks = talks;
-    this.pictures = pictures;
-    this.sender = sender;
-  }
-
-  /** Answers SendMessage. */
-  public void send(UnaryCall<?, TalkMessage> call, SendMessageRequest request) throws InvalidInput {
-    NamedUser author = NamedUser.checked(services.rules(), "author", request.getAuthor());
-    List<String> people =
-        TalkMethods.others(services.rules(), author.name(), request.getPeopleList());
+  private TalkMessage send(Call call, SendMessageRequest request) {
+    NamedUser author = call.user("author", request.getAuthor());
+    List<String> people = TalkMethods.others(call.rules(), author.name(), request.getPeopleList());
     InputRules.checkIndexIfAny("talk", request.getTalk());
     if (people.isEmpty() == (request.getTalk() == 0)) {
       throw new InvalidInput("people", "name either the people who get the message, or its talk");
     }
-    services.rules().checkPost("", request.getText(), request.getWarning());
+    call.rules().checkPost("", request.getText(), request.getWarning());
     RequestIds.check(request.getRequestId());
     UploadedPictures.checkShown(request.getPicturesList());
     More more = PostMapping.readMore("", request);
-    Consumer<Reader> proven =
-        reader -> new Sending(call, author, reader, request, people, more).findPictures();
-    readings.whenKnown(call, EntryCodec.TALK_FORMAT, () -> talks.whenProven(call, author, proven));
+    Reader reader = talks.currentReader(call, author);
+    more =
+        more.withPictures(
+            UploadedPictures.findShown(call, author, request.getPicturesList(), List.of()));
+    Command.PostKey key =
+        new Command.PostKey(RequestIds.writer(ID_PREFIX + request.getRequestId()), SEQUENCE);
+    Sending sending = new Sending(talks, sender, call, author, reader, people, key);
+    return sending.send(request.getTalk(), request.getText(), more);
   }
 
-  /** One message on its way. Its methods stand in the order of its steps. */
-  private final class Sending {
-    private final UnaryCall<?, TalkMessage> call;
-    private final NamedUser author;
-    private final Reader reader;
-    private final SendMessageRequest request;
-    private final List<String> people;
-    private final Command.PostKey key;
-    private More more;
-
-    Sending(
-        UnaryCall<?, TalkMessage> call,
-        NamedUser author,
-        Reader reader,
-        SendMessageRequest request,
-        List<String> people,
-        More more) {
-      this.call = call;
-      this.author = author;
-      this.reader = reader;
-      this.request = request;
-      this.people = people;
-      this.more = more;
-      key = new Command.PostKey(RequestIds.writer(ID_PREFIX + request.getRequestId()), SEQUENCE);
-    }
-
-    void findPictures() {
-      pictures.findShown(
-          call,
-          author,
-          request.getPicturesList(),
-          shown -> {
-            more = more.withPictures(shown);
-            findAnswered();
-          });
-    }
-
-    private void findAnswered() {
-      if (!more.isReply()) {
-        findTalk();
-        return;
+  /** One message on its way. */
+  private record Sending(
+      TalkReader talks,
+      PostSender sender,
+      Call call,
+      NamedUser author,
+      Reader reader,
+      List<String> people,
+      Command.PostKey key) {
+    TalkMessage send(long talk, String text, More wanted) {
+      More more = wanted;
+      if (more.isReply()) {
+        long index = more.replyTo();
+        PostPlace post = call.lookUp(call.reader(), talks.lookup().command(index)).post(index);
+        if (post.isNone()) {
+          return originalOr(CallError.noPost("reply_to", index));
+        }
+        more = more.withReplyTo(post.index(), post.author());
       }
-      Consumer<Lookup.Found> answer =
-          found -> {
-            PostPlace post = found.post(more.replyTo());
-            if (post.isNone()) {
-              refuse(CallError.noPostToReferTo(more.replyTo()));
-            } else {
-              more = more.withReplyTo(post.index(), post.author());
-              findTalk();
-            }
-          };
-      Lookup lookup = talks.lookup().command(more.replyTo());
-      services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
-    }
-
-    private void findTalk() {
-      if (people.isEmpty()) {
-        findTalk(request.getTalk());
-      } else {
-        checkPeople(
-            () -> talks.ask(reader, talks.lookup().talkWith(people), call.callback(this::submit)));
+      Optional<ApiError> obstacle = findObstacle();
+      if (obstacle.isPresent()) {
+        return originalOr(obstacle.get());
       }
-    }
-
-    private void findTalk(long index) {
-      talks.find(call, reader, index, this::submit);
-    }
-
-    /** Continues if the author can begin a talk with the people of the request. */
-    private void checkPeople(Runnable then) {
-      talks.profiles(
-          call,
-          reader,
-          people,
-          found ->
-              people.stream()
-                  .flatMap(name -> obstacle(name, found).stream())
-                  .findFirst()
-                  .ifPresentOrElse(this::refuse, then));
+      FoundTalks found =
+          people.isEmpty()
+              ? talks.find(call, reader, talk)
+              : talks.read(call, reader, talks.lookup().talkWith(people));
+      return submit(found, text, more);
     }
 
     /** Sends the message in the talk that was found, or begins one. */
-    private void submit(FoundTalks found) {
+    private TalkMessage submit(FoundTalks found, String text, More more) {
       Optional<FoundTalks.Talk> talk = found.talks().stream().findFirst();
-      if (talk.isEmpty() && services.full().getAsBoolean()) {
-        refuse(new CallError(NO_ROOM, new Metadata()));
-        return;
+      if (talk.isEmpty() && call.services().full().getAsBoolean()) {
+        return originalOr(NO_ROOM);
       }
-      Command.TalkMessage message =
-          new Command.TalkMessage(
-              author.name(),
-              talk.map(FoundTalks.Talk::id).orElse(0L),
-              talk.map(FoundTalks.Talk::others).orElse(people),
-              request.getText(),
-              more,
-              key);
-      try {
-        services.checkFits("text", call.caller(), message);
-      } catch (InvalidInput e) {
-        CallError.invalid(e).end(call);
-        return;
-      }
-      List<String> hidden = talk.map(FoundTalks.Talk::hidden).orElse(List.of());
-      sender.send(
-          call,
-          message,
-          (sent, outcome, index) -> onOutcome((Command.TalkMessage) sent, hidden, outcome, index));
+      long id = talk.map(FoundTalks.Talk::id).orElse(0L);
+      List<String> others = talk.map(FoundTalks.Talk::others).orElse(people);
+      CommandResult sent =
+          sender.submit(call, new Command.TalkMessage(author.name(), id, others, text, more, key));
+      return switch (sent.outcome()) {
+        case DONE, ALREADY_POSTED ->
+            encode(sent, talk.map(FoundTalks.Talk::hidden).orElse(List.of()));
+        case NO_SUCH_POST ->
+            submit(talks.find(call, talks.currentReader(call, author), id), text, more);
+        case INVALID_USER -> explain(id == 0 ? UNREACHABLE : UNHEARD);
+        case NOT_PROVEN -> explain(CallError.mayNotActAs(call.caller(), author.name()));
+        case TOO_MANY -> throw MANY_TALKS;
+        default -> throw CallError.unexpected(sent.outcome());
+      };
     }
 
-    private void onOutcome(
-        Command.TalkMessage sent, List<String> hidden, Outcome outcome, long index) {
-      switch (outcome) {
-        case DONE, ALREADY_POSTED -> reply(TalkMapping.encode(index, sent, hidden::contains));
-        case NO_SUCH_POST -> talks.whenProven(call, author, proven -> findTalk(sent.talk()));
-        case INVALID_USER -> explain(sent.talk() == 0 ? UNREACHABLE : UNHEARD);
-        case NOT_PROVEN -> explain(call.caller().refusal(author.name()));
-        case TOO_MANY -> call.fail(MANY_TALKS);
-        default -> CallError.unexpected(outcome).end(call);
+    private TalkMessage encode(CommandResult sent, List<String> hidden) {
+      TalkMessage message =
+          TalkMapping.encode(sent.index(), (Command.TalkMessage) sent.command(), hidden::contains);
+      if (sent.index() > 0) {
+        return message;
       }
+      call.sync();
+      return original().orElse(message);
     }
 
-    /** Ends the call with what has happened to its people meanwhile, or else with this error. */
-    private void explain(Status error) {
-      talks.whenProven(call, author, proven -> checkPeople(() -> call.fail(error)));
+    /** Fails with what has happened to the people meanwhile, or else with this error. */
+    private TalkMessage explain(ApiError error) {
+      talks.currentReader(call, author);
+      return originalOr(findObstacle().orElseThrow(() -> error));
     }
 
-    /**
-     * @param message its index is 0 if the outcome had none
-     */
-    private void reply(TalkMessage message) {
-      if (message.getIndex() > 0) {
-        call.reply(message);
-      } else {
-        readings.whenCurrent(call, () -> replyWithOriginal(() -> call.reply(message)));
-      }
+    private Optional<ApiError> findObstacle() {
+      List<PublicProfile> found = call.profiles(reader, people, List.of(), reader.muting());
+      return people.stream().flatMap(name -> obstacle(name, found).stream()).findFirst();
     }
 
-    /** Ends the call with an error, unless an earlier call has sent this message. */
-    private void refuse(CallError error) {
-      replyWithOriginal(() -> error.end(call));
+    /** Throws the error, unless an earlier call has sent this message. */
+    private TalkMessage originalOr(ApiError error) {
+      return original().orElseThrow(() -> error);
     }
 
     /** Looks for the key among the author's newest messages. */
-    private void replyWithOriginal(Runnable otherwise) {
-      long asOf = services.timeline().appliedIndex();
-      Consumer<FoundTalks> answer =
-          found ->
-              TalkReader.only(Command.TalkMessage.class, found.commands()).entrySet().stream()
-                  .filter(sent -> sent.getValue().key().equals(key))
-                  .findAny()
-                  .ifPresentOrElse(sent -> replyWith(sent.getKey(), sent.getValue()), otherwise);
-      Consumer<PrivateAccount> ask =
-          account -> {
-            Lookup sent = talks.lookup().list(PostingKind.SENT.key(account.id()));
-            talks.ask(reader, sent.part(0, asOf, false, NEWEST), call.callback(answer));
-          };
-      readings.whenAdmitted(call, author, ask);
-    }
-
-    private void replyWith(long index, Command original) {
-      Consumer<TalkReader.Shown> answer = shown -> call.reply(shown.messages().get(index));
-      talks.show(call, reader, List.of(), Map.of(index, original), answer);
+    private Optional<TalkMessage> original() {
+      Lookup newest = call.newest(PostingKind.SENT.key(call.actAs(author).id()), NEWEST);
+      Map<Long, Command> same =
+          Map.copyOf(
+              Maps.filterValues(talks.messages(call, reader, newest), it -> it.key().equals(key)));
+      return talks.show(call, reader, List.of(), same).messages().values().stream().findAny();
     }
   }
 
   /** Returns why the author cannot write to a user, given the profiles that the author finds. */
-  private static Optional<CallError> obstacle(String name, List<PublicProfile> found) {
+  private static Optional<ApiError> obstacle(String name, List<PublicProfile> found) {
     NamedUser named = new NamedUser("people", name);
     PublicProfile user =
         found.stream().filter(each -> each.name().equals(name)).findAny().orElse(null);
@@ -279,6 +194,11 @@ public final class SendMessageMethod {
     } else if (user.blockedByViewer()) {
       return Optional.of(CallError.blocked(named));
     }
-    return user.hasPassword() ? Optional.empty() : Optional.of(CallError.noPasswordToRead(named));
+    String text =
+        "{name} has no password, so anybody could read this. Ask an administrator for a link that"
+            + " sets one.";
+    return user.hasPassword()
+        ? Optional.empty()
+        : Optional.of(CallError.unmet(ErrorReason.USER_HAS_NO_PASSWORD, text, named));
   }
 }

@@ -1,7 +1,6 @@
 package parley.frontend.v1.talks;
 
 import com.google.common.collect.Maps;
-import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,11 +11,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
-import parley.frontend.call.InputRules;
 import parley.frontend.call.PendingCall;
+import parley.frontend.error.ApiError;
 import parley.frontend.replicas.FoundTalks;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
@@ -24,11 +22,13 @@ import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
+import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.TalkMessage;
 
 /**
@@ -37,7 +37,6 @@ import parley.proto.v1.TalkMessage;
  */
 public final class TalkReader {
   private final FrontendServices services;
-  private final ReadBarrier readings;
 
   /**
    * Commands of talks as one reader sees them.
@@ -48,20 +47,23 @@ public final class TalkReader {
    */
   record Shown(Map<Long, TalkMessage> messages, List<String> deletedPeople, int hiddenPeople) {}
 
-  public TalkReader(FrontendServices services, ReadBarrier readings) {
+  public TalkReader(FrontendServices services) {
     this.services = services;
-    this.readings = readings;
+  }
+
+  /** Waits until this frontend is up to date, and returns the {@link #reader}. */
+  public Reader currentReader(Call call, NamedUser user) {
+    call.sync();
+    return reader(call, user);
   }
 
   /**
-   * Continues when this frontend is up to date, if the caller has a token of this user.
-   *
-   * @param then takes the user as a reader of messages, with the user's mutes
+   * Returns the user as a reader of messages, with the user's mutes. Fails unless the caller has a
+   * token of this user.
    */
-  public void whenProven(PendingCall call, NamedUser user, Consumer<Reader> then) {
-    readings.whenCurrent(
-        call,
-        () -> readings.whenAdmitted(call, user, account -> ifProven(call, user, account, then)));
+  Reader reader(Call call, NamedUser user) {
+    PrivateAccount account = call.actAs(user);
+    return call.await(then -> ifProven(call, user, account, then));
   }
 
   /** Does the same for a call that {@link ReadBarrier#whenAdmitted} has given this account. */
@@ -71,10 +73,14 @@ public final class TalkReader {
       then.accept(withMessages(call.readerAs(user.name())));
     } else if (account.hasPassword()) {
       call.refuse(
-          Status.PERMISSION_DENIED.withDescription(
-              "an operator's key opens no messages: sign in as " + InputRules.shown(user.name())));
+          new ApiError(
+                  ErrorReason.WRONG_USER,
+                  "an operator's key opens no messages: sign in as '{name}'",
+                  user.name())
+              .status());
     } else {
-      CallError.noPasswordForMessages(user).end(call);
+      String text = "Messages need a password, because anybody can use the name {name} now.";
+      call.fail(CallError.unmet(ErrorReason.MESSAGES_NEED_PASSWORD, text, user));
     }
   }
 
@@ -95,23 +101,13 @@ public final class TalkReader {
    * @param account as in {@link #ifProven}
    * @param lookup selects the messages
    */
-  public void readForReport(
-      PendingCall call,
-      NamedUser user,
-      PrivateAccount account,
-      Lookup lookup,
-      Consumer<Map<Long, Command.TalkMessage>> then) {
-    if (!isProven(call, user, account)) {
-      then.accept(Map.of());
-      return;
-    }
-    Consumer<FoundTalks> answer =
-        found ->
-            then.accept(
-                Maps.filterValues(
-                    only(Command.TalkMessage.class, found.commands()),
-                    message -> message.others().contains(user.name())));
-    ask(Reader.HOST.withMessages(), lookup, call.callback(answer));
+  public Map<Long, Command.TalkMessage> readForReport(
+      Call call, NamedUser user, PrivateAccount account, Lookup lookup) {
+    return isProven(call, user, account)
+        ? Maps.filterValues(
+            messages(call, Reader.HOST.withMessages(), lookup),
+            message -> message.others().contains(user.name()))
+        : Map.of();
   }
 
   /**
@@ -120,33 +116,20 @@ public final class TalkReader {
    *
    * @param account as in {@link #ifProven}
    */
-  public void readIfProven(
-      PendingCall call,
-      NamedUser user,
-      PrivateAccount account,
-      Lookup lookup,
-      Consumer<Collection<Command.TalkMessage>> then) {
-    if (!isProven(call, user, account)) {
-      then.accept(List.of());
-      return;
-    }
-    Consumer<FoundTalks> answer =
-        found -> then.accept(only(Command.TalkMessage.class, found.commands()).values());
-    ask(withMessages(call.readerAs(user.name())), lookup, call.callback(answer));
+  public Collection<Command.TalkMessage> readIfProven(
+      Call call, NamedUser user, PrivateAccount account, Lookup lookup) {
+    return isProven(call, user, account)
+        ? messages(call, withMessages(call.readerAs(user.name())), lookup).values()
+        : List.of();
   }
 
-  /** Reads those messages at some indexes that the reader may read. */
-  void read(
-      PendingCall call,
-      Reader reader,
-      List<Long> indexes,
-      Consumer<Map<Long, Command.TalkMessage>> then) {
-    Lookup lookup = lookup();
-    indexes.forEach(lookup::command);
-    ask(
-        reader,
-        lookup,
-        call.callback(found -> then.accept(only(Command.TalkMessage.class, found.commands()))));
+  /** Reads the selected messages that the reader may read, by index. */
+  Map<Long, Command.TalkMessage> messages(Call call, Reader reader, Lookup lookup) {
+    return only(Command.TalkMessage.class, read(call, reader, lookup).commands());
+  }
+
+  FoundTalks read(Call call, Reader reader, Lookup lookup) {
+    return call.await(then -> ask(reader, lookup, call.callback(then)));
   }
 
   /** Returns the commands of one kind, by index. */
@@ -170,52 +153,37 @@ public final class TalkReader {
   }
 
   /**
-   * Finds one talk of the reader. Ends the call if there is none.
+   * Returns an answer with exactly one talk of the reader. The error does not tell whether the talk
+   * exists, nor its id.
    *
    * @param index the id of the talk, or the index of one of its commands
-   * @param then takes an answer with exactly this talk
    */
-  void find(PendingCall call, Reader reader, long index, Consumer<FoundTalks> then) {
-    Consumer<FoundTalks> answer =
-        found -> {
-          if (!found.talks().isEmpty()) {
-            then.accept(found);
-          } else if (found.commands().get(index) instanceof Command.InTalk named
-              && named.talkAt(index) != index) {
-            findById(call, reader, named.talk(), index, then);
-          } else {
-            CallError.noTalk(index).end(call);
-          }
-        };
-    ask(reader, lookup().talk(index).command(index), call.callback(answer));
+  FoundTalks find(Call call, Reader reader, long index) {
+    FoundTalks found = read(call, reader, lookup().talk(index).command(index));
+    if (found.talks().isEmpty()
+        && found.commands().get(index) instanceof Command.InTalk named
+        && named.talkAt(index) != index) {
+      found = read(call, reader, lookup().talk(named.talk()));
+    }
+    if (found.talks().isEmpty()) {
+      throw new ApiError(
+              ErrorReason.TALK_NOT_FOUND, "you have no conversation at index {index}", index)
+          .at("talk");
+    }
+    return found;
   }
 
   /**
-   * Continues with the id of the talk that has a command at this index. If the reader sees none
-   * there, the index itself counts as the id, because the first message may be deleted.
+   * Returns the id of the talk that has a command at this index. If the reader sees none there, the
+   * index itself counts as the id, because the first message may be deleted.
    */
-  public void findId(PendingCall call, Reader reader, long index, LongConsumer then) {
-    Consumer<FoundTalks> answer =
-        found ->
-            then.accept(
-                found.commands().get(index) instanceof Command.InTalk named
-                    ? named.talkAt(index)
-                    : index);
-    ask(reader, lookup().command(index), call.callback(answer));
+  public long findId(Call call, Reader reader, long index) {
+    Command found = read(call, reader, lookup().command(index)).commands().get(index);
+    return found instanceof Command.InTalk named ? named.talkAt(index) : index;
   }
 
-  /** The error repeats the index of the request. Administrators read deeds in talks of others. */
-  private void findById(
-      PendingCall call, Reader reader, long id, long index, Consumer<FoundTalks> then) {
-    Consumer<FoundTalks> answer =
-        found -> {
-          if (found.talks().isEmpty()) {
-            CallError.noTalk(index).end(call);
-          } else {
-            then.accept(found);
-          }
-        };
-    ask(reader, lookup().talk(id), call.callback(answer));
+  Shown show(Call call, Reader reader, List<FoundTalks.Talk> talks, Map<Long, Command> commands) {
+    return call.await(then -> show(call, reader, talks, commands, then));
   }
 
   /**

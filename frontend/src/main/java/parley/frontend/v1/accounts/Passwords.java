@@ -1,0 +1,236 @@
+package parley.frontend.v1.accounts;
+
+import at.favre.lib.crypto.bcrypt.BCrypt;
+import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import parley.frontend.call.FairRateLimit;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.OpenCalls;
+import parley.frontend.loop.Platform;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.steps.Call;
+import parley.log.EntryCodec;
+import parley.proto.v1.ErrorReason;
+
+/**
+ * Hashes passwords, and compares them with hashes. Both are slow on purpose. So this runs on a few
+ * threads beside the loop, whose queue is limited. The loop calls all methods.
+ */
+public final class Passwords {
+  private static final int BYTES_MIN = 8;
+
+  /** Bcrypt ignores further bytes. */
+  private static final int BYTES_MAX = 72;
+
+  /** One hash takes about 50 ms on a machine of 2020. */
+  private static final int COST = 10;
+
+  /** The hash for users without a password, so that refusing them takes as long. */
+  private static final String NOBODYS =
+      "$2a$10$N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy";
+
+  private static final Pattern SPACE = Pattern.compile("\\p{Zs}");
+
+  /** The distance from a visible ASCII character to its full-width form. */
+  private static final int FULL_WIDTH_OFFSET = 'Ａ' - 'A';
+
+  private final PasswordQueue queue;
+  private final PasswordAttemptLimit attempts = new PasswordAttemptLimit();
+
+  /**
+   * @param loop takes the results
+   */
+  public Passwords(Platform platform, Executor loop) {
+    // Leave half of the processors to posts.
+    int parallelism = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    this.queue =
+        new PasswordQueue(
+            loop, platform.newPool("passwords", parallelism, parallelism), parallelism);
+  }
+
+  /** Refuses a value that cannot be anybody's password. */
+  static void checkGiven(String field, String password) {
+    if (password.isEmpty()) {
+      throw new InvalidInput(field, ErrorReason.FIELD_EMPTY, "the %s is empty".formatted(field));
+    }
+    if (spellings(password).findAny().isEmpty()) {
+      throw tooLong(field, prepare(password));
+    }
+  }
+
+  /**
+   * Refuses a value that cannot be a new password.
+   *
+   * @param required whether the user needs a password; if not, an empty value stands for none
+   */
+  static void check(String field, String password, boolean required) {
+    int bytes = bytes(prepare(password)).length;
+    if (toHash(password, true).isEmpty()) {
+      throw tooLong(field, prepare(password));
+    }
+    if (bytes == 0 && required) {
+      throw missing(field);
+    }
+    if (bytes != 0 && bytes < BYTES_MIN) {
+      throw new InvalidInput(
+          field,
+          ErrorReason.PASSWORD_TOO_SHORT,
+          "the {} is too short: use at least {limit} characters",
+          field,
+          BYTES_MIN);
+    }
+  }
+
+  /** Returns the error for an empty password where the user needs one. */
+  static InvalidInput missing(String field) {
+    return new InvalidInput(
+        field,
+        ErrorReason.FIELD_EMPTY,
+        "the %s is empty; here every user needs one".formatted(field));
+  }
+
+  private static InvalidInput tooLong(String field, String password) {
+    return new InvalidInput(
+        field,
+        ErrorReason.TOO_MANY_BYTES,
+        "the {} is too long: it has {size} bytes, and the limit is {limit}",
+        field,
+        bytes(password).length,
+        BYTES_MAX);
+  }
+
+  private static byte[] bytes(String password) {
+    return password.getBytes(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Returns the same text however a device encodes what the user types: some send "ü" as two
+   * characters. These are the mappings of the profile OpaqueString (RFC 8265). Unlike there, no
+   * character is refused, because people have emoji in their passwords.
+   */
+  private static String prepare(String password) {
+    return Normalizer.normalize(SPACE.matcher(password).replaceAll(" "), Normalizer.Form.NFC);
+  }
+
+  /** Also maps full-width letters, half-width kana and ligatures to their plain forms. */
+  private static String fold(String password) {
+    return Normalizer.normalize(prepare(password), Normalizer.Form.NFKC);
+  }
+
+  /** Returns a text as a Japanese input method types it. */
+  private static String widen(String password) {
+    StringBuilder wide = new StringBuilder();
+    password
+        .chars()
+        .forEach(c -> wide.append((char) (c > ' ' && c <= '~' ? c + FULL_WIDTH_OFFSET : c)));
+    return wide.toString();
+  }
+
+  /**
+   * Returns the bytes to hash for a new password; empty if it is too long. Folding can shorten a
+   * text or lengthen it, so this takes the other form if the preferred one does not fit.
+   */
+  private static Optional<byte[]> toHash(String password, boolean prefersFolded) {
+    return (prefersFolded
+            ? fitting(fold(password), prepare(password))
+            : fitting(prepare(password), fold(password)))
+        .findFirst();
+  }
+
+  /**
+   * Returns what the user's hash can be made of. Older releases did not fold passwords, and the
+   * oldest hashed the characters that the device had sent. The result does not depend on the
+   * account, so the time of a refusal reveals nothing about it.
+   */
+  private static Stream<byte[]> spellings(String password) {
+    String folded = fold(password);
+    return fitting(
+        folded,
+        prepare(password),
+        password,
+        Normalizer.normalize(password, Normalizer.Form.NFD),
+        widen(folded));
+  }
+
+  private static Stream<byte[]> fitting(String... spellings) {
+    return Stream.of(spellings)
+        .distinct()
+        .map(Passwords::bytes)
+        .filter(bytes -> bytes.length <= BYTES_MAX);
+  }
+
+  /** Returns the hash of a password that has passed {@link #check}; empty for an empty password. */
+  String hash(Call call, String password) {
+    if (password.isEmpty()) {
+      return "";
+    }
+    // Releases before this format do not fold, so their hosts would refuse the password as typed.
+    byte[] bytes = toHash(password, call.knows(EntryCodec.SAFEGUARD_FORMAT)).orElseThrow();
+    BCrypt.Hasher hasher = BCrypt.with(LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A));
+    return new String(
+        work(call, () -> true, () -> hasher.hash(COST, bytes)), StandardCharsets.US_ASCII);
+  }
+
+  /**
+   * Returns the user's account if the password is right. A wrong one counts against the limits of
+   * attempts.
+   */
+  Optional<PrivateAccount> verify(Call call, String name, String password) {
+    call.sync();
+    PrivateAccount account = call.account(name).orElse(PrivateAccount.NOBODYS);
+    PasswordAttemptLimit.Account target = PasswordAttemptLimit.Account.of(name, account.password());
+    if (!work(
+        call, () -> beginAttempt(call, target), () -> matches(password, account.password()))) {
+      return Optional.empty();
+    }
+    attempts.wasRight(target, call.unary().address(), call.services().platform().nanoTime());
+    return Optional.of(account);
+  }
+
+  /**
+   * Counts an attempt, or ends the call and returns false. This runs when bcrypt starts, so calls
+   * that wait in its queue, or that a busy host refuses, do not count as wrong.
+   */
+  private boolean beginAttempt(Call call, PasswordAttemptLimit.Account target) {
+    long waitS =
+        attempts.begin(target, call.unary().address(), call.services().platform().nanoTime());
+    if (waitS > 0) {
+      call.fail(
+          FairRateLimit.refusal(
+              ErrorReason.TOO_MANY_WRONG_PASSWORDS, "too many wrong passwords", waitS));
+    }
+    return waitS == 0;
+  }
+
+  private static boolean matches(String password, String hash) {
+    byte[] expected = (hash.isEmpty() ? NOBODYS : hash).getBytes(StandardCharsets.US_ASCII);
+    BCrypt.Verifyer verifyer =
+        BCrypt.verifyer(
+            BCrypt.Version.VERSION_2A, LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A));
+    return spellings(password).anyMatch(bytes -> verifyer.verify(bytes, expected).verified)
+        && !hash.isEmpty();
+  }
+
+  private <T> T work(Call call, BooleanSupplier mayStart, Supplier<T> work) {
+    return call.await(
+        then -> {
+          PasswordQueue.Job job =
+              new PasswordQueue.Job(
+                  () -> call.isPending() && mayStart.getAsBoolean(),
+                  () -> {
+                    T result = work.get();
+                    return () -> then.accept(result);
+                  });
+          if (!queue.offer(call.unary().address(), job)) {
+            call.fail(OpenCalls.TOO_MANY);
+          }
+        });
+  }
+}

@@ -1,0 +1,213 @@
+package parley.frontend.v1.accounts;
+
+import com.google.protobuf.ByteString;
+import java.util.Comparator;
+import java.util.List;
+import parley.frontend.call.AccessToken;
+import parley.frontend.call.Audience;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Principal;
+import parley.frontend.call.Refusals;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.community.CommunityReader;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.Standings;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.Outcome;
+import parley.log.Standing;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ListTokensRequest;
+import parley.proto.v1.ListTokensResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.SetPasswordRequest;
+import parley.proto.v1.SetPasswordResponse;
+import parley.proto.v1.SignInRequest;
+import parley.proto.v1.SignInResponse;
+import parley.proto.v1.SignOutRequest;
+import parley.proto.v1.SignOutResponse;
+
+/** Answers the calls about passwords and tokens. */
+public record SignInMethods(Passwords passwords) {
+  public static final List<Rpc<SignInMethods>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getSignInMethod(),
+                  "POST /v1/users/{name}/tokens",
+                  SignInMethods::signIn)
+              .allow(Audience.ANYBODY),
+          Rpc.of(
+              ParleyGrpc.getListTokensMethod(),
+              "GET /v1/users/{name}/tokens",
+              SignInMethods::listTokens),
+          Rpc.of(
+                  ParleyGrpc.getSignOutMethod(),
+                  "DELETE /v1/users/{name}/tokens",
+                  SignInMethods::signOut)
+              .allow(Audience.SIGNED_IN)
+              .alsoAt("DELETE /v1/users/{name}/tokens/{tokenId}"),
+          Rpc.of(
+                  ParleyGrpc.getSetPasswordMethod(),
+                  "PUT /v1/users/{name}/password",
+                  SignInMethods::setPassword)
+              .allow(Audience.ANYBODY));
+
+  /** The same text for every refusal, so that it does not reveal which users exist. */
+  private static final ApiError WRONG =
+      new ApiError(ErrorReason.WRONG_NAME_OR_PASSWORD, "wrong name or password");
+
+  private static final ApiError NO_PASSWORD =
+      new ApiError(
+          ErrorReason.ACCOUNT_NEEDS_PASSWORD,
+          "this user has no password yet; an operator can set one on a host: parley account NAME");
+
+  private SignInResponse signIn(Call call, SignInRequest request) {
+    String name = call.user("name", request.getName()).name();
+    Passwords.checkGiven("password", request.getPassword());
+    call.rules().checkLabel("device", request.getDevice());
+    PrivateAccount proven =
+        passwords.verify(call, name, request.getPassword()).orElseThrow(() -> WRONG);
+    refuseSuspended(call, proven);
+    AccessToken token = AccessToken.draw(name);
+    long expiresMs = call.services().access().newExpiryMs();
+    Command.Token stored = new Command.Token(token.digest(), request.getDevice(), 0, expiresMs);
+    boolean isAdded =
+        call.submitAs(userNamed(name), new Command.AddToken(name, stored)).outcome()
+            == Outcome.DONE;
+    call.sync();
+    PrivateAccount account = call.account(name).orElseThrow(() -> WRONG);
+    if (isAdded && !account.password().equals(proven.password())) {
+      // The token may come after the change of the password in the log, and must not count.
+      call.submitAs(userNamed(name), new Command.RemoveToken(name, token.digest()));
+      throw WRONG;
+    }
+    refuseSuspended(call, account);
+    if (!isAdded) {
+      throw WRONG;
+    }
+    SignInResponse.Builder response =
+        SignInResponse.newBuilder()
+            .setToken(token.text())
+            .setName(name)
+            .setExpireTime(PostMapping.time(expiresMs));
+    if (account.standing() != Standing.MEMBER) {
+      response.setStanding(Standings.encode(account.standing()));
+    }
+    return response.build();
+  }
+
+  private static void refuseSuspended(Call call, PrivateAccount account) {
+    if (account.standing() == Standing.SUSPENDED) {
+      throw ApiError.of(Refusals.suspended(call.services().settings(), account.rule()));
+    }
+  }
+
+  /** A caller who knows the password counts as signed in. */
+  static Principal userNamed(String name) {
+    return new Principal.SignedIn(name, ByteString.EMPTY, Long.MAX_VALUE);
+  }
+
+  private SignOutResponse signOut(Call call, SignOutRequest request) {
+    NamedUser user = call.user("name", request.getName());
+    if (!request.getEverywhere() && request.getTokenId().isEmpty() && own(call).isEmpty()) {
+      if (call.caller().mayActAs(user.name())) {
+        throw new InvalidInput("token_id", "the token_id is empty, and the call has no token");
+      }
+      throw CallError.mayNotActAs(call.caller(), user.name());
+    }
+    ByteString digest =
+        request.getEverywhere()
+            ? ByteString.EMPTY
+            : request.getTokenId().isEmpty() ? own(call) : digest(request.getTokenId());
+    ApiError noToken =
+        new ApiError(
+            ErrorReason.TOKEN_NOT_FOUND,
+            "there is no token with the id '{}'",
+            request.getTokenId());
+    call.submit(new Command.RemoveToken(user.name(), digest))
+        .failWith(noToken.at("token_id"), Outcome.NO_SUCH_TOKEN)
+        .failWith(CallError.noUser(user), Outcome.INVALID_USER)
+        .check();
+    call.sync(); // Otherwise this frontend might still accept the token after the reply.
+    return SignOutResponse.getDefaultInstance();
+  }
+
+  private static ByteString own(Call call) {
+    return call.caller() instanceof Principal.SignedIn user ? user.token() : ByteString.EMPTY;
+  }
+
+  private static ByteString digest(String id) {
+    try {
+      return AccessToken.digest(id);
+    } catch (IllegalArgumentException e) {
+      throw new InvalidInput("token_id", "the token_id is not valid: use one from a response");
+    }
+  }
+
+  private ListTokensResponse listTokens(Call call, ListTokensRequest request) {
+    NamedUser user = call.user("name", request.getName());
+    call.sync();
+    ListTokensResponse.Builder response = ListTokensResponse.newBuilder();
+    call.actAs(user).tokens().stream()
+        .sorted(Comparator.comparingLong(Command.Token::createdMs).reversed())
+        .forEach(token -> response.addTokens(encode(token, own(call))));
+    return response.build();
+  }
+
+  private static ListTokensResponse.Token encode(Command.Token token, ByteString own) {
+    return ListTokensResponse.Token.newBuilder()
+        .setId(AccessToken.id(token.digest()))
+        .setDevice(token.device())
+        .setCreateTime(PostMapping.time(token.createdMs()))
+        .setExpireTime(PostMapping.time(token.expiresMs()))
+        .setCurrent(token.digest().equals(own))
+        .build();
+  }
+
+  private SetPasswordResponse setPassword(Call call, SetPasswordRequest request) {
+    NamedUser user = call.user("name", request.getName());
+    String code = request.getInvitation();
+    CommunityReader.checkCode(code);
+    boolean isRequired = call.services().access().ownNamesOnly() || !code.isEmpty();
+    Passwords.check("new_password", request.getNewPassword(), isRequired);
+    if (!code.isEmpty()) {
+      call.sync();
+      call.requireFormat(EntryCodec.COMMUNITY_FORMAT);
+      // Check the link first, because hashing is slow. The log checks it again.
+      if (!CommunityReader.isLinkFor(user.name(), CommunityReader.readAsHost(call, code))) {
+        throw CallError.linkRefused(code);
+      }
+    } else if (call.caller() != Principal.OPERATOR) {
+      checkOldPassword(call, user, request.getOldPassword());
+    }
+    String hash = passwords.hash(call, request.getNewPassword());
+    Command set = new Command.SetPassword(user.name(), hash, CommunityReader.digest(call, code), 0);
+    String needed = "the new_password is empty; an administrator needs one";
+    call.submitAs(code.isEmpty() ? userNamed(user.name()) : Principal.ANYBODY, set)
+        .failWith(
+            new InvalidInput("new_password", ErrorReason.FIELD_EMPTY, needed), Outcome.NOT_PROVEN)
+        .failWith(CallError.linkRefused(code), Outcome.NOT_INVITED)
+        .failWith(CallError.noUser(user), Outcome.INVALID_USER)
+        .check();
+    call.sync(); // Otherwise this frontend might still accept the old tokens after the reply.
+    return SetPasswordResponse.getDefaultInstance();
+  }
+
+  /** In a closed community, each name gets the same answer, after the same work. */
+  private void checkOldPassword(Call call, NamedUser user, String password) {
+    Passwords.checkGiven("old_password", password);
+    call.sync();
+    if (!call.services().access().isClosed()
+        && !call.account(user.name()).orElseThrow(() -> CallError.noUser(user)).hasPassword()) {
+      throw NO_PASSWORD;
+    }
+    if (passwords.verify(call, user.name(), password).isEmpty()) {
+      throw WRONG;
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package parley.frontend.v1.accounts;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import parley.frontend.call.Audience;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.Principal;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.CommunityView;
+import parley.frontend.v1.community.CommunityReader;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.CommunitySettings.Joiners;
+import parley.log.EntryCodec;
+import parley.log.Outcome;
+import parley.log.Standing;
+import parley.proto.v1.CreateUserRequest;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.User;
+
+/**
+ * Answers CreateUser. The log decides who gets in. This class refuses hopeless requests before
+ * their password is hashed, which is slow.
+ */
+public record SignUpMethod(FrontendServices services, Passwords passwords) {
+  public static final List<Rpc<SignUpMethod>> CALLS =
+      List.of(
+          Rpc.of(ParleyGrpc.getCreateUserMethod(), "POST /v1/users", SignUpMethod::create)
+              .allow(Audience.ANYBODY));
+
+  private static final ApiError MANY_WAIT =
+      new ApiError(
+          ErrorReason.TOO_MANY_WAITING_USERS,
+          "Many people are waiting already. Try again tomorrow.");
+
+  private User create(Call call, CreateUserRequest request) {
+    NamedUser user = new NamedUser("name", request.getName());
+    call.rules().checkName("name", request.getName());
+    call.rules().checkProfile(request.getDisplayName(), request.getAbout());
+    CommunityReader.checkCode(request.getInvitation());
+    InputRules.checkChars(
+        "join_reason", request.getJoinReason(), Command.SetJoinReason.TEXT_CHARS_MAX);
+    services.checkFits("join_reason", call.caller(), joinReason(request));
+    if (!request.getInvitation().isEmpty()
+        && call.caller() instanceof Principal.SignedIn caller
+        && caller.standing() == Standing.WAITING
+        && caller.mayActAs(request.getName())) {
+      return useLink(call, user, request);
+    }
+    Passwords.check("password", request.getPassword(), services.access().ownNamesOnly());
+    // Each host must let in a person whom a link or a switch has admitted a moment ago.
+    call.sync();
+    List<String> told = checkAdmission(call, user, request);
+    if (services.full().getAsBoolean()) {
+      throw takenOr(call, user, ApiError.of(FrontendServices.NO_ROOM));
+    }
+    Command.Profile profile = new Command.Profile(request.getDisplayName(), request.getAbout());
+    ByteString link = CommunityReader.digest(call, request.getInvitation());
+    String hash = passwords.hash(call, request.getPassword());
+    CommandResult sent =
+        call.submitIfFits(
+            "about", new Command.CreateUser(user.name(), profile, hash, link, told, 0));
+    if (sent.outcome() == Outcome.USER_EXISTS && isWaitingWithLink(call, request)) {
+      return useLink(call, user, request);
+    } else if (sent.outcome() != Outcome.DONE) {
+      throw refusal(sent.outcome(), user, request);
+    }
+    if (hasReasonToStore(request) && call.knows(EntryCodec.SAFEGUARD_FORMAT)) {
+      // Every outcome is fine: the log keeps the reason only if the user waits.
+      call.submitAs(SignInMethods.userNamed(user.name()), joinReason(request));
+    }
+    return Profiles.created(call, user);
+  }
+
+  /** Refuses a person who can't join. Returns the administrators to notify. */
+  private List<String> checkAdmission(Call call, NamedUser user, CreateUserRequest request) {
+    String code = request.getInvitation();
+    if (!code.isEmpty()) {
+      call.requireFormat(EntryCodec.COMMUNITY_FORMAT);
+    }
+    if (services.settings().joiners() == Joiners.ANYBODY && code.isEmpty()
+        || call.caller() == Principal.OPERATOR) {
+      return List.of();
+    }
+    CommunityView view = CommunityReader.readAsHost(call, code);
+    Joiners joiners = view.settings().joiners();
+    boolean isInvited = CommunityReader.isLinkFor("", view);
+    if (!isInvited && joiners == Joiners.INVITED) {
+      throw takenOr(call, user, notInvited(request));
+    } else if (!isInvited && hasReasonToStore(request)) {
+      call.requireFormat(EntryCodec.SAFEGUARD_FORMAT);
+    }
+    // A link may end before the commit. Administrators see only those users who do wait.
+    return joiners == Joiners.APPROVED ? CommunityReader.toTell(view, "") : List.of();
+  }
+
+  /** A caller who may know all names learns first that this one is taken. */
+  private ApiError takenOr(Call call, NamedUser user, ApiError other) {
+    return services.access().mayRead(call.caller()) && call.account(user.name()).isPresent()
+        ? taken(user)
+        : other;
+  }
+
+  private boolean hasReasonToStore(CreateUserRequest request) {
+    return !request.getJoinReason().isBlank() && services.settings().joiners() == Joiners.APPROVED;
+  }
+
+  private static Command joinReason(CreateUserRequest request) {
+    return new Command.SetJoinReason(request.getName(), request.getJoinReason());
+  }
+
+  /**
+   * A person who has asked to join, and then gets a link, signs up again with the same name and
+   * password.
+   */
+  private boolean isWaitingWithLink(Call call, CreateUserRequest request) {
+    if (request.getInvitation().isEmpty() || request.getPassword().isEmpty()) {
+      return false;
+    }
+    call.sync();
+    return call.account(request.getName())
+            .filter(it -> it.standing() == Standing.WAITING)
+            .isPresent()
+        && passwords.verify(call, request.getName(), request.getPassword()).isPresent();
+  }
+
+  /** Lets a waiting user in. The caller has proved to be this user. */
+  private User useLink(Call call, NamedUser user, CreateUserRequest request) {
+    call.requireFormat(EntryCodec.SAFEGUARD_FORMAT);
+    ByteString link = CommunityReader.digest(call, request.getInvitation());
+    call.submitAs(SignInMethods.userNamed(user.name()), new Command.UseLink(user.name(), link, 0))
+        .failWith(notInvited(request), Outcome.NOT_INVITED)
+        .failWith(CallError.noUser(user), Outcome.INVALID_USER)
+        .failWith(taken(user), Outcome.NOT_PROVEN)
+        .check(Outcome.ALREADY_FOLLOWING);
+    return Profiles.created(call, user);
+  }
+
+  private ApiError refusal(Outcome outcome, NamedUser user, CreateUserRequest request) {
+    return switch (outcome) {
+      case USER_EXISTS -> taken(user);
+      case USER_REMOVED ->
+          CallError.ofUser(
+              ErrorReason.NAME_OF_DELETED_USER,
+              "the name '{name}' belonged to a deleted user, and can't be used again",
+              user);
+      case NAME_TOO_SIMILAR ->
+          CallError.ofUser(
+              ErrorReason.NAME_TOO_SIMILAR,
+              "the name '{name}' is already taken, with other capital letters",
+              user);
+      case NOT_INVITED -> notInvited(request);
+      case NOT_PROVEN -> Passwords.missing("password");
+      case TOO_MANY -> MANY_WAIT;
+      default -> CallError.unexpected(outcome);
+    };
+  }
+
+  private static ApiError taken(NamedUser user) {
+    return CallError.ofUser(ErrorReason.NAME_TAKEN, "the name '{name}' is already taken", user);
+  }
+
+  private ApiError notInvited(CreateUserRequest request) {
+    if (!request.getInvitation().isEmpty()) {
+      return CallError.linkRefused(request.getInvitation());
+    }
+    boolean couldAsk =
+        services.settings().joiners() == Joiners.APPROVED && request.getPassword().isEmpty();
+    String text = "Only people with a link can join. Ask an administrator for one.";
+    return couldAsk
+        ? Passwords.missing("password")
+        : new ApiError(ErrorReason.INVITATION_REQUIRED, text).at("invitation");
+  }
+}

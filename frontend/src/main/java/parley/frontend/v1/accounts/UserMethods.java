@@ -1,0 +1,203 @@
+package parley.frontend.v1.accounts;
+
+import com.google.common.collect.Streams;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import parley.frontend.call.Audience;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.UserPage;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Standings;
+import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.pictures.UploadedPictures;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.Outcome;
+import parley.log.Picture;
+import parley.log.PostingKind;
+import parley.log.Standing;
+import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.BatchGetUsersResponse;
+import parley.proto.v1.DeleteUserRequest;
+import parley.proto.v1.DeleteUserResponse;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.GetUserRequest;
+import parley.proto.v1.ListUsersRequest;
+import parley.proto.v1.ListUsersResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.UpdateUserRequest;
+import parley.proto.v1.User;
+
+/** Answers calls that show, change and delete users. */
+public record UserMethods(Pages pages) {
+  public static final List<Rpc<UserMethods>> CALLS =
+      List.of(
+          Rpc.of(ParleyGrpc.getListUsersMethod(), "GET /v1/users", UserMethods::list),
+          Rpc.of(
+              ParleyGrpc.getBatchGetUsersMethod(), "GET /v1/users:batchGet", UserMethods::batchGet),
+          Rpc.of(ParleyGrpc.getGetUserMethod(), "GET /v1/users/{name}", UserMethods::get),
+          Rpc.of(ParleyGrpc.getUpdateUserMethod(), "PATCH /v1/users/{name}", UserMethods::update)
+              .allowAnybodyIf(
+                  UpdateUserRequest.class, it -> it.getName().equals(InputRules.CHECK_NAME)),
+          Rpc.of(ParleyGrpc.getDeleteUserMethod(), "DELETE /v1/users/{name}", UserMethods::delete)
+              .allow(Audience.SIGNED_IN));
+
+  private static final ApiError ONLY_CLEAR =
+      new ApiError(
+          ErrorReason.ONLY_CLEARING_ALLOWED,
+          "administrators can only clear parts of another user's profile: send each part empty, or"
+              + " as it is");
+
+  private User update(Call call, UpdateUserRequest request) {
+    NamedUser user = call.user("name", request.getName());
+    call.rules().checkProfile(request.getDisplayName(), request.getAbout());
+    InputRules.checkIndexIfAny("picture", request.getPicture());
+    boolean moderates =
+        call.caller().administers()
+            && !call.caller().mayActAs(user.name())
+            && !user.name().equals(InputRules.CHECK_NAME);
+    call.requireRule(request.getRule());
+    call.sync();
+    Picture picture = moderates ? checkClearing(call, request) : findPicture(call, user, request);
+    Command.Profile profile =
+        new Command.Profile(request.getDisplayName(), request.getAbout(), picture);
+    submit(call, user, new Command.SetProfile(user.name(), profile), request.getRule());
+    return Profiles.current(call, user, "");
+  }
+
+  /** Lets an administrator only clear parts of a profile. Returns the picture that remains. */
+  private static Picture checkClearing(Call call, UpdateUserRequest request) {
+    Command.Profile present = UploadedPictures.readProfile(call, request.getName());
+    boolean onlyClears =
+        isEmptyOr(present.displayName(), request.getDisplayName())
+            && isEmptyOr(present.about(), request.getAbout())
+            && (request.getPicture() == 0 || request.getPicture() == present.picture().upload());
+    if (!onlyClears) {
+      throw ONLY_CLEAR;
+    }
+    return request.hasPicture() && request.getPicture() == 0 ? Picture.NONE : present.picture();
+  }
+
+  private static boolean isEmptyOr(String present, String wanted) {
+    return wanted.isEmpty() || wanted.equals(present);
+  }
+
+  /**
+   * Finds the picture for the new profile. The command replaces the whole profile, so it must
+   * include a picture that should stay.
+   *
+   * <p>A missing user is no error here, because the log reports it. Monitors take that answer as
+   * proof of a commit ({@code ClusterProbe}).
+   */
+  private static Picture findPicture(Call call, NamedUser user, UpdateUserRequest request) {
+    if (request.getPicture() != 0) {
+      return UploadedPictures.findUsable(call, user, "picture", List.of(request.getPicture()))
+          .get(0);
+    }
+    return request.hasPicture() || !call.services().hasPictures()
+        ? Picture.NONE
+        : UploadedPictures.readProfile(call, user.name()).picture();
+  }
+
+  private DeleteUserResponse delete(Call call, DeleteUserRequest request) {
+    NamedUser user = call.user("name", request.getName());
+    call.requireRule(request.getRule());
+    submit(call, user, new Command.RemoveUser(user.name()), request.getRule());
+    return DeleteUserResponse.getDefaultInstance();
+  }
+
+  private static void submit(Call call, NamedUser user, Command command, int rule) {
+    call.submit(command, rule)
+        .failWith(CallError.noUser(user), Outcome.INVALID_USER, Outcome.USER_REMOVED)
+        .check();
+  }
+
+  private User get(Call call, GetUserRequest request) {
+    NamedUser user = call.user("name", request.getName());
+    Viewer.check(call.rules(), request.getViewer());
+    return Profiles.current(call, user, request.getViewer());
+  }
+
+  private BatchGetUsersResponse batchGet(Call call, BatchGetUsersRequest request) {
+    int count = request.getNamesCount() + request.getIdsCount();
+    InputRules.checkCount("names", count, PageSize.MAX, "users", "per call");
+    for (String name : request.getNamesList()) {
+      call.rules().checkAsked("names", name);
+    }
+    List<Integer> ids = new ArrayList<>(request.getIdsCount());
+    for (long id : request.getIdsList()) {
+      if (id < 1) {
+        throw new InvalidInput("ids", "there is no user with the id %d".formatted(id));
+      }
+      // Ids begin with 1 in this interface, and with 0 inside.
+      if (id <= Integer.MAX_VALUE) {
+        ids.add((int) (id - 1));
+      }
+    }
+    Viewer.check(call.rules(), request.getViewer());
+    call.sync();
+    List<User> users = Profiles.read(call, request.getNamesList(), ids, request.getViewer());
+    if (request.getWithLastPosts() && !users.isEmpty() && call.services().hasConversations()) {
+      Lookup newest = new Lookup(call.asOf());
+      users.forEach(user -> newest.list(PostingKind.POSTS.key(user.getId() - 1)));
+      users = withLastPosts(users, call.lookUp(call.reader(), newest));
+    }
+    return BatchGetUsersResponse.newBuilder().addAllUsers(users).build();
+  }
+
+  private static List<User> withLastPosts(List<User> users, Lookup.Found found) {
+    return Streams.zip(
+            users.stream(),
+            found.lists().stream(),
+            (user, posts) -> withLastPost(user, posts, found.commands()))
+        .toList();
+  }
+
+  private static User withLastPost(User user, List<Long> newest, Map<Long, Command> commands) {
+    long timeMs =
+        newest.stream()
+            .map(commands::get)
+            .filter(Objects::nonNull)
+            .mapToLong(Command::timeMs)
+            .sum();
+    return timeMs == 0 ? user : user.toBuilder().setLastPostTime(PostMapping.time(timeMs)).build();
+  }
+
+  private ListUsersResponse list(Call call, ListUsersRequest request) {
+    int size = PageSize.of(request.getPageSize());
+    call.rules().checkLabel("query", request.getQuery());
+    Viewer.check(call.rules(), request.getViewer());
+    Optional<Standing> standing = Standings.read(request.getStanding());
+    long from = pages.resume(call, ResumeToken.USERS, request.getPageToken());
+    if (!standing.map(Standing::isMember).orElse(true) && !call.caller().administers()) {
+      throw CallError.notAdministrator(call.caller());
+    }
+    long asOf = call.asOf();
+    String viewer = request.getViewer();
+    String query = request.getQuery();
+    UserPage found =
+        call.ask(
+            call.reader(),
+            (replica, then) ->
+                standing.ifPresentOrElse(
+                    wanted -> replica.usersWith(wanted, query, viewer, asOf, from, size, then),
+                    () -> replica.usersWith(query, viewer, asOf, from, size, then)));
+    return ListUsersResponse.newBuilder()
+        .addAllUsers(Profiles.encodeFor(call, viewer, found.profiles()))
+        .setNextPageToken(pages.next(ResumeToken.USERS, found, asOf))
+        .build();
+  }
+}

@@ -1,0 +1,168 @@
+package parley.frontend.v1.notifications;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
+import java.util.function.UnaryOperator;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostingPage.Posting;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.push.NotificationPages;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.talks.TalkNews;
+import parley.log.Command;
+import parley.log.Command.React;
+import parley.log.PostingKind;
+import parley.proto.v1.ListNotificationsRequest;
+import parley.proto.v1.ListNotificationsResponse;
+import parley.proto.v1.Notification;
+import parley.proto.v1.Notification.Kind;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+
+/** Answers ListNotifications, and reads the same for phones. */
+public record NotificationMethods(
+    FrontendServices services,
+    Pages pages,
+    UnreadCount unreadCount,
+    TalkNews talkNews,
+    AnnouncementsMethod announcements) {
+  public static final List<Rpc<NotificationMethods>> CALLS =
+      List.of(
+          Rpc.of(
+              ParleyGrpc.getListNotificationsMethod(),
+              "GET /v1/users/{user}/notifications",
+              NotificationMethods::list));
+
+  private static final int FOR_PHONES_AT_ONCE = 99;
+
+  private ListNotificationsResponse list(Call call, ListNotificationsRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    int size = PageSize.of(request.getPageSize());
+    List<Kind> kinds = request.getKindsList();
+    if (kinds.contains(Kind.KIND_UNSPECIFIED) || kinds.contains(Kind.UNRECOGNIZED)) {
+      throw new InvalidInput(
+          "kinds",
+          "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED, MODERATED"
+              + " and MESSAGE");
+    }
+    Stretch range =
+        pages.range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange());
+    PrivateAccount account = call.actAs(user);
+    Reader reader = call.readerAs(user.name());
+    Stretch uncleared = range.after(account.clearedIndex());
+    TalkNews.Page news =
+        request.getWithMessages()
+            ? call.await(then -> talkNews.read(call, user, account, uncleared, size, then))
+            : TalkNews.Page.empty(size);
+    Map<Long, Command> others = new HashMap<>(news.commands());
+    if (request.getWithAnnouncements()) {
+      // They are read apart from the user's own list, because mutes must not hide them.
+      announcements
+          .read(call, reader, uncleared)
+          .forEach(one -> others.put(one.index(), one.command()));
+    }
+    UnreadCount.Unread unread =
+        call.await(then -> unreadCount.read(reader, account, call::isPending, then));
+    Viewer viewer = new Viewer(user.name(), account.id(), true);
+    PostingPage.Selection selection =
+        new PostingPage.Selection(
+            List.of(PostingKind.NOTICES.key(account.id())),
+            viewer.reader(call),
+            posting -> kinds.isEmpty() || kinds.contains(kind(posting, user.name())),
+            news.size(),
+            PageSize.BYTES_MAX);
+    Pages.Postings page = pages.postings(call, selection, uncleared, others);
+    UnaryOperator<Post> detailed = pages.details(call, viewer, PostingPage.posts(page.entries()));
+    return ListNotificationsResponse.newBuilder()
+        .addAllNotifications(
+            page.entries().stream().map(one -> encode(one, user.name(), detailed, news)).toList())
+        .setNextPageToken(page.nextPageToken())
+        .setUnread(unread.count())
+        .setReadIndex(unread.readIndex())
+        .build();
+  }
+
+  /** See {@link NotificationPages#read}. */
+  public void readForPhones(
+      PendingCall call,
+      String user,
+      PrivateAccount account,
+      Stretch stretch,
+      ObjLongConsumer<List<Notification>> then) {
+    Stretch uncleared = stretch.after(account.clearedIndex());
+    Consumer<TalkNews.Page> read =
+        news -> {
+          PostingPage.Selection all =
+              new PostingPage.Selection(
+                  List.of(PostingKind.NOTICES.key(account.id())),
+                  call.reader().withoutMutedBy(user),
+                  posting -> true,
+                  news.size(),
+                  PageSize.BYTES_MAX);
+          Function<Posting, Notification> plain = one -> encode(one, user, post -> post, news);
+          PostingPage.Receiver found =
+              (postings, next) -> then.accept(postings.stream().map(plain).toList(), next);
+          new PostingPage(services, call::isPending, all, found)
+              .with(news.commands())
+              .read(uncleared);
+        };
+    talkNews.read(call, new NamedUser("user", user), account, uncleared, FOR_PHONES_AT_ONCE, read);
+  }
+
+  private static Notification encode(
+      Posting posting, String user, UnaryOperator<Post> detailed, TalkNews.Page news) {
+    Notification.Builder notification =
+        Notification.newBuilder().setIndex(posting.index()).setKind(kind(posting, user));
+    if (notification.getKind() == Kind.MODERATED) {
+      notification.setRule(posting.deed().rule());
+    } else {
+      notification.setUser(posting.user());
+    }
+    if (posting.command() instanceof Command.Report report) {
+      notification.setAbout(report.about());
+    }
+    if (notification.getKind() == Kind.MESSAGE) {
+      notification.setMessage(news.messages().get(posting.index()));
+    }
+    long timeMs = posting.deed().isNone() ? posting.command().timeMs() : posting.deed().timeMs();
+    if (timeMs != 0) {
+      notification.setTime(PostMapping.time(timeMs));
+    }
+    posting.post().map(detailed).ifPresent(notification::setPost);
+    return notification.build();
+  }
+
+  private static Kind kind(Posting posting, String user) {
+    if (posting.command() instanceof React react) {
+      return react.kind() == React.Kind.LIKE ? Kind.LIKED : Kind.BOOSTED;
+    } else if (posting.command() instanceof Command.CreateUser) {
+      return Kind.WAITS;
+    } else if (posting.command() instanceof Command.Report) {
+      return Kind.REPORTED;
+    } else if (posting.command() instanceof Command.RemovePost) {
+      return Kind.MODERATED;
+    } else if (posting.command() instanceof Command.TalkMessage) {
+      return Kind.MESSAGE;
+    }
+    return posting
+        .post()
+        .map(post -> post.getReplyToAuthor().equals(user) ? Kind.REPLY : Kind.MENTION)
+        .orElse(Kind.FOLLOWED);
+  }
+}

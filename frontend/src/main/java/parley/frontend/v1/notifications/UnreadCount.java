@@ -1,0 +1,77 @@
+package parley.frontend.v1.notifications;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostingPage.Posting;
+import parley.log.PostingKind;
+
+/**
+ * Counts the notifications that a user has not read. Removed and cleared ones do not count, nor
+ * those from users whom the user has muted. Owned by the loop.
+ */
+public final class UnreadCount {
+  /** Higher numbers make no difference to people. */
+  static final int MAX = 100;
+
+  private final FrontendServices services;
+
+  /**
+   * The unread notifications of a user.
+   *
+   * @param postings newest first; at most {@link #MAX}
+   * @param readIndex the user has read all notifications up to here
+   */
+  public record Unread(List<Posting> postings, long readIndex) {
+    public int count() {
+      return postings.size();
+    }
+
+    /** Returns the index of the newest one; 0 if there is none. */
+    public long newestIndex() {
+      return postings.isEmpty() ? 0 : postings.get(0).index();
+    }
+  }
+
+  public UnreadCount(FrontendServices services) {
+    this.services = services;
+  }
+
+  /**
+   * Counts as of the newest index that this frontend has applied. Never answers if there is no such
+   * user, or if the user is out: all streams in this name end then.
+   */
+  public void read(String user, BooleanSupplier isWanted, Consumer<Unread> then) {
+    services
+        .access()
+        .read(
+            user,
+            isWanted,
+            privateAccount -> read(Reader.of(user, () -> {}), privateAccount, isWanted, then),
+            () -> {});
+  }
+
+  /** Does the same for an account that is already known. */
+  void read(
+      Reader user, PrivateAccount privateAccount, BooleanSupplier isWanted, Consumer<Unread> then) {
+    long readIndex = privateAccount.notificationsIndex();
+    new PostingPage(
+            services,
+            isWanted,
+            new PostingPage.Selection(
+                List.of(PostingKind.NOTICES.key(privateAccount.id())),
+                user.withoutMutedBy(user.caller()),
+                posting -> true,
+                MAX,
+                Integer.MAX_VALUE),
+            (postings, next) -> then.accept(new Unread(postings, readIndex)))
+        .read(
+            Math.max(readIndex, privateAccount.clearedIndex()),
+            services.timeline().appliedIndex(),
+            false);
+  }
+}

@@ -1,0 +1,112 @@
+package parley.frontend.v1.posts;
+
+import com.google.common.base.CharMatcher;
+import com.google.protobuf.util.Timestamps;
+import java.util.List;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.IndexedPost;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.pictures.UploadedPictures;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.PostSender;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.More;
+import parley.log.Outcome;
+import parley.log.Picture;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+import parley.proto.v1.UpdatePostRequest;
+
+/**
+ * Answers UpdatePost. It reads the post first, because the state machine knows neither its author
+ * nor what it answers.
+ *
+ * <p>A delayed edit cannot undo a later one ({@code EditMethodTest}):
+ *
+ * <ol>
+ *   <li>This frontend reads the post as of index 90, sends the edit, and is cut off.
+ *   <li>The author gives up, and edits the post at another frontend. That edit gets index 95.
+ *   <li>The first edit arrives. The log refuses it, because 95 is after 90.
+ *   <li>If its caller still waited, this frontend would read the post and decide again.
+ * </ol>
+ */
+public record EditMethod(Pages pages, PostSender sender) {
+  public static final List<Rpc<EditMethod>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getUpdatePostMethod(),
+                  "PUT /v1/users/{author}/posts/{index}",
+                  EditMethod::update)
+              .since(EntryCodec.TALK_FORMAT));
+
+  private Post update(Call call, UpdatePostRequest request) {
+    NamedUser author = call.user("author", request.getAuthor());
+    InputRules.checkIndex("index", request.getIndex());
+    if (!Timestamps.isValid(request.getReplaces())) {
+      throw new InvalidInput(
+          "replaces",
+          "'replaces' is not a valid time: send the post's edit_time, or else its create_time");
+    }
+    call.rules().checkPost("", request.getText(), request.getWarning());
+    UploadedPictures.checkShown(request.getPicturesList());
+    More wanted = PostMapping.readMore("", request);
+    call.sync();
+    Viewer viewer = new Viewer(author.name(), call.actAs(author).id(), true);
+    Post post =
+        PostMapping.encode(
+            new IndexedPost(request.getIndex(), edit(call, author, request, wanted)));
+    return pages.detailed(call, viewer, List.of(post)).get(0);
+  }
+
+  private Command.Post edit(Call call, NamedUser author, UpdatePostRequest request, More wanted) {
+    long index = request.getIndex();
+    String text = request.getText();
+    ApiError gone = CallError.noPost("index", author.name(), index);
+    while (true) {
+      long readIndex = call.knows(EntryCodec.SAFEGUARD_FORMAT) ? call.asOf() : 0;
+      Command found = call.commands(call.readerAs(author.name()), List.of(index)).get(index);
+      if (!(found instanceof Command.Post post && post.author().equals(author.name()))) {
+        throw gone;
+      }
+      More before = More.decode(post.more());
+      List<Picture> shown =
+          UploadedPictures.findShown(call, author, request.getPicturesList(), before.pictures());
+      More more = wanted.withPictures(shown).withPlaceOf(before);
+      // The command's lane adds the mentions later.
+      if (post.text().equals(text) && before.withMentions(List.of()).equals(more)) {
+        return post;
+      }
+      checkVersion(request, post);
+      if (CharMatcher.whitespace().matchesAllOf(text) && shown.isEmpty()) {
+        String why = "the post would be empty: write something, add a picture, or delete the post";
+        throw new InvalidInput("text", ErrorReason.FIELD_EMPTY, why);
+      }
+      CommandResult edit =
+          sender.submit(call, new Command.EditPost(post.author(), index, text, more, readIndex));
+      if (edit.failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
+          .check(Outcome.OUT_OF_SEQUENCE)) {
+        return post.after((Command.EditPost) edit.command());
+      }
+      call.sync();
+    }
+  }
+
+  private static void checkVersion(UpdatePostRequest request, Command.Post post) {
+    long versionMs = post.editedMs() == 0 ? post.timeMs() : post.editedMs();
+    if (request.hasReplaces() && !request.getReplaces().equals(PostMapping.time(versionMs))) {
+      String text = "post {index} was edited in the meantime: read it again before you replace it";
+      throw CallError.unmet(
+          "VERSION", "replaces", new ApiError(ErrorReason.EDIT_CONFLICT, text, request.getIndex()));
+    }
+  }
+}

@@ -1,0 +1,248 @@
+package parley.frontend.v1.posts;
+
+import io.grpc.Status;
+import java.util.List;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.StreamCall;
+import parley.frontend.error.ApiError;
+import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.CommandLane;
+import parley.frontend.replicas.OutcomeListener;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OpeningStream;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.steps.UserNames;
+import parley.log.Command;
+import parley.log.More;
+import parley.log.Outcome;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.StreamPostsRequest;
+import parley.proto.v1.StreamPostsRequest.NewPost;
+import parley.proto.v1.StreamPostsRequest.Opening;
+import parley.proto.v1.StreamPostsResponse;
+
+/**
+ * Serves one StreamPosts. Owned by the loop.
+ *
+ * <p>A post is under way from its arrival until its acknowledgement is sent. So a client that does
+ * not read acknowledgements cannot send further posts. The text is kept only until the post has an
+ * index. Posts that were taken are committed, even if the stream breaks.
+ */
+public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPostsResponse>
+    implements OutcomeListener {
+  public static final List<Rpc<Rpc.Opener<StreamPostsRequest, StreamPostsResponse>>> CALLS =
+      List.of(
+          Rpc.stream(
+              ParleyGrpc.getStreamPostsMethod(),
+              "POST /v1/users/{author}/posts:stream",
+              ParleyGrpc.getStreamPostsMethod().getResponseMarshaller()));
+
+  private static final String SEQUENCE = "post.sequence";
+
+  private final FrontendServices services;
+  private final ReadBarrier readings;
+  private final ResentPostLookup resentPostLookup;
+  private final FrontendLoop loop;
+  private final CommandLane commands;
+  private final Acknowledgements acknowledgements = new Acknowledgements();
+  private final Runnable acknowledge = this::acknowledge;
+  private String author;
+  private long writer;
+
+  /** While REFUSING: the error that ends the stream, after all earlier posts are acknowledged. */
+  private ApiError refusal;
+
+  /** How many messages the client may still send. */
+  private int requested;
+
+  /** How many posts were taken and not acknowledged. */
+  private int underWay;
+
+  public PostStream(
+      FrontendServices services,
+      ReadBarrier readings,
+      UserNames userNames,
+      ResentPostLookup resentPostLookup,
+      FrontendLoop loop,
+      StreamCall<StreamPostsRequest, StreamPostsResponse> client) {
+    super(services, readings, userNames, client);
+    this.services = services;
+    this.readings = readings;
+    this.resentPostLookup = resentPostLookup;
+    this.loop = loop;
+    this.commands = services.commands(client.caller(), client.host(), this);
+    services.budget().addStream();
+    request(1);
+  }
+
+  @Override
+  protected void onFirst(StreamPostsRequest message) {
+    requested--;
+    if (!message.hasOpening()) {
+      throw new InvalidInput("opening", "the first message must have an opening");
+    }
+    Opening opening = message.getOpening();
+    services.rules().checkAsked("opening.author", opening.getAuthor());
+    if (opening.getWriter() == 0) {
+      throw new InvalidInput(
+          "opening.writer", "the opening.writer can't be 0: choose a random number");
+    }
+    author = opening.getAuthor();
+    writer = opening.getWriter();
+    readings.whenCurrent(
+        this, () -> enter(new NamedUser("opening.author", author), account -> open()));
+  }
+
+  @Override
+  protected void onFurther(StreamPostsRequest message) {
+    requested--;
+    if (!message.hasPost()) {
+      throw new InvalidInput("post", "each message after the first must have a post");
+    }
+    NewPost post = message.getPost();
+    if (post.getSequence() < 1) {
+      throw new InvalidInput(
+          SEQUENCE,
+          "the post.sequence is %d; the first post of a writer has 1"
+              .formatted(post.getSequence()));
+    }
+    services.rules().checkPost("post.", post.getText(), post.getWarning());
+    if (state() == State.REFUSING) {
+      return;
+    }
+    More more = PostMapping.readMore("post.", post);
+    Command.Post command =
+        PostMapping.command(
+                author,
+                post.getText(),
+                "post.author_time",
+                post.getAuthorTime(),
+                post.hasAuthorTime(),
+                writer,
+                post.getSequence())
+            .with(more);
+    if (!services.knows(more.format())) {
+      fail(FrontendServices.notYet(more.format()));
+      return;
+    }
+    take(command);
+    maybeRequest();
+  }
+
+  @Override
+  protected void onLast() {
+    maybeEnd();
+  }
+
+  @Override
+  public void onReady() {
+    loop.atEndOfTurn(acknowledge);
+  }
+
+  @Override
+  public void onOutcome(Command command, Outcome outcome, long index) {
+    Command.Post post = (Command.Post) command;
+    services.budget().release(post);
+    if (state() != State.OPEN) {
+      return;
+    }
+    switch (outcome) {
+      case DONE -> {
+        if (index > 0) {
+          acknowledgements.addPlaced(post.key().sequence(), index);
+        } else {
+          acknowledgements.addEarlier(post.key().sequence());
+        }
+      }
+      case ALREADY_POSTED -> acknowledgements.addEarlier(post.key().sequence());
+      case INVALID_USER -> refuse(CallError.noUser(new NamedUser("opening.author", author)));
+      case NOT_PROVEN -> refuse(CallError.mayNotActAs(caller(), author));
+      case NO_SUCH_POST -> refuse(CallError.noPostToAnswer("post.reply_to", post));
+      case OUT_OF_SEQUENCE -> refuse(CallError.outOfSequence(SEQUENCE, post.key().sequence()));
+      default -> refuse(CallError.unexpected(outcome));
+    }
+    loop.atEndOfTurn(acknowledge);
+  }
+
+  @Override
+  protected void onEnd() {
+    services.budget().removeStream();
+  }
+
+  private void open() {
+    become(State.OPEN);
+    maybeRequest();
+    maybeEnd();
+  }
+
+  private void refuse(ApiError error) {
+    refusal = error;
+    become(State.REFUSING);
+  }
+
+  private void take(Command.Post post) {
+    underWay++;
+    services.budget().take(post);
+    services.fairRateLimit().takePost(author, client().address());
+    commands.add(post);
+  }
+
+  private void acknowledge() {
+    if (!client().isReady()) {
+      return;
+    }
+    StreamPostsResponse response = acknowledgements.poll();
+    if (response.getAcknowledgementsCount() > 0) {
+      client().send(response);
+      underWay -= response.getAcknowledgementsCount();
+      maybeRequest();
+    }
+    maybeFind();
+    maybeEnd();
+  }
+
+  /**
+   * Searches for posts that were committed before. One search mostly finds everything that a client
+   * sends again.
+   */
+  private void maybeFind() {
+    if (acknowledgements.maybeSearch()) {
+      long upTo = acknowledgements.mustFindUpTo();
+      resentPostLookup.find(
+          this,
+          author,
+          writer,
+          // Without this limit, the stream's own new posts could hide the earlier ones.
+          acknowledgements::mustFindBefore,
+          found -> {
+            acknowledgements.onFound(found, upTo);
+            loop.atEndOfTurn(acknowledge);
+          });
+    }
+  }
+
+  private void maybeRequest() {
+    if (state() == State.OPEN) {
+      client().inTurn(author, () -> request(services.budget().grant(underWay, requested)));
+    }
+  }
+
+  private void request(int messages) {
+    if (messages > 0) {
+      requested += messages;
+      client().request(messages);
+    }
+  }
+
+  private void maybeEnd() {
+    if (state() == State.REFUSING && acknowledgements.isEmpty()) {
+      fail(refusal);
+    } else if (state() == State.OPEN && client().isHalfClosed() && underWay == 0) {
+      end(Status.OK);
+    }
+  }
+}

@@ -1,0 +1,227 @@
+package parley.frontend.v1.posts;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.PendingCall;
+import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PostPlace;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command.React;
+import parley.log.EntryCodec;
+import parley.log.Outcome;
+import parley.log.PostingKind;
+import parley.proto.v1.AddReactionRequest;
+import parley.proto.v1.AddReactionResponse;
+import parley.proto.v1.ListReactedPostsRequest;
+import parley.proto.v1.ListReactedPostsResponse;
+import parley.proto.v1.ListReactorsRequest;
+import parley.proto.v1.ListReactorsResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.RemoveReactionRequest;
+import parley.proto.v1.RemoveReactionResponse;
+
+/**
+ * Adds, removes and lists likes, boosts and bookmarks. A change first reads the user's earlier
+ * reactions to the post.
+ */
+public record ReactionMethods(FrontendServices services, ReadBarrier readings, Pages pages) {
+  public static final List<Rpc<ReactionMethods>> CALLS =
+      List.of(
+          Rpc.onLoop(
+                  ParleyGrpc.getAddReactionMethod(),
+                  "PUT /v1/users/{user}/reactions/{reaction}/{index}",
+                  ReactionMethods::add)
+              .since(EntryCodec.CONVERSATION_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getRemoveReactionMethod(),
+                  "DELETE /v1/users/{user}/reactions/{reaction}/{index}",
+                  ReactionMethods::remove)
+              .since(EntryCodec.CONVERSATION_FORMAT),
+          Rpc.of(
+              ParleyGrpc.getListReactedPostsMethod(),
+              "GET /v1/users/{user}/reactions/{reaction}",
+              ReactionMethods::listPosts),
+          Rpc.of(
+              ParleyGrpc.getListReactorsMethod(),
+              "GET /v1/posts/{index}/reactions/{reaction}",
+              ReactionMethods::listReactors));
+
+  /** The limit for lasting reactions of a user to one post. There is hardly ever a second one. */
+  private static final int LASTING_MAX = 16;
+
+  void add(UnaryCall<?, AddReactionResponse> call, AddReactionRequest request) {
+    NamedUser user = new NamedUser("user", request.getUser());
+
+    find(
+        call,
+        user,
+        request.getReactionValue(),
+        request.getIndex(),
+        past -> {
+          if (past.post().isNone()) {
+            call.fail(CallError.noPost("index", request.getIndex()));
+          } else if (!past.lasting().isEmpty()) {
+            call.reply(added(false, past.lasting().get(0)));
+          } else {
+            begin(call, user, past.next(), request.getIndex());
+          }
+        });
+  }
+
+  private void begin(
+      UnaryCall<?, AddReactionResponse> call, NamedUser user, React react, long post) {
+    Runnable gone = () -> call.fail(CallError.noPost("index", post));
+    services.submit(
+        call,
+        List.of(react),
+        (command, outcome, index) -> {
+          switch (outcome) {
+            case DONE, ALREADY_POSTED -> call.reply(added(outcome == Outcome.DONE, index));
+            case NOT_PROVEN -> call.fail(CallError.mayNotActAs(call.caller(), user.name()));
+            // One of the two was removed. If it is not the user, it is the author with all
+            // posts.
+            case INVALID_USER -> readings.whenExisting(call, user, gone);
+            default -> gone.run();
+          }
+        });
+  }
+
+  private RemoveReactionResponse remove(Call call, RemoveReactionRequest request) {
+    NamedUser user = new NamedUser("user", request.getUser());
+    PastReactions past =
+        call.await(then -> find(call, user, request.getReactionValue(), request.getIndex(), then));
+    boolean changed = false;
+    for (CommandResult end : call.submitAll(past.ends(), 0)) {
+      changed =
+          end.failWith(CallError.noUser(user), Outcome.INVALID_USER).check(Outcome.NO_SUCH_POST);
+    }
+    return RemoveReactionResponse.newBuilder().setChanged(changed).build();
+  }
+
+  private void find(
+      PendingCall call, NamedUser user, int reaction, long index, Consumer<PastReactions> then) {
+    services.rules().checkAsked(user.field(), user.name());
+    React.Kind kind = kind(reaction);
+    InputRules.checkIndex("index", index);
+    Consumer<PrivateAccount> admitted =
+        account -> read(call, user.name(), account.id(), kind, index, then);
+    readings.whenCurrent(call, () -> readings.whenAdmitted(call, user, admitted));
+  }
+
+  private void read(
+      PendingCall call,
+      String user,
+      int userId,
+      React.Kind kind,
+      long index,
+      Consumer<PastReactions> then) {
+    long asOf = services.timeline().appliedIndex();
+    long list = kind.mine().mine(userId, index);
+    Lookup lookup =
+        new Lookup(asOf).command(index).list(list).part(0, asOf, false, LASTING_MAX).length(list);
+    Consumer<Lookup.Found> answer =
+        found -> {
+          PostPlace post = found.post(index);
+          if (post.isNone() || post.index() == index) {
+            List<Long> lasting = lasting(found, user, index);
+            then.accept(new PastReactions(user, userId, kind, post, lasting, found.length(list)));
+          } else {
+            read(call, user, userId, kind, post.index(), then);
+          }
+        };
+    services.replicas().as(call.readerAs(user)).lookup(lookup, call.callback(answer));
+  }
+
+  /** Picks the user's reactions. Another user may share their list, because its key is a hash. */
+  private static List<Long> lasting(Lookup.Found found, String user, long post) {
+    return found.lists().get(0).stream()
+        .filter(
+            began ->
+                found.commands().get(began) instanceof React react
+                    && react.name().equals(user)
+                    && react.index() == post)
+        .toList();
+  }
+
+  private static AddReactionResponse added(boolean changed, long index) {
+    return AddReactionResponse.newBuilder().setChanged(changed).setIndex(index).build();
+  }
+
+  private ListReactedPostsResponse listPosts(Call call, ListReactedPostsRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    React.Kind kind = kind(request.getReactionValue());
+    int size = PageSize.of(request.getPageSize());
+    Viewer.check(call.rules(), request.getViewer());
+    Stretch stretch = pages.range(call, ResumeToken.REACTED_POSTS, request.getPageToken());
+    Viewer viewer = Viewer.find(call, request.getViewer());
+    // Only the user may read the bookmarks.
+    long id =
+        kind == React.Kind.BOOKMARK
+            ? call.actAs(user).id()
+            : call.profile(call.reader(), user.name(), "")
+                .orElseThrow(() -> CallError.noUser(user))
+                .id();
+    PostingPage.Selection selection =
+        new PostingPage.Selection(
+            List.of(kind.byUser().key(id)),
+            call.reader(),
+            posting -> posting.post().isPresent(),
+            size,
+            PageSize.BYTES_MAX);
+    Pages.Postings page = pages.postings(call, selection, stretch, Map.of());
+    return ListReactedPostsResponse.newBuilder()
+        .addAllPosts(pages.detailed(call, viewer, PostingPage.posts(page.entries())))
+        .setNextPageToken(page.nextPageToken())
+        .build();
+  }
+
+  private ListReactorsResponse listReactors(Call call, ListReactorsRequest request) {
+    InputRules.checkIndex("index", request.getIndex());
+    Viewer.check(call.rules(), request.getViewer());
+    React.Kind kind = kind(request.getReactionValue());
+    if (kind == React.Kind.BOOKMARK) {
+      throw new InvalidInput("reaction", "bookmarks are private: ask for LIKE or BOOST");
+    }
+    PostingKind list = kind == React.Kind.LIKE ? PostingKind.LIKES : PostingKind.BOOSTS;
+    int size = PageSize.of(request.getPageSize());
+    PostingPage.Selection selection =
+        new PostingPage.Selection(
+            List.of(list.key(request.getIndex())),
+            call.reader(),
+            posting -> true,
+            size,
+            Integer.MAX_VALUE);
+    Stretch stretch = pages.range(call, ResumeToken.REACTORS, request.getPageToken());
+    Pages.Postings page = pages.postings(call, selection, stretch, Map.of());
+    List<String> names = page.entries().stream().map(PostingPage.Posting::user).toList();
+    return ListReactorsResponse.newBuilder()
+        .addAllUsers(Profiles.read(call, names, List.of(), request.getViewer()))
+        .setNextPageToken(page.nextPageToken())
+        .build();
+  }
+
+  /** Returns the reaction for this number in a request. */
+  static React.Kind kind(int reaction) {
+    return React.Kind.of(reaction)
+        .orElseThrow(
+            () -> new InvalidInput("reaction", "the reaction must be LIKE, BOOST or BOOKMARK"));
+  }
+}

@@ -1,0 +1,70 @@
+package parley.frontend.v1.posts;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.PendingCall;
+import parley.frontend.replicas.FoundPosts;
+import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
+
+/**
+ * Finds the earlier posts of one writer among the newest posts of its author. Clients need them
+ * when they repeat a post that was already committed. Owned by the loop.
+ */
+public final class ResentPostLookup {
+  /** The number of the author's posts to search. */
+  static final int NEWEST = 1_024;
+
+  private final FrontendServices services;
+  private final ReadBarrier readings;
+
+  public ResentPostLookup(FrontendServices services, ReadBarrier readings) {
+    this.services = services;
+    this.readings = readings;
+  }
+
+  /**
+   * Searches once, in everything that was committed before this call.
+   *
+   * @param call the search ends with this call
+   * @param author a user who exists
+   * @param before returns an index behind the posts to find; called once this frontend is up to
+   *     date
+   * @param then takes the writer's posts by sequence, unless the call has ended
+   */
+  void find(
+      PendingCall call,
+      String author,
+      long writer,
+      LongSupplier before,
+      Consumer<Map<Long, IndexedPost>> then) {
+    ReplicaCallback<FoundPosts> answer =
+        new NamedUser("author", author)
+            .callback(call, recent -> then.accept(bySequence(recent.posts(), writer)));
+    readings.whenCurrent(
+        call,
+        () -> {
+          long upTo = Math.min(services.timeline().appliedIndex(), before.getAsLong() - 1);
+          PostQuery query = PostQuery.newest(new PostQuery.Author(author), upTo);
+          services.replicas().as(Reader.HOST).posts(query, NEWEST, answer);
+        });
+  }
+
+  private static Map<Long, IndexedPost> bySequence(List<IndexedPost> posts, long writer) {
+    Map<Long, IndexedPost> found = new HashMap<>();
+    for (IndexedPost post : posts) {
+      if (post.post().key().writer() == writer) {
+        found.put(post.post().key().sequence(), post);
+      }
+    }
+    return found;
+  }
+}

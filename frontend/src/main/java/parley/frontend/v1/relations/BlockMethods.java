@@ -1,0 +1,74 @@
+package parley.frontend.v1.relations;
+
+import java.util.List;
+import parley.frontend.replicas.UserPage;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.proto.v1.BlockUserRequest;
+import parley.proto.v1.BlockUserResponse;
+import parley.proto.v1.ListBlockedRequest;
+import parley.proto.v1.ListBlockedResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.UnblockUserRequest;
+import parley.proto.v1.UnblockUserResponse;
+
+/** Answers BlockUser, UnblockUser and ListBlocked. Only the user may read the list. */
+public record BlockMethods(Pages pages) {
+  public static final List<Rpc<BlockMethods>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getBlockUserMethod(),
+                  "PUT /v1/users/{user}/blocked/{blocked}",
+                  BlockMethods::block)
+              .since(EntryCodec.COMMUNITY_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getUnblockUserMethod(),
+                  "DELETE /v1/users/{user}/blocked/{blocked}",
+                  BlockMethods::unblock)
+              .since(EntryCodec.COMMUNITY_FORMAT),
+          Rpc.of(
+              ParleyGrpc.getListBlockedMethod(),
+              "GET /v1/users/{user}/blocked",
+              BlockMethods::listBlocked));
+
+  private BlockUserResponse block(Call call, BlockUserRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    NamedUser other = call.user("blocked", request.getBlocked());
+    Relation relation = Relation.of(call, user, "block", other);
+    call.requireRoom("blocks, reports or links");
+    boolean changed = relation.change(new Command.Block(user.name(), other.name(), false));
+    return BlockUserResponse.newBuilder().setChanged(changed).build();
+  }
+
+  private UnblockUserResponse unblock(Call call, UnblockUserRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    NamedUser other = call.user("blocked", request.getBlocked());
+    Relation relation = Relation.of(call, user, "block", other);
+    boolean changed = relation.change(new Command.Block(user.name(), other.name(), true));
+    return UnblockUserResponse.newBuilder().setChanged(changed).build();
+  }
+
+  private ListBlockedResponse listBlocked(Call call, ListBlockedRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    int size = PageSize.of(request.getPageSize());
+    long from = pages.resume(call, ResumeToken.BLOCKED, request.getPageToken());
+    call.actAs(user);
+    long asOf = call.asOf();
+    UserPage found =
+        call.ask(
+            call.reader(),
+            user,
+            (replica, then) -> replica.blocked(user.name(), asOf, from, size, then));
+    return ListBlockedResponse.newBuilder()
+        .addAllUsers(Profiles.encode(found.profiles()))
+        .setNextPageToken(pages.next(ResumeToken.BLOCKED, found, asOf))
+        .build();
+  }
+}

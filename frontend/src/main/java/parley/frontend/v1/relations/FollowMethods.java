@@ -1,0 +1,129 @@
+package parley.frontend.v1.relations;
+
+import java.util.List;
+import parley.frontend.call.Principal;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.UserPage;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.Outcome;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.FollowUserRequest;
+import parley.proto.v1.FollowUserResponse;
+import parley.proto.v1.ListFolloweesRequest;
+import parley.proto.v1.ListFolloweesResponse;
+import parley.proto.v1.ListFollowersRequest;
+import parley.proto.v1.ListFollowersResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.RemoveFollowerRequest;
+import parley.proto.v1.RemoveFollowerResponse;
+import parley.proto.v1.UnfollowUserRequest;
+import parley.proto.v1.UnfollowUserResponse;
+
+/** Answers FollowUser, UnfollowUser, RemoveFollower, ListFollowees and ListFollowers. */
+public record FollowMethods(Pages pages) {
+  public static final List<Rpc<FollowMethods>> CALLS =
+      List.of(
+          Rpc.of(
+              ParleyGrpc.getFollowUserMethod(),
+              "PUT /v1/users/{follower}/followees/{followee}",
+              FollowMethods::follow),
+          Rpc.of(
+              ParleyGrpc.getUnfollowUserMethod(),
+              "DELETE /v1/users/{follower}/followees/{followee}",
+              FollowMethods::unfollow),
+          Rpc.of(
+              ParleyGrpc.getRemoveFollowerMethod(),
+              "DELETE /v1/users/{user}/followers/{follower}",
+              FollowMethods::removeFollower),
+          Rpc.of(
+              ParleyGrpc.getListFolloweesMethod(),
+              "GET /v1/users/{user}/followees",
+              FollowMethods::listFollowees),
+          Rpc.of(
+              ParleyGrpc.getListFollowersMethod(),
+              "GET /v1/users/{user}/followers",
+              FollowMethods::listFollowers));
+
+  private FollowUserResponse follow(Call call, FollowUserRequest request) {
+    NamedUser user = call.user("follower", request.getFollower());
+    NamedUser other = call.user("followee", request.getFollowee());
+    Relation relation = Relation.of(call, user, "follow", other);
+    call.requireRoom("users or follows");
+    boolean changed = relation.change(new Command.Follow(user.name(), other.name()));
+    return FollowUserResponse.newBuilder().setChanged(changed).build();
+  }
+
+  private UnfollowUserResponse unfollow(Call call, UnfollowUserRequest request) {
+    NamedUser user = call.user("follower", request.getFollower());
+    NamedUser other = call.user("followee", request.getFollowee());
+    Relation relation = Relation.of(call, user, "follow", other);
+    boolean changed = relation.change(new Command.Unfollow(user.name(), other.name()));
+    return UnfollowUserResponse.newBuilder().setChanged(changed).build();
+  }
+
+  private RemoveFollowerResponse removeFollower(Call call, RemoveFollowerRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    NamedUser other = call.user("follower", request.getFollower());
+    Relation relation = Relation.of(call, user, "follow", other);
+    call.sync();
+    call.actAs(user);
+    PublicProfile follower = relation.findOther().orElseThrow(() -> CallError.noUser(other));
+    boolean changed = follower.followsViewer() && unfollowFor(call, other.name(), user.name());
+    return RemoveFollowerResponse.newBuilder().setChanged(changed).build();
+  }
+
+  /**
+   * Sends an Unfollow with this host's authority, because the log takes it only in the follower's
+   * name. Before format 7, the log refuses it if the follower is suspended. The error does not name
+   * that reason, which only administrators may know.
+   */
+  private static boolean unfollowFor(Call call, String follower, String followee) {
+    String text = "'{name}' can't be removed from your followers now; a block ends the follow, too";
+    return call.submitAs(Principal.OPERATOR, new Command.Unfollow(follower, followee))
+        .failWith(
+            new ApiError(ErrorReason.FOLLOWER_NOT_REMOVABLE, text, follower), Outcome.NOT_PROVEN)
+        .check(Outcome.NOT_FOLLOWING, Outcome.INVALID_USER);
+  }
+
+  private ListFolloweesResponse listFollowees(Call call, ListFolloweesRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    int size = PageSize.of(request.getPageSize());
+    long from = pages.resume(call, ResumeToken.FOLLOWEES, request.getPageToken());
+    long asOf = call.asOf();
+    UserPage found =
+        call.ask(
+            call.reader(),
+            user,
+            (replica, then) -> replica.followees(user.name(), asOf, from, size, then));
+    return ListFolloweesResponse.newBuilder()
+        .addAllUsers(Profiles.read(call, found.names(), List.of(), ""))
+        .setNextPageToken(
+            found.more() ? ResumeToken.FOLLOWEES.of(call.cluster(), found.next()) : "")
+        .build();
+  }
+
+  private ListFollowersResponse listFollowers(Call call, ListFollowersRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    int size = PageSize.of(request.getPageSize());
+    long from = pages.resume(call, ResumeToken.FOLLOWERS, request.getPageToken());
+    long asOf = call.asOf();
+    UserPage found =
+        call.ask(
+            call.reader(),
+            user,
+            (replica, then) -> replica.followers(user.name(), asOf, from, size, then));
+    return ListFollowersResponse.newBuilder()
+        .addAllUsers(Profiles.encode(found.profiles()))
+        .setNextPageToken(pages.next(ResumeToken.FOLLOWERS, found, asOf))
+        .build();
+  }
+}

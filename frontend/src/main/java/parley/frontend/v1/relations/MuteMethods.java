@@ -1,0 +1,97 @@
+package parley.frontend.v1.relations;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.replicas.UserPage;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.proto.v1.ListMutedRequest;
+import parley.proto.v1.ListMutedResponse;
+import parley.proto.v1.MuteUserRequest;
+import parley.proto.v1.MuteUserResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.UnmuteUserRequest;
+import parley.proto.v1.UnmuteUserResponse;
+
+/** Answers MuteUser, UnmuteUser and ListMuted. Only the user may read the list. */
+public record MuteMethods(Pages pages) {
+  public static final List<Rpc<MuteMethods>> CALLS =
+      List.of(
+          Rpc.of(
+              ParleyGrpc.getMuteUserMethod(),
+              "PUT /v1/users/{user}/muted/{muted}",
+              MuteMethods::mute),
+          Rpc.of(
+                  ParleyGrpc.getUnmuteUserMethod(),
+                  "DELETE /v1/users/{user}/muted/{muted}",
+                  MuteMethods::unmute)
+              .since(EntryCodec.CONVERSATION_FORMAT),
+          Rpc.of(
+              ParleyGrpc.getListMutedMethod(),
+              "GET /v1/users/{user}/muted",
+              MuteMethods::listMuted));
+
+  /** A hundred years. */
+  private static final long SECONDS_MAX = TimeUnit.DAYS.toSeconds(36_500);
+
+  private MuteUserResponse mute(Call call, MuteUserRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    NamedUser other = call.user("muted", request.getMuted());
+    Relation relation = Relation.of(call, user, "mute", other);
+    long seconds = request.getSeconds();
+    if (seconds < 0 || seconds > SECONDS_MAX) {
+      throw new InvalidInput(
+          "seconds",
+          "the seconds are %d; use 0 for a mute without an end, or up to %d"
+              .formatted(seconds, SECONDS_MAX));
+    }
+    call.requireFormat(seconds == 0 ? EntryCodec.CONVERSATION_FORMAT : EntryCodec.AUDIENCE_FORMAT);
+    long untilMs = 0;
+    if (seconds != 0) {
+      // A frontend that has just started learns the cluster's time with the newest index.
+      call.sync();
+      untilMs = call.services().time().nowMs() + TimeUnit.SECONDS.toMillis(seconds);
+    }
+    call.requireRoom("users or follows");
+    relation.requireOther();
+    boolean changed = relation.change(new Command.Mute(user.name(), other.name(), false, untilMs));
+    return MuteUserResponse.newBuilder().setChanged(changed).build();
+  }
+
+  private UnmuteUserResponse unmute(Call call, UnmuteUserRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    NamedUser other = call.user("muted", request.getMuted());
+    Relation relation = Relation.of(call, user, "mute", other);
+    boolean changed = relation.change(new Command.Mute(user.name(), other.name(), true));
+    return UnmuteUserResponse.newBuilder().setChanged(changed).build();
+  }
+
+  private ListMutedResponse listMuted(Call call, ListMutedRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    int size = PageSize.of(request.getPageSize());
+    long from = pages.resume(call, ResumeToken.MUTED, request.getPageToken());
+    call.actAs(user);
+    if (!call.knows(EntryCodec.CONVERSATION_FORMAT)) {
+      // Hosts of an older release would return all users.
+      return ListMutedResponse.getDefaultInstance();
+    }
+    long asOf = call.asOf();
+    UserPage found =
+        call.ask(
+            call.reader(),
+            user,
+            (replica, then) -> replica.muted(user.name(), asOf, from, size, then));
+    return ListMutedResponse.newBuilder()
+        .addAllUsers(Profiles.encode(found.profiles()))
+        .setNextPageToken(pages.next(ResumeToken.MUTED, found, asOf))
+        .build();
+  }
+}

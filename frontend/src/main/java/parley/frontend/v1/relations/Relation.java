@@ -1,0 +1,51 @@
+package parley.frontend.v1.relations;
+
+import java.util.Optional;
+import parley.frontend.replicas.PublicProfile;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
+import parley.frontend.v1.steps.NamedUser;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.Outcome;
+
+/** A follow, mute or block between two users. For a blocked user, the other one does not exist. */
+record Relation(Call call, NamedUser user, NamedUser other) {
+  /** Refuses a relation of a user with the same user: see {@link NamedUser#checkDiffers}. */
+  static Relation of(Call call, NamedUser user, String verb, NamedUser other) {
+    user.checkDiffers(other, verb);
+    return new Relation(call, user, other);
+  }
+
+  /** Begins or ends the relation. Returns false if it was so before. */
+  boolean change(Command command) {
+    CommandResult sent = call.submit(command);
+    if (sent.outcome() == Outcome.INVALID_USER) {
+      call.requireExisting(user);
+      // Only a user who blocks learns of the block.
+      throw findOther().filter(PublicProfile::blockedByViewer).isPresent()
+          ? CallError.blocked(other)
+          : CallError.noUser(other);
+    } else if (sent.outcome() == Outcome.NOT_FOLLOWING) {
+      requireOther();
+    }
+    return sent.check(Outcome.ALREADY_FOLLOWING, Outcome.NOT_FOLLOWING);
+  }
+
+  /** Fails unless the other user exists for this one. The log's outcomes ignore most blocks. */
+  void requireOther() {
+    if (call.knows(EntryCodec.COMMUNITY_FORMAT)) {
+      call.sync();
+      if (findOther().isEmpty()) {
+        call.actAs(user);
+        throw CallError.noUser(other);
+      }
+    }
+  }
+
+  /** Reads the other user as this one sees them. */
+  Optional<PublicProfile> findOther() {
+    return call.profile(call.readerAs(user.name()), other.name(), user.name());
+  }
+}

@@ -1,0 +1,40 @@
+package parley.frontend.v1.steps;
+
+import java.util.List;
+import parley.frontend.call.Principal;
+import parley.frontend.error.ApiError;
+import parley.log.Command;
+import parley.log.Outcome;
+
+/**
+ * A command with its outcome: see {@link OutcomeListener#onOutcome}.
+ *
+ * @param caller as of the outcome
+ */
+public record CommandResult(Principal caller, Command command, Outcome outcome, long index) {
+  /** Throws the error if the command has one of these outcomes. */
+  public CommandResult failWith(ApiError error, Outcome... outcomes) {
+    if (List.of(outcomes).contains(outcome)) {
+      throw error;
+    }
+    return this;
+  }
+
+  /** Throws if the log has not accepted the caller as an administrator. */
+  public CommandResult asAdministrator() {
+    return failWith(CallError.notAdministrator(caller), Outcome.NOT_PROVEN);
+  }
+
+  /**
+   * Throws unless the command took effect or has a harmless outcome. Returns whether it took
+   * effect.
+   */
+  public boolean check(Outcome... harmless) {
+    if (outcome == Outcome.DONE || List.of(harmless).contains(outcome)) {
+      return outcome == Outcome.DONE;
+    }
+    throw outcome == Outcome.NOT_PROVEN
+        ? CallError.mayNotActAs(caller, command.user())
+        : CallError.unexpected(outcome);
+  }
+}

@@ -1,0 +1,78 @@
+package parley.frontend.v1.steps;
+
+import com.google.protobuf.Message;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.OpenCalls;
+import parley.frontend.call.Principal;
+import parley.frontend.call.UnaryCall;
+
+/**
+ * Runs blocking handlers. Reads, writes and calls with passwords have separate pools, so none can
+ * starve the others. Owned by the loop.
+ */
+public final class Handlers implements AutoCloseable {
+  /** A waiting request keeps its memory, so a large one counts as several. */
+  private static final int BYTES_PER_WEIGHT = 256;
+
+  private final HandlerPool reads = new HandlerPool(128, 10_000, 30_000);
+  private final HandlerPool writes = new HandlerPool(128, 10_000, 30_000);
+
+  /** 300 hashes take about 15 s on one thread, which is within the deadline of an HTTP call. */
+  private final HandlerPool passwords = new HandlerPool(32, 300, 1_000);
+
+  private final Set<Call> open = new HashSet<>();
+  private final Executor loop;
+  private final FrontendServices services;
+
+  public Handlers(Executor loop, FrontendServices services) {
+    this.loop = loop;
+    this.services = services;
+  }
+
+  /**
+   * Runs a handler when its pool has a thread. Ends the call if the queue is full, or if the
+   * handler throws an {@link ApiError}.
+   */
+  public void run(UnaryCall<?, ?> unary, Message request, boolean isRead, Consumer<Call> handler) {
+    if (!unary.isPending()) {
+      return;
+    }
+    boolean hashes =
+        !isRead
+            && request.getAllFields().keySet().stream()
+                .anyMatch(field -> field.getName().endsWith("password"));
+    HandlerPool pool = hashes ? passwords : isRead ? reads : writes;
+    String client =
+        !hashes && unary.caller() instanceof Principal.SignedIn user
+            ? "@" + user.name()
+            : unary.address();
+    Call call = new Call(services, unary, handler);
+    HandlerPool.Task task =
+        new HandlerPool.Task(
+            client, 1 + request.getSerializedSize() / BYTES_PER_WEIGHT, call::start);
+    Runnable release =
+        () -> {
+          if (open.remove(call)) {
+            call.abort();
+            pool.release(task);
+          }
+        };
+    // The call may end inside its own handler, whose thread is free only afterwards.
+    unary.onEnd(() -> loop.execute(release));
+    if (pool.offer(task)) {
+      open.add(call);
+    } else {
+      unary.fail(OpenCalls.TOO_MANY);
+    }
+  }
+
+  /** Frees all threads. Call it after the loop has ended. */
+  @Override
+  public void close() {
+    open.forEach(Call::abort);
+  }
+}

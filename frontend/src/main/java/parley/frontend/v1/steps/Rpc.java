@@ -1,0 +1,173 @@
+package parley.frontend.v1.steps;
+
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import parley.frontend.call.Audience;
+import parley.frontend.call.ServiceBuilder;
+import parley.frontend.call.StreamCall;
+import parley.frontend.call.StreamHandler;
+import parley.frontend.call.UnaryCall;
+import parley.frontend.error.ApiError;
+
+/**
+ * Declares a call: its method, HTTP route, handler, audience and log format. Unless it says
+ * otherwise, a call is for members, and works with every format. A route looks like {@code GET
+ * /v1/users/{name}}.
+ *
+ * @param <F> the class that has the handler
+ */
+public final class Rpc<F> {
+  private final MethodDescriptor<? extends Message, ? extends Message> method;
+  private final List<String> routes = new ArrayList<>();
+  private final Binding<F> binding;
+  private Function<Object, Audience> audience = request -> Audience.MEMBERS;
+  private int format;
+  private boolean isForMonitoring;
+
+  /** Returns the reply, or throws an {@link ApiError}. */
+  public interface Handler<F, Q, R> {
+    R answer(F feature, Call call, Q request);
+  }
+
+  /**
+   * Ends the call from a callback. It may throw an {@link ApiError}, but its callbacks must not.
+   */
+  public interface LoopHandler<F, Q, R> {
+    void answer(F feature, UnaryCall<Q, R> call, Q request);
+  }
+
+  /** Creates the handler of a stream. */
+  public interface Opener<Q, S> extends Function<StreamCall<Q, S>, StreamHandler<Q>> {}
+
+  /** The parts that serve all calls. */
+  public record Server(
+      ServiceBuilder builder, UserNames names, ReadBarrier barrier, Handlers handlers) {
+    private <Q extends Message, R> void add(
+        MethodDescriptor<Q, R> method, int format, BiConsumer<UnaryCall<Q, R>, Q> handler) {
+      builder.unary(
+          method,
+          (call, sent) ->
+              names.find(
+                  call,
+                  sent,
+                  request ->
+                      barrier.whenKnown(call, format, () -> answer(call, request, handler))));
+    }
+
+    private static <Q, R> void answer(
+        UnaryCall<Q, R> call, Q request, BiConsumer<UnaryCall<Q, R>, Q> handler) {
+      try {
+        handler.accept(call, request);
+      } catch (ApiError e) {
+        call.fail(e);
+      }
+    }
+  }
+
+  private interface Binding<F> {
+    void bind(Server server, F feature, int format);
+  }
+
+  private Rpc(
+      MethodDescriptor<? extends Message, ? extends Message> method,
+      String route,
+      Binding<F> binding) {
+    this.method = method;
+    this.binding = binding;
+    routes.add(route);
+  }
+
+  /** Declares a unary call with a blocking handler. */
+  public static <F, Q extends Message, R extends Message> Rpc<F> of(
+      MethodDescriptor<Q, R> method, String route, Handler<F, Q, R> handler) {
+    boolean isRead = route.startsWith("GET ");
+    return new Rpc<>(
+        method,
+        route,
+        (server, feature, format) ->
+            server.add(
+                method,
+                format,
+                (unary, request) ->
+                    server.handlers.run(
+                        unary,
+                        request,
+                        isRead,
+                        call -> unary.reply(handler.answer(feature, call, request)))));
+  }
+
+  /**
+   * Declares a unary call that takes no thread, because it is very frequent or must never queue.
+   */
+  public static <F, Q extends Message, R extends Message> Rpc<F> onLoop(
+      MethodDescriptor<Q, R> method, String route, LoopHandler<F, Q, R> handler) {
+    return new Rpc<>(
+        method,
+        route,
+        (server, feature, format) ->
+            server.add(method, format, (call, request) -> handler.answer(feature, call, request)));
+  }
+
+  /** Declares a stream. Its handler runs on the loop, and checks log formats itself. */
+  public static <Q extends Message, S> Rpc<Opener<Q, S>> stream(
+      MethodDescriptor<Q, ? extends Message> method,
+      String route,
+      MethodDescriptor.Marshaller<S> responses) {
+    return new Rpc<>(
+        method,
+        route,
+        (server, opener, format) -> server.builder.stream(method, responses, opener));
+  }
+
+  /** Refuses a unary call until all hosts know this log format. */
+  public Rpc<F> since(int logFormat) {
+    format = logFormat;
+    return this;
+  }
+
+  /** Sets who may call. */
+  public Rpc<F> allow(Audience callers) {
+    audience = request -> callers;
+    return this;
+  }
+
+  /** Opens some requests to strangers. */
+  public <Q> Rpc<F> allowAnybodyIf(Class<Q> type, Predicate<Q> test) {
+    audience = request -> test.test(type.cast(request)) ? Audience.ANYBODY : Audience.MEMBERS;
+    return this;
+  }
+
+  /** See {@link ServiceBuilder#watching}. */
+  public Rpc<F> forMonitoring() {
+    isForMonitoring = true;
+    return this;
+  }
+
+  /** Adds a second route. */
+  public Rpc<F> alsoAt(String route) {
+    routes.add(route);
+    return this;
+  }
+
+  public MethodDescriptor<? extends Message, ? extends Message> method() {
+    return method;
+  }
+
+  public List<String> routes() {
+    return List.copyOf(routes);
+  }
+
+  /** Serves the call with this object. */
+  public void bind(Server server, F feature) {
+    server.builder.audience(audience);
+    if (isForMonitoring) {
+      server.builder.watching();
+    }
+    binding.bind(server, feature, format);
+  }
+}

@@ -1,0 +1,170 @@
+package parley.frontend.v1.timelines;
+
+import com.google.common.primitives.Bytes;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
+import java.util.List;
+import parley.frontend.delivery.TimelineEvent;
+import parley.frontend.replicas.EventDecoder;
+import parley.frontend.v1.notifications.UnreadCount;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.talks.TalkMapping;
+import parley.log.Command;
+import parley.proto.v1.Post;
+import parley.proto.v1.TalkMessage;
+import parley.proto.v1.WatchHomeTimelineResponse;
+import parley.proto.v1.WatchHomeTimelineResponse.Removal;
+
+/**
+ * Encodes WatchHomeTimelineResponse. It reuses the bytes that are encoded once for all followers:
+ * an hw2.Message, whose fields are the first ones of Post. It has no state, and any thread may
+ * call.
+ */
+public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
+  private static final byte[] NOT_BOOSTED = {};
+
+  /** Encodes a cursor behind this index. */
+  static byte[] cursor(long cluster, long index) {
+    return WatchHomeTimelineResponse.newBuilder()
+        .setCursor(ResumeToken.CURSOR.of(cluster, index))
+        .build()
+        .toByteArray();
+  }
+
+  @Override
+  public byte[] removal(String author, long index) {
+    return WatchHomeTimelineResponse.newBuilder()
+        .setRemoved(place(author, index))
+        .build()
+        .toByteArray();
+  }
+
+  @Override
+  public byte[] edit(String author, long index) {
+    return WatchHomeTimelineResponse.newBuilder()
+        .setEdited(place(author, index))
+        .build()
+        .toByteArray();
+  }
+
+  private static Removal place(String author, long index) {
+    return Removal.newBuilder().setAuthor(author).setIndex(index).build();
+  }
+
+  @Override
+  public byte[] message(long index, Command.InTalk command) {
+    return WatchHomeTimelineResponse.newBuilder()
+        .setMessage(TalkMapping.encode(index, command, other -> true))
+        .build()
+        .toByteArray();
+  }
+
+  /**
+   * Adds a cursor to a notice. Joining two encoded messages merges them.
+   *
+   * @param notice see {@link #removal} and {@link #edit}
+   * @param index the index of the removal or the edit itself
+   */
+  static byte[] notice(long cluster, byte[] notice, long index) {
+    return Bytes.concat(notice, cursor(cluster, index));
+  }
+
+  /** Adds a cursor and the people whom one reader sees to a {@link #message}. */
+  static byte[] messageWith(long cluster, byte[] message, long index, List<String> people) {
+    WatchHomeTimelineResponse own =
+        WatchHomeTimelineResponse.newBuilder()
+            .setMessage(TalkMessage.newBuilder().addAllPeople(people))
+            .setCursor(ResumeToken.CURSOR.of(cluster, index))
+            .build();
+    return Bytes.concat(message, own.toByteArray());
+  }
+
+  static byte[] inbox(UnreadCount.Unread unread, int unreadTalks) {
+    return WatchHomeTimelineResponse.newBuilder()
+        .setInbox(
+            WatchHomeTimelineResponse.Inbox.newBuilder()
+                .setUnread(unread.count())
+                .setUnreadTalks(unreadTalks)
+                .setNewestIndex(unread.newestIndex())
+                .setReadIndex(unread.readIndex()))
+        .build()
+        .toByteArray();
+  }
+
+  static byte[] announcement(long index) {
+    return WatchHomeTimelineResponse.newBuilder().setAnnouncementIndex(index).build().toByteArray();
+  }
+
+  /** Encodes the fields that follow a post's hw2.Message; empty for most posts. */
+  @Override
+  public byte[] more(Command.Post post) {
+    return PostMapping.more(post).toByteArray();
+  }
+
+  /**
+   * @param post has an encoded hw2.Message, and the further fields from {@link #more}
+   */
+  static byte[] post(long cluster, long index, TimelineEvent.Posted post) {
+    return post(ResumeToken.CURSOR.of(cluster, index), index, post, NOT_BOOSTED);
+  }
+
+  /**
+   * @param index the index of the boost
+   */
+  static byte[] boost(
+      long cluster, long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post) {
+    return post(
+        ResumeToken.CURSOR.of(cluster, index),
+        boost.post(),
+        post,
+        Post.newBuilder()
+            .setBoost(PostMapping.boost(boost.name(), index, boost.timeMs()))
+            .build()
+            .toByteArray());
+  }
+
+  /**
+   * @param boost the encoded field of this name, or {@link #NOT_BOOSTED}
+   */
+  private static byte[] post(String cursor, long index, TimelineEvent.Posted post, byte[] boost) {
+    Timestamp time = PostMapping.time(post.timeMs());
+    int timeSize =
+        post.timeMs() == 0
+            ? 0
+            : CodedOutputStream.computeMessageSize(Post.CREATE_TIME_FIELD_NUMBER, time);
+    int postSize =
+        post.message().length
+            + CodedOutputStream.computeInt64Size(Post.INDEX_FIELD_NUMBER, index)
+            + timeSize
+            + post.more().message().length
+            + boost.length;
+    int size =
+        CodedOutputStream.computeTagSize(WatchHomeTimelineResponse.POST_FIELD_NUMBER)
+            + CodedOutputStream.computeUInt32SizeNoTag(postSize)
+            + postSize
+            + CodedOutputStream.computeStringSize(
+                WatchHomeTimelineResponse.CURSOR_FIELD_NUMBER, cursor);
+    byte[] encoded = new byte[size];
+    CodedOutputStream out = CodedOutputStream.newInstance(encoded);
+    try {
+      out.writeTag(
+          WatchHomeTimelineResponse.POST_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+      out.writeUInt32NoTag(postSize);
+      out.writeRawBytes(post.message());
+      out.writeInt64(Post.INDEX_FIELD_NUMBER, index);
+      if (post.timeMs() != 0) {
+        out.writeMessage(Post.CREATE_TIME_FIELD_NUMBER, time);
+      }
+      out.writeRawBytes(post.more().message());
+      out.writeRawBytes(boost);
+      out.writeString(WatchHomeTimelineResponse.CURSOR_FIELD_NUMBER, cursor);
+    } catch (IOException e) {
+      throw new IllegalStateException("writing to memory failed", e);
+    }
+    out.checkNoSpaceLeft();
+    return encoded;
+  }
+}

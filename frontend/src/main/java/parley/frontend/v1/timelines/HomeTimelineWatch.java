@@ -1,0 +1,266 @@
+package parley.frontend.v1.timelines;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import parley.frontend.call.EncodedMarshaller;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.StreamCall;
+import parley.frontend.delivery.Followees;
+import parley.frontend.delivery.Selection;
+import parley.frontend.delivery.Subscriber;
+import parley.frontend.delivery.Subscription;
+import parley.frontend.delivery.TimelineEvent;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OpeningStream;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.steps.UserNames;
+import parley.frontend.v1.talks.TalkReader;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.WatchHomeTimelineRequest;
+
+/**
+ * Serves one WatchHomeTimeline: a subscription that begins behind a cursor. It keeps no posts.
+ * Posts that a slow client cannot take are read again later. Owned by the loop.
+ */
+public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, byte[]>
+    implements Subscriber {
+  public static final List<Rpc<Rpc.Opener<WatchHomeTimelineRequest, byte[]>>> CALLS =
+      List.of(
+          Rpc.stream(
+              ParleyGrpc.getWatchHomeTimelineMethod(),
+              "GET /v1/users/{user}/home/events",
+              new EncodedMarshaller()));
+
+  private final FrontendServices services;
+  private final ReadBarrier readings;
+  private final OpenWatches openWatches;
+  private final Inboxes inboxes;
+  private final TalkReader talks;
+
+  /** The user whom the request names. */
+  private NamedUser user;
+
+  /** Null until the stream is open. */
+  private Subscription subscription;
+
+  private Runnable unregister = () -> {};
+  private boolean sentLately;
+
+  /** The kinds of posts that the client wants. */
+  private Selection selection;
+
+  private boolean withInbox;
+  private boolean withAnnouncements;
+
+  /** The user as a reader of messages; null unless the client has proved to be this user. */
+  private Reader ofTalks;
+
+  /** The newest state of the inbox that the client has not got yet; null if there is none. */
+  private byte[] inbox;
+
+  /** The index of the newest announcement that the client has not got yet; 0 if there is none. */
+  private long announcementIndex;
+
+  public HomeTimelineWatch(
+      FrontendServices services,
+      ReadBarrier readings,
+      UserNames userNames,
+      OpenWatches openWatches,
+      Inboxes inboxes,
+      TalkReader talks,
+      StreamCall<WatchHomeTimelineRequest, byte[]> client) {
+    super(services, readings, userNames, client);
+    this.services = services;
+    this.readings = readings;
+    this.openWatches = openWatches;
+    this.inboxes = inboxes;
+    this.talks = talks;
+    client.request(1);
+  }
+
+  @Override
+  protected void onFirst(WatchHomeTimelineRequest request) {
+    user = NamedUser.checked(services.rules(), "user", request.getUser());
+    selection =
+        new Selection(
+            false,
+            request.getFewerReplies(),
+            request.getWithBoosts(),
+            request.getWithOwn(),
+            request.getWithMessages());
+    withInbox = request.getWithInbox();
+    withAnnouncements = request.getWithAnnouncements();
+    if (request.getCursor().isEmpty()) {
+      readings.whenCurrent(this, () -> admit(services.timeline()::appliedIndex));
+    } else {
+      ResumeToken.Place cursor = ResumeToken.CURSOR.read("cursor", request.getCursor());
+      long index = cursor.numbers()[0];
+      readings.whenReached(this, cursor.field(), cursor.cluster(), index, () -> admit(() -> index));
+    }
+  }
+
+  @Override
+  protected void onFurther(WatchHomeTimelineRequest request) {
+    throw new IllegalStateException("a message has come that was not requested");
+  }
+
+  @Override
+  protected void onLast() {
+    // Every such call begins with a half-close.
+  }
+
+  @Override
+  protected void onEnd() {
+    unregister.run();
+    if (subscription != null) {
+      services.timeline().fanout().close(subscription);
+      inboxes.close(user.name(), selection.withMessages(), this);
+    }
+  }
+
+  @Override
+  public void onReady() {
+    maybeSendInbox();
+    if (subscription != null) {
+      services.timeline().fanout().onReady(subscription);
+    }
+  }
+
+  @Override
+  public boolean isReady() {
+    return client().isReady() && !isInDoubt();
+  }
+
+  @Override
+  public void deliver(long index, TimelineEvent.Posted post) {
+    client().send(HomeTimelineMessages.post(services.timeline().cluster(), index, post));
+    sentLately = true;
+  }
+
+  @Override
+  public void deliverBoost(long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post) {
+    client().send(HomeTimelineMessages.boost(services.timeline().cluster(), index, boost, post));
+    sentLately = true;
+  }
+
+  @Override
+  public void deliverNotice(long index, byte[] notice) {
+    client().send(HomeTimelineMessages.notice(services.timeline().cluster(), notice, index));
+    sentLately = true;
+  }
+
+  @Override
+  public void deliverMessage(long index, TimelineEvent.Messaged message, List<String> others) {
+    long cluster = services.timeline().cluster();
+    client().send(HomeTimelineMessages.messageWith(cluster, message.encoded(), index, others));
+    sentLately = true;
+  }
+
+  @Override
+  public void readSeat(long talk, Consumer<Boolean> then) {
+    Lookup lookup = new Lookup(services.timeline().appliedIndex()).talk(talk);
+    services
+        .replicas()
+        .as(ofTalks)
+        .talks(lookup, callback(found -> then.accept(!found.talks().isEmpty())));
+  }
+
+  @Override
+  public void hold(long bytes) {
+    client().hold(bytes);
+  }
+
+  @Override
+  public void onUserRemoved() {
+    fail(CallError.noUser(user));
+  }
+
+  /** Sends the number of unread notifications as soon as the client can take it. */
+  void deliverInbox(byte[] message) {
+    inbox = message;
+    maybeSendInbox();
+  }
+
+  /** Reports a new announcement as soon as the client can take it, if the client has asked. */
+  void deliverAnnouncement(long index) {
+    if (withAnnouncements) {
+      announcementIndex = index;
+      maybeSendInbox();
+    }
+  }
+
+  private void maybeSendInbox() {
+    if (announcementIndex != 0 && isReady()) {
+      client().send(HomeTimelineMessages.announcement(announcementIndex));
+      announcementIndex = 0;
+    }
+    if (inbox != null && isReady()) {
+      client().send(inbox);
+      inbox = null;
+    }
+  }
+
+  /**
+   * Moves the client's cursor, if nothing else has since the last call. Call it regularly. A client
+   * that comes back later then needs less of the log.
+   */
+  private void tick() {
+    if (!sentLately && isReady()) {
+      client()
+          .send(
+              HomeTimelineMessages.cursor(
+                  services.timeline().cluster(),
+                  services.timeline().fanout().position(subscription)));
+    }
+    sentLately = false;
+  }
+
+  /**
+   * @param start returns the index behind which the stream begins
+   */
+  private void admit(LongSupplier start) {
+    Consumer<Reader> proven =
+        reader -> {
+          ofTalks = reader;
+          endWithToken();
+          readFollowees(start.getAsLong());
+        };
+    enter(
+        user,
+        account -> {
+          if (selection.withMessages()) {
+            talks.ifProven(this, user, account, proven);
+          } else {
+            readFollowees(start.getAsLong());
+          }
+        });
+  }
+
+  private void readFollowees(long index) {
+    services.readFollowees(
+        readerAs(user.name()), user.callback(this, followees -> open(followees, index)));
+  }
+
+  private void open(Followees followees, long index) {
+    if (!isPending()) {
+      return;
+    }
+    become(State.OPEN);
+    subscription = services.timeline().fanout().subscribeFrom(index, followees, selection, this);
+    client().send(HomeTimelineMessages.cursor(services.timeline().cluster(), index));
+    sentLately = true;
+    unregister =
+        openWatches.add(
+            user.name(), services.timeline().fanout().blocksOf(subscription), this::tick);
+    services.timeline().fanout().start(subscription);
+    if (withInbox) {
+      inboxes.open(user.name(), selection.withMessages(), this);
+    }
+  }
+}

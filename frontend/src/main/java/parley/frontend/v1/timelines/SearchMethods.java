@@ -1,0 +1,188 @@
+package parley.frontend.v1.timelines;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.PostQuery;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostPage;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.PostingKind;
+import parley.log.SearchQuery;
+import parley.log.TextLinks;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+import parley.proto.v1.SearchPostsRequest;
+import parley.proto.v1.SearchPostsResponse;
+
+/**
+ * Answers SearchPosts. Replicas match words themselves; for a tag, the frontend filters its list.
+ * Owned by the loop.
+ */
+public record SearchMethods(FrontendServices services, Pages pages) {
+  public static final List<Rpc<SearchMethods>> CALLS =
+      List.of(
+          Rpc.onLoop(
+              ParleyGrpc.getSearchPostsMethod(), "GET /v1/posts:search", SearchMethods::search));
+
+  /** The most further tags of each kind. */
+  private static final int TAGS_MAX = 4;
+
+  void search(UnaryCall<?, SearchPostsResponse> call, SearchPostsRequest request) {
+    String words = request.getQuery();
+    services.rules().checkText("query", words);
+    if (!request.getAuthor().isEmpty()) {
+      services.rules().checkAsked("author", request.getAuthor());
+    }
+    if (!request.getTag().isEmpty()) {
+      searchTag(call, request);
+      return;
+    }
+    if (words.isBlank()) {
+      throw new InvalidInput("query", ErrorReason.FIELD_EMPTY, "the query has no words");
+    }
+    NamedUser author = new NamedUser("author", request.getAuthor());
+    boolean all = author.name().isEmpty();
+    int size = PageSize.of(request.getPageSize());
+    pages.whenHere(
+        call,
+        request.getViewer(),
+        ResumeToken.SEARCH,
+        request.getPageToken(),
+        request.getRange(),
+        (stretch, viewer) -> {
+
+          // A search in one user's posts also finds them if the viewer has muted this user.
+          boolean isFor = all || viewer.reader(call).muting().equals(author.name());
+          pages.read(
+              call,
+              author,
+              viewer,
+              isFor ? viewer.reader(call) : call.reader(),
+              stretch.query(
+                  all ? new PostQuery.Everybody() : new PostQuery.Author(author.name()),
+                  PostQuery.Filter.search(words, request.getOperators())),
+              size,
+              false,
+              page -> reply(call, stretch).accept(page.posts(), page.next()));
+        });
+  }
+
+  private void searchTag(UnaryCall<?, SearchPostsResponse> call, SearchPostsRequest request) {
+    int size = PageSize.of(request.getPageSize());
+    Wish wish = Wish.of(request);
+    pages.whenHere(
+        call,
+        request.getViewer(),
+        ResumeToken.TAG,
+        request.getPageToken(),
+        request.getRange(),
+        (stretch, viewer) -> {
+          if (!services.hasConversations()) {
+            call.fail(FrontendServices.notYet(EntryCodec.CONVERSATION_FORMAT));
+            return;
+          }
+          List<String> from = wish.from(viewer.mayActAs() ? viewer.name() : call.reader().caller());
+          pages.read(
+              call,
+              viewer,
+              new PostingPage.Selection(
+                  wish.tags().stream().map(PostingKind::tag).toList(),
+                  wish.author().isEmpty() && from.isEmpty() ? viewer.reader(call) : call.reader(),
+                  posting -> wish.accepts(posting, from),
+                  size,
+                  PageSize.BYTES_MAX),
+              stretch,
+              reply(call, stretch));
+        });
+  }
+
+  private static PostPage.Receiver reply(UnaryCall<?, SearchPostsResponse> call, Stretch stretch) {
+    SearchPostsResponse.Builder page = SearchPostsResponse.newBuilder();
+    return (posts, next) ->
+        call.reply(page.addAllPosts(posts).setNextPageToken(stretch.token(next)).build());
+  }
+
+  /**
+   * Accepts the posts that a request for tags wants.
+   *
+   * @param tags a post needs one of these. The lists of the posting index do not suffice, because
+   *     other tags may share them
+   * @param also a post needs all of these
+   * @param not a post may have none of these
+   * @param author empty for everybody
+   */
+  private record Wish(
+      List<String> tags,
+      List<String> also,
+      List<String> not,
+      String author,
+      Optional<SearchQuery> query) {
+
+    static Wish of(SearchPostsRequest request) {
+      List<String> tags = new ArrayList<>();
+      tags.add(tag("tag", request.getTag()));
+      tags.addAll(tags("or_tags", request.getOrTagsList()));
+      return new Wish(
+          tags,
+          tags("and_tags", request.getAndTagsList()),
+          tags("not_tags", request.getNotTagsList()),
+          request.getAuthor(),
+          request.getQuery().isBlank()
+              ? Optional.empty()
+              : Optional.of(SearchQuery.parse(request.getQuery(), request.getOperators())));
+    }
+
+    private static List<String> tags(String field, List<String> named) {
+      InputRules.checkCount(field, named.size(), TAGS_MAX, "tags", "in " + field);
+      List<String> tags = new ArrayList<>();
+      for (String one : named) {
+        tags.add(tag(field, one));
+      }
+      return tags;
+    }
+
+    private static String tag(String field, String named) {
+      return TextLinks.asTag(named)
+          .orElseThrow(
+              () ->
+                  new InvalidInput(
+                      field,
+                      ErrorReason.INVALID_TAG,
+                      "the tag '{tag}' is no hashtag: use letters, digits and '_'",
+                      named));
+    }
+
+    List<String> from(String me) {
+      return query.map(words -> words.authors(me)).orElse(List.of());
+    }
+
+    boolean accepts(PostingPage.Posting posting, List<String> from) {
+      return posting.command() instanceof Command.Post post
+          && posting.post().filter(this::hasTags).isPresent()
+          && (author.isEmpty() || author.equals(post.author()))
+          && from.stream().allMatch(post.author()::equalsIgnoreCase)
+          && query.map(words -> words.matches(post)).orElse(true);
+    }
+
+    private boolean hasTags(Post post) {
+      List<String> present = post.getTagsList();
+      return !Collections.disjoint(present, tags)
+          && present.containsAll(also)
+          && Collections.disjoint(present, not);
+    }
+  }
+}

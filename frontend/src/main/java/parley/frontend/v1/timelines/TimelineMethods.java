@@ -1,0 +1,239 @@
+package parley.frontend.v1.timelines;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.UnaryCall;
+import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.pages.TimelinePage;
+import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.ReadBarrier;
+import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.talks.TalkReader;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.Outcome;
+import parley.proto.v1.ListHomeTimelineRequest;
+import parley.proto.v1.ListHomeTimelineResponse;
+import parley.proto.v1.ListPostsRequest;
+import parley.proto.v1.ListPostsResponse;
+import parley.proto.v1.ListPublicTimelineRequest;
+import parley.proto.v1.ListPublicTimelineResponse;
+import parley.proto.v1.MarkReadRequest;
+import parley.proto.v1.MarkReadResponse;
+import parley.proto.v1.ParleyGrpc;
+
+/**
+ * Answers ListPosts, ListHomeTimeline, MarkRead and ListPublicTimeline.
+ *
+ * <p>All pages of a home timeline are as of the index at which the first one was read. Example:
+ * Alice reads page 1 at index 500, and then follows Bob. Page 2 has no posts by Bob. When she reads
+ * page 1 again, all his posts are there.
+ */
+public record TimelineMethods(
+    FrontendServices services, ReadBarrier readings, Pages pages, TalkReader talks) {
+  public static final List<Rpc<TimelineMethods>> CALLS =
+      List.of(
+          Rpc.onLoop(
+              ParleyGrpc.getListPostsMethod(),
+              "GET /v1/users/{author}/posts",
+              TimelineMethods::listPosts),
+          Rpc.onLoop(
+              ParleyGrpc.getListHomeTimelineMethod(),
+              "GET /v1/users/{user}/home",
+              TimelineMethods::listHomeTimeline),
+          Rpc.onLoop(
+              ParleyGrpc.getListPublicTimelineMethod(),
+              "GET /v1/posts",
+              TimelineMethods::listPublicTimeline),
+          Rpc.of(
+              ParleyGrpc.getMarkReadMethod(),
+              "PUT /v1/users/{user}/home/read",
+              TimelineMethods::markRead));
+
+  void listPosts(UnaryCall<?, ListPostsResponse> call, ListPostsRequest request) {
+    NamedUser author = NamedUser.checked(services.rules(), "author", request.getAuthor());
+    int size = PageSize.of(request.getPageSize());
+    // A reader of one user's posts wants to see them, even if that user is muted.
+    PostQuery.Filter filter =
+        PostQuery.Filter.of(request.getWithBoosts(), false, request.getWithoutReplies());
+    pages.whenHere(
+        call,
+        request.getViewer(),
+        ResumeToken.POSTS,
+        request.getPageToken(),
+        request.getRange(),
+        (stretch, viewer) -> {
+          PostQuery query = stretch.query(new PostQuery.Author(author.name()), filter);
+          pages.read(
+              call,
+              author,
+              viewer,
+              call.reader(),
+              query,
+              size,
+              request.getWithUsers(),
+              replyWithPosts(call, stretch));
+        });
+  }
+
+  private static Consumer<TimelinePage> replyWithPosts(
+      UnaryCall<?, ListPostsResponse> call, Stretch stretch) {
+    ListPostsResponse.Builder page = ListPostsResponse.newBuilder();
+    return found ->
+        call.reply(
+            page.addAllPosts(found.posts())
+                .addAllUsers(found.users())
+                .setNextPageToken(stretch.token(found.next()))
+                .build());
+  }
+
+  void listHomeTimeline(
+      UnaryCall<?, ListHomeTimelineResponse> call, ListHomeTimelineRequest request) {
+    NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
+    int size = PageSize.of(request.getPageSize());
+    pages.whenHere(
+        call,
+        ResumeToken.HOME_TIMELINE,
+        request.getPageToken(),
+        request.getRange(),
+        stretch -> {
+          IntConsumer read = id -> readHome(call, request, user, stretch, size, id);
+          services
+              .access()
+              .provenId(call.caller(), user.name())
+              .ifPresentOrElse(
+                  read,
+                  () -> readings.whenAdmitted(call, user, account -> read.accept(account.id())));
+        });
+  }
+
+  private void readHome(
+      UnaryCall<?, ListHomeTimelineResponse> call,
+      ListHomeTimelineRequest request,
+      NamedUser user,
+      Stretch stretch,
+      int size,
+      int userId) {
+    PostQuery.Filter filter =
+        PostQuery.Filter.of(
+            request.getWithBoosts(), request.getWithOwn(), request.getFewerReplies());
+    ListHomeTimelineResponse.Builder page =
+        ListHomeTimelineResponse.newBuilder()
+            .setCursor(ResumeToken.CURSOR.of(stretch.cluster(), stretch.asOf()));
+    pages.read(
+        call,
+        user,
+        new Viewer(user.name(), userId, true),
+        call.reader().withoutMutedBy(user.name()),
+        stretch.query(new PostQuery.Followees(user.name(), false, stretch.asOf()), filter),
+        size,
+        request.getWithUsers(),
+        found -> {
+          page.addAllPosts(found.posts())
+              .addAllUsers(found.users())
+              .setNextPageToken(stretch.token(found.next()));
+          LongConsumer reply = readIndex -> call.reply(page.setReadIndex(readIndex).build());
+          found
+              .readIndex()
+              .ifPresentOrElse(
+                  reply,
+                  () ->
+                      readings.whenAdmitted(
+                          call, user, account -> reply.accept(account.readIndex())));
+        });
+  }
+
+  void listPublicTimeline(
+      UnaryCall<?, ListPublicTimelineResponse> call, ListPublicTimelineRequest request) {
+    int size = PageSize.of(request.getPageSize());
+    pages.whenHere(
+        call,
+        request.getViewer(),
+        ResumeToken.PUBLIC_TIMELINE,
+        request.getPageToken(),
+        request.getRange(),
+        (stretch, viewer) -> {
+          PostQuery query = stretch.query(new PostQuery.Everybody(), PostQuery.Filter.LISTED);
+          Reader reader = viewer.reader(call);
+          pages.read(
+              call,
+              NamedUser.NOBODY,
+              viewer,
+              reader,
+              query,
+              size,
+              request.getWithUsers(),
+              replyWithAll(call, stretch));
+        });
+  }
+
+  private static Consumer<TimelinePage> replyWithAll(
+      UnaryCall<?, ListPublicTimelineResponse> call, Stretch stretch) {
+    ListPublicTimelineResponse.Builder page = ListPublicTimelineResponse.newBuilder();
+    return found ->
+        call.reply(
+            page.addAllPosts(found.posts())
+                .addAllUsers(found.users())
+                .setNextPageToken(stretch.token(found.next()))
+                .build());
+  }
+
+  private MarkReadResponse markRead(Call call, MarkReadRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    checkIndexes(request);
+    MarkReadRequest.Builder marks = request.toBuilder();
+    if (request.getTalk() != 0) {
+      marks.setTalk(talks.findId(call, talks.currentReader(call, user), request.getTalk()));
+    } else if (request.getAnnouncement() != 0) {
+      // A frontend that has just started learns the log's format with the newest index.
+      call.sync();
+    }
+    call.submit(read(user.name(), marks.build()))
+        .failWith(CallError.noUser(user), Outcome.INVALID_USER)
+        .failWith(CallError.mayNotActAs(call.caller(), user.name()), Outcome.NOT_PROVEN);
+    return MarkReadResponse.getDefaultInstance();
+  }
+
+  private static void checkIndexes(MarkReadRequest request) {
+    InputRules.checkIndexIfAny("notifications_index", request.getNotificationsIndex());
+    InputRules.checkIndexIfAny("cleared_index", request.getClearedIndex());
+    InputRules.checkIndexIfAny("talk_index", request.getTalkIndex());
+    InputRules.checkIndexIfAny("announcement", request.getAnnouncement());
+    if (request.getTalk() != 0 || request.getTalkIndex() != 0) {
+      InputRules.checkIndex("talk", request.getTalk());
+    } else if (request.getNotificationsIndex() == 0
+        && request.getClearedIndex() == 0
+        && request.getAnnouncement() == 0) {
+      InputRules.checkIndex("index", request.getIndex());
+    }
+    InputRules.checkIndexIfAny("index", request.getIndex());
+  }
+
+  /** Leaves out what not all hosts know yet. An announcement stays unread until they do. */
+  private Command.MarkRead read(String user, MarkReadRequest request) {
+    if (!services.hasConversations()) {
+      return new Command.MarkRead(user, request.getIndex());
+    }
+    boolean hasTalks = services.knows(EntryCodec.TALK_FORMAT);
+    return new Command.MarkRead(
+        user,
+        request.getIndex(),
+        request.getNotificationsIndex(),
+        request.getClearedIndex(),
+        hasTalks ? request.getTalk() : 0,
+        hasTalks ? request.getTalkIndex() : 0,
+        services.knows(EntryCodec.SAFEGUARD_FORMAT) ? request.getAnnouncement() : 0);
+  }
+}

@@ -1,0 +1,90 @@
+package parley.frontend.v1.posts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import parley.frontend.replicas.Lookup;
+import parley.log.Command;
+import parley.log.More;
+import parley.proto.v1.Post;
+
+/** Which replies stand on one page, where that is not obvious. Post 1 is the one that is shown. */
+class ThreadRepliesTest {
+  private static final String LONG = "x".repeat(100 << 10);
+
+  private final NavigableMap<Long, Command> commands = new TreeMap<>();
+
+  private void reply(long index, long answered, String text) {
+    commands.put(
+        index,
+        new Command.Post("ann", text, 0, 0, false).with(new More(answered, "ann", List.of(), "")));
+  }
+
+  private ThreadReplies page(List<Long> order, long cutBehind) {
+    return ThreadReplies.of(
+        1,
+        new Lookup.Found(List.of(order), Map.of(), commands, Map.of(), cutBehind, Map.of()),
+        Set.of());
+  }
+
+  private static List<Long> indexes(ThreadReplies page) {
+    return page.posts().stream().map(Post::getIndex).toList();
+  }
+
+  @Test
+  void aReplyWithAllThatWasAnsweredToItIsNotTornApart() {
+    reply(2, 1, LONG);
+    reply(3, 1, LONG);
+    reply(4, 3, LONG);
+    reply(5, 3, LONG);
+    ThreadReplies page = page(List.of(2L, 3L, 4L, 5L), 0);
+    assertThat(indexes(page)).containsExactly(2L);
+    assertThat(page.next()).as("before the second reply").isEqualTo(2);
+  }
+
+  @Test
+  void theFirstReplyIsCutIfItIsTooMuchForAPage() {
+    reply(2, 1, LONG);
+    reply(3, 2, LONG);
+    reply(4, 2, LONG);
+    reply(5, 2, LONG);
+    ThreadReplies page = page(List.of(2L, 3L, 4L, 5L), 0);
+    assertThat(indexes(page)).containsExactly(2L, 3L, 4L);
+    assertThat(page.next()).as("behind the first reply").isEqualTo(2);
+  }
+
+  @Test
+  void aPageGoesOnBehindHiddenReplies() {
+    List<Long> hidden = LongStream.range(2, 2 + ThreadReplies.LOOKED_UP).boxed().toList();
+    Lookup.Found found =
+        new Lookup.Found(List.of(hidden), Map.of(), commands, Map.of(), 0, Map.of());
+    assertThat(ThreadReplies.of(1, found, Set.copyOf(hidden)))
+        .as("all are direct")
+        .isEqualTo(new ThreadReplies(List.of(), hidden.get(hidden.size() - 1) - 1));
+    assertThat(ThreadReplies.of(1, found, Set.of(2L)))
+        .as("all are below the first")
+        .isEqualTo(new ThreadReplies(List.of(), 2));
+  }
+
+  /** Missing commands are those of muted users, unless the answer says that it was cut. */
+  @Test
+  void whatAReplicaCouldNotSendComesWithTheNextPage() {
+    reply(2, 1, "");
+    reply(3, 1, "");
+    reply(6, 2, "");
+    assertThat(page(List.of(2L, 5L, 6L, 3L), 0))
+        .satisfies(page -> assertThat(indexes(page)).containsExactly(2L, 6L, 3L))
+        .satisfies(page -> assertThat(page.next()).isEqualTo(-1));
+    assertThat(page(List.of(2L, 3L, 7L), 6))
+        .satisfies(page -> assertThat(indexes(page)).containsExactly(2L))
+        .satisfies(page -> assertThat(page.next()).isEqualTo(2));
+    commands.clear();
+    assertThat(page(List.of(2L), 1).next()).as("nothing is skipped").isEqualTo(1);
+  }
+}
