@@ -1,0 +1,154 @@
+package parley.frontend.v1.steps;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.UserRecord;
+import parley.log.Command;
+import parley.log.Outcome;
+import parley.log.RecordKind;
+import parley.proto.v1.ErrorReason;
+
+/**
+ * Reads and changes one owner's records of one kind, in a blocking handler. Declare calls that
+ * write with {@code since(EntryCodec.RECORD_FORMAT)}.
+ *
+ * @param <T> the message in each value. Its field numbers are stored, so they never change
+ */
+public final class OwnRecords<T extends Message> {
+  private final Call call;
+  private final NamedUser owner;
+  private final Type<T> type;
+
+  /**
+   * A kind of records with the type of its values.
+   *
+   * @param plural names the records in errors, such as "filters"
+   */
+  public record Type<T extends Message>(RecordKind kind, Parser<T> parser, String plural) {
+    /** Waits until this frontend is up to date. Fails unless the caller may act as the owner. */
+    public OwnRecords<T> open(Call call, NamedUser owner) {
+      call.sync();
+      call.actAs(owner);
+      return new OwnRecords<>(call, owner, this);
+    }
+
+    /**
+     * Decodes a value. One that a crash left half erased counts as erased, and so has no fields.
+     */
+    public T decode(ByteString value) {
+      try {
+        return parser.parseFrom(value);
+      } catch (InvalidProtocolBufferException e) {
+        return decode(ByteString.EMPTY);
+      }
+    }
+  }
+
+  private OwnRecords(Call call, NamedUser owner, Type<T> type) {
+    this.call = call;
+    this.owner = owner;
+    this.type = type;
+  }
+
+  /** Returns the same owner's records of another kind. */
+  public <U extends Message> OwnRecords<U> of(Type<U> other) {
+    return new OwnRecords<>(call, owner, other);
+  }
+
+  /** Returns all values by key, the least recently written first. */
+  public Map<Long, T> all() {
+    return decode(read(List.of()));
+  }
+
+  /** Does the same for those of some keys that exist. */
+  public Map<Long, T> some(List<Long> keys) {
+    return keys.isEmpty() ? Map.of() : decode(read(keys));
+  }
+
+  public Optional<T> get(long key) {
+    return Optional.ofNullable(some(List.of(key)).get(key));
+  }
+
+  /**
+   * Creates or changes a record atomically, and returns its value. Writes nothing if the value
+   * stays the same.
+   *
+   * @param field the request's field that an error names if the value is too large
+   * @param change takes the present value, if any, and may throw an {@link ApiError}. It runs again
+   *     if another call has written meanwhile
+   */
+  public T update(long key, String field, Function<Optional<T>, T> change) {
+    // Each conflict means that another call has succeeded, and the call's deadline ends the loop.
+    while (true) {
+      Optional<UserRecord> stored = read(List.of(key)).stream().findFirst();
+      Optional<T> old = stored.map(found -> type.decode(found.value()));
+      T value = change.apply(old);
+      long replaces = stored.map(UserRecord::index).orElse(Command.RecordWrite.NEW);
+      if (old.equals(Optional.of(value))) {
+        return value;
+      }
+      if (value.getSerializedSize() > old.map(Message::getSerializedSize).orElse(-1)) {
+        call.requireRoom(type.plural);
+      }
+      if (put(key, field, value.toByteString(), replaces)) {
+        return value;
+      }
+      call.sync();
+    }
+  }
+
+  /** Deletes a record. Returns false if there was none. */
+  public boolean drop(long key) {
+    return call.submit(type.kind.drop(owner.name(), key, Command.RecordWrite.ANY))
+        .failWith(CallError.noUser(owner), Outcome.INVALID_USER)
+        .check(Outcome.NOT_FOLLOWING);
+  }
+
+  private boolean put(long key, String field, ByteString value, long replaces) {
+    RecordKind kind = type.kind;
+    if (value.size() > kind.valueBytesMax()) {
+      throw new InvalidInput(
+          field,
+          ErrorReason.TOO_MANY_BYTES,
+          "this needs {size} bytes, and each of your {} can have {limit}: shorten it",
+          value.size(),
+          type.plural,
+          kind.valueBytesMax());
+    }
+    ApiError tooMany =
+        new ApiError(
+            ErrorReason.LIMIT_REACHED,
+            "you can have at most {limit} {}: remove one first",
+            kind.limit(),
+            type.plural);
+    return call.submitIfFits(field, kind.put(owner.name(), key, value, replaces))
+        .failWith(tooMany, Outcome.TOO_MANY)
+        .failWith(CallError.noUser(owner), Outcome.INVALID_USER)
+        .check(Outcome.OUT_OF_SEQUENCE);
+  }
+
+  private List<UserRecord> read(List<Long> keys) {
+    return call.ask(
+        call.readerAs(owner.name()),
+        (replica, then) ->
+            replica.records(owner.name(), List.of(type.kind), keys, call.asOf(), then));
+  }
+
+  private Map<Long, T> decode(List<UserRecord> records) {
+    Map<Long, T> values = new LinkedHashMap<>();
+    records.stream()
+        .sorted(Comparator.comparingLong(UserRecord::index))
+        .forEach(found -> values.put(found.key(), type.decode(found.value())));
+    return values;
+  }
+}
