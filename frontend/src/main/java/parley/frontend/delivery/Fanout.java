@@ -365,7 +365,11 @@ public final class Fanout {
     }
   }
 
+  /** Hands an event to a client. Every event passes here, whether it is live or replayed. */
   private void deliver(Subscription subscription, long index, TimelineEvent event) {
+    if (!subscription.mayRead(event)) {
+      return;
+    }
     if (event instanceof TimelineEvent.Posted post) {
       subscription.deliver(index, post);
       deliveries++;
@@ -374,8 +378,7 @@ public final class Fanout {
       deliveries++;
     } else if (event instanceof TimelineEvent.Unboosted unboosted) {
       subscription.subscriber.deliverNotice(index, unboosted.notice());
-    } else if (event instanceof TimelineEvent.Notice notice
-        && !subscription.isBlocked(notice.author())) {
+    } else if (event instanceof TimelineEvent.Notice notice) {
       subscription.subscriber.deliverNotice(index, notice.notice());
     } else if (event instanceof TimelineEvent.Messaged message) {
       subscription.deliver(index, message);

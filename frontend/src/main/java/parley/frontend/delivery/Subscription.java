@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.agrona.collections.Long2LongHashMap;
 import org.roaringbitmap.RoaringBitmap;
+import parley.log.ReadRule;
 
 /**
  * The state of one subscription. Belongs to {@link Fanout}.
@@ -107,10 +108,10 @@ public final class Subscription {
     position = index;
   }
 
-  /** Returns whether the client should receive this event. */
+  /** Returns whether the client has asked for this event. {@link #mayRead} has the last word. */
   boolean wants(TimelineEvent event) {
     if (event instanceof TimelineEvent.Messaged message) {
-      return selection.withMessages() && message.includes(user) && !isHidden(message);
+      return selection.withMessages() && message.includes(user) && !isMuted(message);
     }
     int subject = event.subject();
     return subject >= 0
@@ -127,11 +128,11 @@ public final class Subscription {
     if (author == user && !selection.withOwn()) {
       return false;
     } else if (event instanceof TimelineEvent.Posted post) {
-      return !isHidden(author, post.timeMs()) && (!selection.fewerReplies() || isForReader(post));
+      return !isMuted(author, post.timeMs()) && (!selection.fewerReplies() || isForReader(post));
     } else if (event instanceof TimelineEvent.Boosted boost) {
       return selection.withBoosts()
-          && !isHidden(author, boost.timeMs())
-          && !isHidden(boost.author(), boost.timeMs())
+          && !isMuted(author, boost.timeMs())
+          && !isMuted(boost.author(), boost.timeMs())
           && !hasLately(boost.post());
     }
     return selection.withBoosts() || event instanceof TimelineEvent.Notice;
@@ -143,15 +144,14 @@ public final class Subscription {
     }
   }
 
-  private boolean isHidden(int author, long timeMs) {
-    return timeMs < mutedUntilMs.get(author) || isBlocked(author);
+  private boolean isMuted(int author, long timeMs) {
+    return timeMs < mutedUntilMs.get(author);
   }
 
   /** A page that shows a talk has the messages of muted people, so it needs their notices. */
-  private boolean isHidden(TimelineEvent.Messaged message) {
+  private boolean isMuted(TimelineEvent.Messaged message) {
     return message.kind() == TimelineEvent.Messaged.Kind.TEXT
-        ? isHidden(message.author(), message.timeMs())
-        : isBlocked(message.author());
+        && isMuted(message.author(), message.timeMs());
   }
 
   /**
@@ -163,9 +163,16 @@ public final class Subscription {
         || !live && !message.isLeavingOf(user);
   }
 
-  /** Returns whether one of the two blocks the other. */
-  boolean isBlocked(int other) {
-    return blocked.contains(other) || blockers.contains(other);
+  /**
+   * Returns whether the user may read an event. If it {@link #needsSeat}, the seat must be known.
+   */
+  boolean mayRead(TimelineEvent event) {
+    if (!(event instanceof TimelineEvent.Content content)) {
+      return false;
+    }
+    Facts facts = new Facts(content);
+    return facts.mayRead(content.author())
+        && (!(event instanceof TimelineEvent.Boosted boost) || facts.mayRead(boost.user()));
   }
 
   private boolean isForReader(TimelineEvent.Posted post) {
@@ -196,14 +203,12 @@ public final class Subscription {
     subscriber.deliverBoost(index, boost, post);
   }
 
-  /** Delivers unless the user has left the talk. Then only that leaving comes, without names. */
+  /** Names only people whom the user may see, and nobody once the user leaves. */
   void deliver(long index, TimelineEvent.Messaged message) {
-    if (needsSeat(message) && !seats.has(message.talk())) {
-      return;
-    }
+    Facts facts = new Facts(message);
     List<String> others =
         IntStream.range(1, message.people().length)
-            .filter(i -> !message.isLeavingOf(user) && !isBlocked(message.people()[i]))
+            .filter(i -> !message.isLeavingOf(user) && facts.mayRead(message.people()[i]))
             .mapToObj(message.names()::get)
             .toList();
     subscriber.deliverMessage(index, message, others);
@@ -256,6 +261,41 @@ public final class Subscription {
       } else {
         hidden.add(block.other(user));
       }
+    }
+  }
+
+  /** What this subscription knows about its user when an event is delivered. */
+  private final class Facts implements ReadRule.Facts<Integer> {
+    private final TimelineEvent.Content event;
+
+    Facts(TimelineEvent.Content event) {
+      this.event = event;
+    }
+
+    boolean mayRead(int author) {
+      return ReadRule.mayRead(event.scope(), author, this);
+    }
+
+    @Override
+    public boolean hasSeat(long talk) {
+      return event instanceof TimelineEvent.Messaged message
+          && (needsSeat(message) ? seats.has(talk) : message.includes(user));
+    }
+
+    /** Administrators moderate through queries. Their streams are those of plain members. */
+    @Override
+    public boolean administers() {
+      return false;
+    }
+
+    @Override
+    public boolean blocks(Integer author) {
+      return blocked.contains(author);
+    }
+
+    @Override
+    public boolean isBlockedBy(Integer author) {
+      return blockers.contains(author);
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import parley.log.CommunitySettings;
 import parley.log.RecordKind;
+import parley.log.Scope;
 import parley.log.Standing;
 
 /**
@@ -30,6 +31,14 @@ public sealed interface TimelineEvent {
   /** Returns the subject of an event that concerns only this user. */
   static int alone(int user) {
     return -2 - user;
+  }
+
+  /** An event that clients receive if {@link parley.log.ReadRule} allows it. They get no others. */
+  sealed interface Content extends TimelineEvent {
+    Scope scope();
+
+    /** Returns the user who has written what the event shows or changes. */
+    int author();
   }
 
   /** An event that concerns no subscription. */
@@ -101,9 +110,11 @@ public sealed interface TimelineEvent {
   }
 
   /** Tells clients that posts which they may show have changed. */
-  sealed interface Notice extends TimelineEvent {
-    /** Returns the author of these posts. */
-    int author();
+  sealed interface Notice extends Content {
+    @Override
+    default Scope scope() {
+      return Scope.PUBLIC;
+    }
 
     /** Returns the message for followers. It is encoded once for all of them, and never changed. */
     byte[] notice();
@@ -160,7 +171,7 @@ public sealed interface TimelineEvent {
       List<String> names,
       long timeMs,
       byte[] encoded)
-      implements TimelineEvent {
+      implements Content {
     /** The kinds of events in a talk. */
     public enum Kind {
       TEXT,
@@ -174,7 +185,13 @@ public sealed interface TimelineEvent {
       return EVERYBODY;
     }
 
-    int author() {
+    @Override
+    public Scope scope() {
+      return Scope.talk(talk);
+    }
+
+    @Override
+    public int author() {
       return people[0];
     }
 
@@ -194,7 +211,7 @@ public sealed interface TimelineEvent {
    * @param message the message for followers; encoded once for all of them, and never changed
    * @param more the parts of the post beside its text
    */
-  record Posted(int author, long timeMs, byte[] message, More more) implements TimelineEvent {
+  record Posted(int author, long timeMs, byte[] message, More more) implements Content {
     /** Creates a post that has only a text. */
     public Posted(int author, long timeMs, byte[] message) {
       this(author, timeMs, message, More.NONE);
@@ -203,6 +220,11 @@ public sealed interface TimelineEvent {
     @Override
     public int subject() {
       return author;
+    }
+
+    @Override
+    public Scope scope() {
+      return Scope.PUBLIC;
     }
 
     int bytes() {
@@ -218,8 +240,12 @@ public sealed interface TimelineEvent {
    * @param post the index of the post
    * @param timeMs see {@link Posted}
    */
-  record Boosted(int user, String name, int author, long post, long timeMs)
-      implements TimelineEvent {
+  record Boosted(int user, String name, int author, long post, long timeMs) implements Content {
+    @Override
+    public Scope scope() {
+      return Scope.PUBLIC;
+    }
+
     @Override
     public int subject() {
       return user;
@@ -231,7 +257,17 @@ public sealed interface TimelineEvent {
    *
    * @param notice see {@link Notice#notice}
    */
-  record Unboosted(int user, byte[] notice) implements TimelineEvent {
+  record Unboosted(int user, byte[] notice) implements Content {
+    @Override
+    public Scope scope() {
+      return Scope.PUBLIC;
+    }
+
+    @Override
+    public int author() {
+      return user;
+    }
+
     @Override
     public int subject() {
       return user;

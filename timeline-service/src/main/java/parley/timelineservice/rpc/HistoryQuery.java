@@ -122,6 +122,7 @@ final class HistoryQuery {
 
   private Optional<Predicate<IndexedPost>> filter(Optional<SocialGraph.Followees> authors) {
     List<Predicate<IndexedPost>> filters = new ArrayList<>();
+    filters.add(visibility::mayRead);
     search.ifPresent(query -> filters.add(post -> query.matches(post.post())));
     if (search.isPresent() && authors.isPresent() && !request.getWithBoosts()) {
       // The search index proposes recently edited posts of any author.
@@ -136,9 +137,9 @@ final class HistoryQuery {
     if (request.getFewerReplies()) {
       filters.add(post -> post.boost().isPresent() || isForReader(post.post()));
     }
-    // Hidden users are not among the authors, but an author may have boosted their posts. Among
-    // everybody, a hidden user may also have boosted the post of another.
-    if (!visibility.isWhole() && (authors.isEmpty() || request.getWithBoosts())) {
+    // Muted users are not among the authors, but an author may have boosted their posts. Among
+    // everybody, a muted user may also have boosted the post of another.
+    if (visibility.hasMutes() && (authors.isEmpty() || request.getWithBoosts())) {
       filters.add(post -> visibility.shows(graph.idEver(post.post().author())));
       filters.add(post -> post.boost().map(this::isShown).orElse(true));
     }

@@ -5,12 +5,14 @@ import java.util.Set;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.ReadRule;
 import parley.log.RecordKind;
+import parley.log.Scope;
 import parley.log.Standing;
 
 /**
- * Decides what one user may read, and wants to see. Each answer with posts or users asks this rule,
- * so that no other place decides who may read. For one question.
+ * Tells what one user may read, and wants to see, by applying {@link ReadRule} to the replica's
+ * state. Each answer with posts or users asks it. For one question.
  *
  * <p>Some answers pass the rule by, because the log itself is their subject: the tail of the
  * timeline for frontends, copies of slots, and SQL.
@@ -23,14 +25,10 @@ public final class Visibility {
   private final Mutes mutes;
   private final long nowMs;
 
-  /** The users whom the caller or the viewer blocks. */
-  private final Set<String> blocked = new LinkedHashSet<>();
+  private final UserFacts callerFacts;
 
-  /** The users who block one of the two. Nobody hides from an administrator this way. */
-  private final Set<String> blockers = new LinkedHashSet<>();
-
-  /** Those blockers who do not exist for the one whom they block. */
-  private final Set<String> unknown = new LinkedHashSet<>();
+  /** The same as {@link #callerFacts} unless the blocks of another viewer count, too. */
+  private final UserFacts viewerFacts;
 
   /** Whether the viewer's blocks count. They are secret, and a request may name any viewer. */
   private final boolean isViewerOwn;
@@ -44,22 +42,8 @@ public final class Visibility {
     mutes = graph.mutes(graph.id(viewer));
     isViewerOwn =
         isOwn(viewer) || !community.isClosed() && !graph.account(graph.id(viewer)).hasPassword();
-    addBlocks(caller);
-    if (isViewerOwn) {
-      addBlocks(viewer);
-    }
-  }
-
-  private void addBlocks(String user) {
-    blocked.addAll(community.blockedBy(user));
-    if (community.standing(user) != Standing.ADMINISTRATOR) {
-      for (String blocker : community.blockersOf(user)) {
-        blockers.add(blocker);
-        if (community.blocksSince(user, blocker) == 0) {
-          unknown.add(blocker);
-        }
-      }
-    }
+    callerFacts = new UserFacts(caller);
+    viewerFacts = isViewerOwn && !viewer.equals(caller) ? new UserFacts(viewer) : callerFacts;
   }
 
   /**
@@ -87,7 +71,7 @@ public final class Visibility {
 
   /** Returns whether the caller is an administrator or a host. */
   public boolean administers() {
-    return Deed.isHost(caller) || community.standing(caller) == Standing.ADMINISTRATOR;
+    return callerFacts.administers();
   }
 
   /** Returns whether the caller may learn what only this user and the hosts know. */
@@ -95,9 +79,9 @@ public final class Visibility {
     return Deed.isHost(caller) || caller.equals(user);
   }
 
-  /** Returns whether no user's posts are hidden. */
-  public boolean isWhole() {
-    return mutes.ids().length == 0 && blocked.isEmpty() && blockers.isEmpty();
+  /** Returns whether the viewer has muted anybody. */
+  public boolean hasMutes() {
+    return mutes.ids().length > 0;
   }
 
   /**
@@ -109,7 +93,8 @@ public final class Visibility {
       return false;
     }
     String name = graph.name(user);
-    return !unknown.contains(name)
+    return callerFacts.knows(name)
+        && viewerFacts.knows(name)
         && (community.standing(name) != Standing.WAITING || isOwn(name) || administers());
   }
 
@@ -134,7 +119,14 @@ public final class Visibility {
 
   /** Returns whether the caller may read what this user, or a removed one, has done. */
   public boolean mayRead(String user) {
-    return !blocked.contains(user) && !blockers.contains(user);
+    return ReadRule.mayRead(Scope.PUBLIC, user, callerFacts)
+        && ReadRule.mayRead(Scope.PUBLIC, user, viewerFacts);
+  }
+
+  /** Returns whether the caller may read a post, and its boost if it has one. */
+  public boolean mayRead(TimelineReads.IndexedPost found) {
+    return mayRead(found.post().author())
+        && (found.boost().isEmpty() || mayRead(found.boost().get().name()));
   }
 
   /**
@@ -143,36 +135,16 @@ public final class Visibility {
    */
   public boolean mayRead(long index, Entry entry) {
     Command command = entry.command();
-    if (command instanceof Command.EditPost
-        || command instanceof Command.SetPush
-        || command instanceof Command.RecordWrite
-        || command instanceof Command.SetJoinReason) {
-      // Readers find the new text at the post's own index, a subscription in the account, and a
-      // reason in the profile.
-      return false;
+    Scope scope = Scope.of(index, entry);
+    if (!ReadRule.mayRead(scope, command.user(), callerFacts)) {
+      return isRemovalOfOwnPost(command);
     }
-    if (command instanceof Command.InTalk inTalk && !entry.isAdministration()) {
-      return Deed.isHost(caller)
-          || graph.talks().hasSeat(graph.id(caller), inTalk.talkAt(index))
-              && mayRead(command.user());
-    }
-    if (command instanceof Command.Report report && report.about().equals(caller)) {
-      // Not even an administrator learns who has reported them.
-      return false;
-    }
-    if (command instanceof Command.CreateUser create
-        && community.standing(create.name()) != Standing.WAITING) {
-      // Readers need this entry only as the notification that its user waits.
-      return false;
-    }
-    if (isForAdministrators(entry)) {
-      return administers()
-          || command instanceof Command.RemovePost remove
-              && (isOwn(remove.author()) || isViewerOwn && viewer.equals(remove.author()));
+    if (scope.equals(Scope.ADMINISTRATORS)) {
+      return !isWithheld(command);
     }
     boolean isAboutHidden =
         command instanceof Command.React react && !mayRead(react.author()) && !isOwn(react.name());
-    return mayRead(command.user()) && !isAboutHidden;
+    return ReadRule.mayRead(Scope.PUBLIC, command.user(), viewerFacts) && !isAboutHidden;
   }
 
   /** Returns whether the caller may read the viewer's records of a kind. */
@@ -183,24 +155,33 @@ public final class Visibility {
     };
   }
 
-  /** No block or mute hides such an entry. An author may read that a post was removed. */
-  private static boolean isForAdministrators(Entry entry) {
-    Command command = entry.command();
-    return command instanceof Command.Report
-        || command instanceof Command.CreateUser
-        || entry.isAdministration();
+  /** An author may read that an administrator has removed a post. */
+  private boolean isRemovalOfOwnPost(Command command) {
+    return command instanceof Command.RemovePost remove
+        && (isOwn(remove.author()) || isViewerOwn && viewer.equals(remove.author()));
+  }
+
+  /**
+   * Administrators do not learn who has reported them. They need a sign-up only as the notification
+   * that its user waits.
+   */
+  private boolean isWithheld(Command command) {
+    return command instanceof Command.Report report && report.about().equals(caller)
+        || command instanceof Command.CreateUser create
+            && community.standing(create.name()) != Standing.WAITING;
   }
 
   /** Returns whether the caller may read what this user does, and the viewer wants to see it. */
   public boolean shows(int user) {
-    return isWhole() || mayRead(graph.name(user)) && !isMuted(user);
+    return (!callerFacts.hasBlocks() && !viewerFacts.hasBlocks() || mayRead(graph.name(user)))
+        && !isMuted(user);
   }
 
   /** Returns whether the caller may read an entry, and the viewer has not muted its user. */
   public boolean shows(long index, Entry entry) {
     return mayRead(index, entry)
-        && (isWhole()
-            || isForAdministrators(entry)
+        && (!hasMutes()
+            || Scope.of(index, entry).equals(Scope.ADMINISTRATORS)
             || !isMuted(graph.idEver(entry.command().user())));
   }
 
@@ -217,5 +198,45 @@ public final class Visibility {
   /** Returns whether the viewer blocks this user. */
   public boolean isBlocked(int user) {
     return isViewerOwn && community.blocksSince(viewer, graph.name(user)) != 0;
+  }
+
+  private final class UserFacts implements ReadRule.Facts<String> {
+    private final String user;
+    private final Set<String> blocked;
+    private final Set<String> blockers;
+
+    UserFacts(String user) {
+      this.user = user;
+      blocked = new LinkedHashSet<>(community.blockedBy(user));
+      blockers = new LinkedHashSet<>(community.blockersOf(user));
+    }
+
+    @Override
+    public boolean hasSeat(long talk) {
+      return Deed.isHost(user) || graph.talks().hasSeat(graph.id(user), talk);
+    }
+
+    @Override
+    public boolean administers() {
+      return Deed.isHost(user) || community.standing(user) == Standing.ADMINISTRATOR;
+    }
+
+    @Override
+    public boolean blocks(String author) {
+      return blocked.contains(author);
+    }
+
+    @Override
+    public boolean isBlockedBy(String author) {
+      return blockers.contains(author);
+    }
+
+    boolean hasBlocks() {
+      return !blocked.isEmpty() || !blockers.isEmpty();
+    }
+
+    boolean knows(String other) {
+      return blocks(other) || ReadRule.mayRead(Scope.PUBLIC, other, this);
+    }
   }
 }

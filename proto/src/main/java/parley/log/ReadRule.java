@@ -1,0 +1,40 @@
+package parley.log;
+
+/**
+ * Decides who may read, for queries and for live delivery. Each of them only supplies the facts.
+ * Mutes are a filter on top of this rule.
+ */
+public final class ReadRule {
+  /**
+   * What is known about one reader.
+   *
+   * @param <U> identifies a user: a name or an id
+   */
+  public interface Facts<U> {
+    boolean hasSeat(long talk);
+
+    /** Returns whether the reader reads as an administrator or a host. */
+    boolean administers();
+
+    boolean blocks(U author);
+
+    boolean isBlockedBy(U author);
+  }
+
+  private ReadRule() {}
+
+  /** Returns whether a reader may read what an author has done in a scope. */
+  public static <U> boolean mayRead(Scope scope, U author, Facts<U> reader) {
+    return switch (scope.kind()) {
+      case PUBLIC -> !isBlocked(author, reader);
+      case TALK -> reader.hasSeat(scope.id()) && !isBlocked(author, reader);
+      case ADMINISTRATORS -> reader.administers();
+      case NOBODY -> false;
+    };
+  }
+
+  /** A user cannot escape moderation by blocking the administrators. */
+  private static <U> boolean isBlocked(U author, Facts<U> reader) {
+    return reader.blocks(author) || reader.isBlockedBy(author) && !reader.administers();
+  }
+}
