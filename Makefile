@@ -1,4 +1,4 @@
-# make help says what there is.
+# make help lists the targets.
 MVN ?= mvn -B
 JAVA ?= $(if $(JAVA_HOME),$(JAVA_HOME)/bin/)java
 HOME_BUILT := target/parley
@@ -27,7 +27,7 @@ build: ## Build a runnable Parley in target/parley (the default)
 	rm -rf $(HOME_BUILT)/scripts $(HOME_BUILT)/zk-conf $(HOME_BUILT)/design
 	cp -r scripts zk-conf design README.md $(HOME_BUILT)
 
-run: build ## Run three hosts on this machine until Ctrl-C; EMPTY=yes leaves out the users who talk there
+run: build ## Run three hosts on this machine until Ctrl-C; EMPTY=yes omits the sample users
 	scripts/run_local.sh $(if $(EMPTY),--empty)
 
 test: ## Run the linters, the deterministic tests and one smoke test on three hosts
@@ -50,37 +50,39 @@ system: $(TESTED) ## Run the tests with real sockets, processes and time: whole 
 	@scripts/install_tools.sh system
 	$(VERIFY) -Dtest.tags=system
 
-operations: $(TESTED) ## Try on real hosts what design/operations.md says: backups, restoring, recovery, lost hosts, repairs, full disks, more machines, certificates, a closed community, phones that ring; apps made by others; fresh seeds; and the laboratory itself
+operations: $(TESTED) ## Test the procedures of design/operations.md on real hosts, third-party apps, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations
 	$(VERIFY) -Dtest.tags=operations
 
-evaluation: build ## Measure speed, reading, faults and growth for design/evaluation.md in under an hour; EXPERIMENTS=latency,kills POSTS=1000000 for less, EXPERIMENTS=faults CELLS=kill-*,stop-primary REPETITIONS=3 for what each fault costs, EXPERIMENTS=reading PEOPLE=2000 BASELINE=folder to compare with another build
+evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,reading,streams (the default) for design/evaluation.md in under an hour; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading with another build
 	@$(if $(findstring reading,$(or $(EXPERIMENTS),reading)),scripts/install_tools.sh evaluation)
 	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \
 	  $(if $(EXPERIMENTS),--experiments '$(EXPERIMENTS)') $(if $(SECONDS),--seconds $(SECONDS)) $(if $(POSTS),--posts $(POSTS)) \
 	  $(if $(PEOPLE),--people $(PEOPLE)) $(if $(BASELINE),--baseline '$(BASELINE)') \
 	  $(if $(CELLS),--cells '$(CELLS)') $(if $(REPETITIONS),--repetitions $(REPETITIONS))
 
-chaos: build ## Random faults under load for MINUTES=10, judged by what users saw, then hostile clients; SEED=n repeats them, SPARE=3 hits no process of host 3 and shows how what they hold grows
+chaos: build ## Inject random faults under load for MINUTES=10, check what users saw, then run hostile clients; SEED=n repeats a run; SPARE=3 spares the processes of host 3 and reports their resource growth
 	$(LAB) parley.acceptance.scenarios.ChaosMain --home "$(CURDIR)/$(HOME_BUILT)" $(if $(ONLY),--only $(ONLY)) \
 	  $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED)) $(if $(SPARE),--spare $(SPARE))
 
-simulate: build ## Search random schedules for MINUTES on all cores, and kill a process that writes the log KILLS=50 times; or repeat one schedule: SEED=n HOSTS=3
+simulate: build ## Search random schedules for MINUTES=1 on all cores, then run make crash with KILLS=50; SEED=n HOSTS=3 repeats one schedule
 	$(JAVA) -XX:+UseSerialGC -Xmx1g -cp "timeline-service/target/test-classes:$(HOME_BUILT)/lib/*" \
 	  $(if $(MINUTES),-Dminutes=$(MINUTES)) $(if $(SEED),-Dseed=$(SEED)) $(if $(HOSTS),-Dhosts=$(HOSTS)) $(if $(OBSERVERS),-Dobservers=$(OBSERVERS)) \
 	  parley.timelineservice.simulation.Simulate
 	$(if $(SEED),,@$(MAKE) --no-print-directory -o build crash KILLS=$(or $(KILLS),50))
 
-# Parts of these campaigns, by the names that they had.
+# Shortcuts for single experiments.
 bench: EXPERIMENTS = costs
 replay: EXPERIMENTS = replay
 faults: EXPERIMENTS = faults
-bench replay faults: evaluation
+bench: evaluation ## Measure commit latency against a minimal pipeline, and peak throughput
+replay: evaluation ## Replay a real trace, kill the primary halfway, and check every delivery
+faults: evaluation ## Measure the pause for each kind of fault, which takes hours; CELLS=kill-*,stop-primary REPETITIONS=3 selects a subset
 fuzz: ONLY = clients
 fuzz: MINUTES = 5
-fuzz: chaos
+fuzz: chaos ## Run only the hostile clients, for MINUTES=5
 
-crash: build
+crash: build ## Kill a process that writes the log KILLS=400 times, and check that acknowledged writes survive
 	rm -rf target/crash
 	mkdir -p target/crash
 	$(JAVA) -XX:+UseSerialGC -Xmx128m -cp "timeline-service/target/test-classes:$(HOME_BUILT)/lib/*" \
@@ -88,7 +90,7 @@ crash: build
 	  parley.timelineservice.store.Crash target/crash
 
 # An earlier build may have left other versions of libraries.
-dist: ## Make target/parley-VERSION.tar.gz and .deb, each with all that a host or a user needs
+dist: ## Build target/parley-VERSION.tar.gz and .deb, for hosts and clients
 	rm -rf $(HOME_BUILT)/lib
 	@$(MAKE) --no-print-directory build packages
 
@@ -102,9 +104,9 @@ packages:
 	@echo $(PACKAGE).tar.gz
 	@scripts/debian/build.sh $(HOME_BUILT) $(VERSION) $(PACKAGE).deb
 
-clean: ## Remove everything built; data stays
+clean: ## Remove all build output; keep the data
 	$(MVN) -q clean
 	rm -rf target
 
-help: ## Say what there is
+help: ## List the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1\t\2/p' Makefile | expand -t 20
