@@ -65,6 +65,7 @@ import parley.frontend.v1.ParleyService;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.push.PushSender;
 import parley.frontend.v1.timelines.HomeTimelineMessages;
+import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Web;
 import parley.frontend.web.WebSettings;
 
@@ -326,7 +327,12 @@ public final class Frontend implements AutoCloseable {
       new HostMetrics(
               loop, cluster, access, clients, presence, producer, timeline.fanout(), tls.clients())
           .addTo(web.router());
-      MastodonApi.addTo(web.router(), clusterTime::nowMs, webSettings, parley::mayBeBlocked);
+      MastodonApi.addTo(
+          web.router(),
+          BlockingHandlers.Pools.on(platform),
+          clusterTime::nowMs,
+          webSettings,
+          parley::mayBeBlocked);
     }
 
     replicas.start();

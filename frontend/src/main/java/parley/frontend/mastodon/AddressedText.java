@@ -3,8 +3,6 @@ package parley.frontend.mastodon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -35,16 +33,14 @@ record AddressedText(List<String> first, List<String> further, String text) {
       Pattern.compile("/(?=[@\\uFF20])|(?<stop>[,:;.!])?(?:[\\s\\p{Z}]++|$)");
 
   /** Reads the text of a request, and looks its names up. */
-  static CompletionStage<AddressedText> read(AppRequest request) {
+  static AddressedText read(AppRequest request) {
     String written = request.value("status");
-    return users(request, written)
-        .thenApply(users -> of(written, request.self(), among(request, names(users))));
+    return of(written, request.self(), among(request, names(users(request, written))));
   }
 
   /** Returns the users whom the text of a post mentions. */
-  static CompletionStage<List<String>> mentions(AppRequest request, String text) {
-    return users(request, text)
-        .thenApply(users -> TextLinks.mentions(text, among(request, names(users))));
+  static List<String> mentions(AppRequest request, String text) {
+    return TextLinks.mentions(text, among(request, names(users(request, text))));
   }
 
   /**
@@ -52,41 +48,38 @@ record AddressedText(List<String> first, List<String> further, String text) {
    * take these names from the answered message. So it may name people who have since left, were
    * deleted, or are hidden by a block. They do not get the answer.
    */
-  static CompletionStage<String> readAnswer(AppRequest request, MessageEndpoints.Found answered) {
+  static String readAnswer(AppRequest request, MessageEndpoints.Found answered) {
     String written = request.value("status");
     List<String> expected = new ArrayList<>(answered.message().getPeopleList());
     expected.add(answered.message().getAuthor());
-    return users(request, written)
-        .thenApply(
-            users -> {
-              // "@tom." means the person of the talk with this name, even if there is a user "tom".
-              Predicate<String> isShortened = name -> expected.contains(name + ".");
-              List<String> known = new ArrayList<>(expected);
-              users.stream()
-                  .filter(user -> answered.hiddenPeople() == 0 || !user.getBlockedByViewer())
-                  .map(User::getName)
-                  .filter(isShortened.negate())
-                  .forEach(known::add);
-              // The reader cannot learn who is hidden, only how many.
-              List<String> hidden =
-                  localNames(request, written)
-                      .filter(name -> known.stream().noneMatch(name::equalsIgnoreCase))
-                      .filter(isShortened.negate())
-                      .limit(answered.hiddenPeople())
-                      .toList();
-              known.addAll(hidden);
-              expected.addAll(hidden);
-              AddressedText text = of(written, request.self(), among(request, known));
-              text.checkAnswerTo(answered.talk().getPeopleList(), expected);
-              return text.text;
-            });
+
+    // "@tom." means the person of the talk with this name, even if there is a user "tom".
+    Predicate<String> isShortened = name -> expected.contains(name + ".");
+    List<String> known = new ArrayList<>(expected);
+    users(request, written).stream()
+        .filter(user -> answered.hiddenPeople() == 0 || !user.getBlockedByViewer())
+        .map(User::getName)
+        .filter(isShortened.negate())
+        .forEach(known::add);
+    // The reader cannot learn who is hidden, only how many.
+    List<String> hidden =
+        localNames(request, written)
+            .filter(name -> known.stream().noneMatch(name::equalsIgnoreCase))
+            .filter(isShortened.negate())
+            .limit(answered.hiddenPeople())
+            .toList();
+    known.addAll(hidden);
+    expected.addAll(hidden);
+    AddressedText text = of(written, request.self(), among(request, known));
+    text.checkAnswerTo(answered.talk().getPeopleList(), expected);
+    return text.text;
   }
 
   /** Reads the users whom a text may name. */
-  private static CompletionStage<List<User>> users(AppRequest request, String text) {
+  private static List<User> users(AppRequest request, String text) {
     List<String> names = localNames(request, text).toList();
     return names.isEmpty()
-        ? CompletableFuture.completedStage(List.of())
+        ? List.of()
         : request.users(
             BatchGetUsersRequest.newBuilder().addAllNames(names).setViewer(request.viewer()));
   }
@@ -147,7 +140,7 @@ record AddressedText(List<String> first, List<String> further, String text) {
     }
     Matcher unknown = WORD.matcher(written).region(rest, written.length());
     if (mayGoOn && unknown.lookingAt()) {
-      throw AppRequest.impossible(
+      throw AppErrors.impossible(
           "There is no %.80s here. Correct the name, or write it without @."
               .formatted(unknown.group()));
     }
@@ -169,7 +162,7 @@ record AddressedText(List<String> first, List<String> further, String text) {
   /** Returns the people of a message that answers no message. */
   List<String> people() {
     if (first.isEmpty() && further.isEmpty()) {
-      throw AppRequest.impossible(
+      throw AppErrors.impossible(
           "Begin with the names of those who should read this, such as @bob.");
     }
     // "@bob? I saw @dora" begins with a name, too, although that name stays in the text.
@@ -191,7 +184,7 @@ record AddressedText(List<String> first, List<String> further, String text) {
     refuseOthers(first, expected, advice);
     refuseOthers(further, expected, advice);
     if (!first.isEmpty() && !first.containsAll(people)) {
-      throw AppRequest.impossible(
+      throw AppErrors.impossible(
           "Everybody in this conversation reads an answer. Begin it with %s, or write a new message."
               .formatted(join(people, "")));
     }
@@ -201,7 +194,7 @@ record AddressedText(List<String> first, List<String> further, String text) {
     for (String name : named) {
       if (!people.contains(name)) {
         // The @ keeps the name's first letter from becoming a capital.
-        throw AppRequest.impossible(
+        throw AppErrors.impossible(
             "@%s won't get this message. %s".formatted(name, advice.formatted(name)));
       }
     }

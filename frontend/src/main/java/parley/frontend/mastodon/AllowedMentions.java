@@ -2,8 +2,6 @@ package parley.frontend.mastodon;
 
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
@@ -20,34 +18,24 @@ final class AllowedMentions {
   private AllowedMentions() {}
 
   /** Sends a post if all users whom its text mentions are allowed. */
-  static CompletionStage<Response> forPost(
-      AppRequest request, String text, Supplier<CompletionStage<Response>> send) {
+  static Response forPost(AppRequest request, String text, Supplier<Response> send) {
     return request.hasList(FIELD)
-        ? AddressedText.mentions(request, text)
-            .thenCompose(names -> forPeople(request, names, send))
+        ? forPeople(request, AddressedText.mentions(request, text), send)
         : send.get();
   }
 
   /** Sends a status if all these people are allowed. The author always is. */
-  static CompletionStage<Response> forPeople(
-      AppRequest request, List<String> people, Supplier<CompletionStage<Response>> send) {
+  static Response forPeople(AppRequest request, List<String> people, Supplier<Response> send) {
     if (!request.hasList(FIELD) || people.isEmpty()) {
       return send.get();
     }
     Set<Long> allowed = Set.copyOf(request.ids(FIELD));
-    return request
-        .users(BatchGetUsersRequest.newBuilder().addAllNames(people))
-        .thenCompose(
-            users -> {
-              List<User> unexpected =
-                  users.stream()
-                      .filter(user -> !allowed.contains(user.getId()))
-                      .filter(user -> !user.getName().equals(request.self()))
-                      .toList();
-              return unexpected.isEmpty()
-                  ? send.get()
-                  : CompletableFuture.completedStage(refusal(request, unexpected));
-            });
+    List<User> unexpected =
+        request.users(BatchGetUsersRequest.newBuilder().addAllNames(people)).stream()
+            .filter(user -> !allowed.contains(user.getId()))
+            .filter(user -> !user.getName().equals(request.self()))
+            .toList();
+    return unexpected.isEmpty() ? send.get() : refusal(request, unexpected);
   }
 
   private static Response refusal(AppRequest request, List<User> unexpected) {

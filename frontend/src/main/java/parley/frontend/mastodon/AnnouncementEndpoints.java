@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import parley.frontend.web.Response;
 import parley.proto.v1.ListAnnouncementsRequest;
 import parley.proto.v1.ListAnnouncementsResponse;
-import parley.proto.v1.MarkReadRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
@@ -19,36 +18,29 @@ final class AnnouncementEndpoints {
   private AnnouncementEndpoints() {}
 
   /** Lists announcements, the oldest first. */
-  static CompletionStage<Response> list(AppRequest request) {
-    return read(request)
-        .thenCompose(all -> entities(request, all, post -> true))
-        .thenApply(Response::json);
+  static Response list(AppRequest request) {
+    ListAnnouncementsResponse all = request.await(() -> readAsync(request));
+    return Response.json(request.await(() -> entitiesAsync(request, all, post -> true)));
   }
 
   /** Reads the current announcements. */
-  static CompletionStage<ListAnnouncementsResponse> read(AppRequest request) {
-    return request.call(
+  static CompletionStage<ListAnnouncementsResponse> readAsync(AppRequest request) {
+    return request.callAsync(
         ParleyGrpc.getListAnnouncementsMethod(),
         ListAnnouncementsRequest.newBuilder().setViewer(request.viewer()).build());
   }
 
   /** Converts the announcements that pass a filter, the oldest first. */
-  static CompletionStage<JsonArray> entities(
+  static CompletionStage<JsonArray> entitiesAsync(
       AppRequest request, ListAnnouncementsResponse all, Predicate<Post> filter) {
     List<Post> posts = Lists.reverse(all.getPostsList()).stream().filter(filter).toList();
     return request
-        .naming(Entities.names(posts))
+        .namingAsync(Entities.names(posts))
         .thenApply(entities -> entities.announcements(posts, all.getDismissedList()));
   }
 
-  static CompletionStage<Response> dismiss(AppRequest request) {
-    return request
-        .call(
-            ParleyGrpc.getMarkReadMethod(),
-            MarkReadRequest.newBuilder()
-                .setUser(request.self())
-                .setAnnouncement(request.id())
-                .build())
-        .thenApply(done -> Response.json(Json.object()));
+  static Response dismiss(AppRequest request) {
+    MarkerEndpoints.markRead(request, mark -> mark.setAnnouncement(request.id()));
+    return Response.json(Json.object());
   }
 }

@@ -30,7 +30,7 @@ final class AnnouncementStream {
 
   /** Reads the announcements that exist already. They cause no event until they change. */
   CompletionStage<Void> open() {
-    return AnnouncementEndpoints.read(request).thenAccept(this::remember);
+    return AnnouncementEndpoints.readAsync(request).thenAccept(this::remember);
   }
 
   /**
@@ -44,14 +44,14 @@ final class AnnouncementStream {
       return CompletableFuture.completedStage(null);
     }
     long edited = event.getEdited().getIndex();
-    return AnnouncementEndpoints.read(request)
+    return AnnouncementEndpoints.readAsync(request)
         .thenCompose(
             current -> {
               Map<Long, String> before = authors;
               remember(current);
               Sets.difference(before.keySet(), authors.keySet())
                   .forEach(index -> send.accept("announcement.delete", new JsonPrimitive(index)));
-              return AnnouncementEndpoints.entities(
+              return AnnouncementEndpoints.entitiesAsync(
                   request,
                   current,
                   post -> post.getIndex() == edited || !before.containsKey(post.getIndex()));

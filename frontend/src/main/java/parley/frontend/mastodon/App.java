@@ -1,6 +1,5 @@
 package parley.frontend.mastodon;
 
-import io.grpc.Status;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -54,7 +53,7 @@ record App(String name, List<String> redirects, String key) {
     if (redirects.isEmpty()
         || !redirects.stream().allMatch(each -> REDIRECT.matcher(each).matches())
         || String.join("", redirects).length() > REDIRECTS_LENGTH_MAX) {
-      throw invalid("users cannot be sent to these redirect_uris: " + redirects);
+      throw AppErrors.impossible("users cannot be sent to these redirect_uris: " + redirects);
     }
     name = name.replaceAll("\\p{Cntrl}", " ").strip();
     name = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX));
@@ -76,7 +75,7 @@ record App(String name, List<String> redirects, String key) {
 
   /** Returns the app of a {@code client_id}. */
   static App of(String id) {
-    return find(id).orElseThrow(() -> invalid("this client_id is unknown"));
+    return find(id).orElseThrow(() -> AppErrors.impossible("this client_id is unknown"));
   }
 
   /** Returns the app of a {@code client_id}; empty for any other text. */
@@ -100,7 +99,7 @@ record App(String name, List<String> redirects, String key) {
       byte[] sealed = cipher.doFinal(text.getBytes(StandardCharsets.UTF_8));
       return encode(ByteBuffer.allocate(half.length + sealed.length).put(half).put(sealed).array());
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw invalid("this client_id is unknown: " + e.getMessage());
+      throw AppErrors.impossible("this client_id is unknown: " + e.getMessage());
     }
   }
 
@@ -161,9 +160,5 @@ record App(String name, List<String> redirects, String key) {
 
   private static byte[] decode(String text) {
     return Base64.getUrlDecoder().decode(text);
-  }
-
-  private static RuntimeException invalid(String why) {
-    return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
   }
 }

@@ -1,15 +1,11 @@
 package parley.frontend.mastodon;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import com.google.gson.JsonArray;
-import com.google.protobuf.Any;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import com.google.rpc.ResourceInfo;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.protobuf.StatusProto;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,9 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Request;
 import parley.frontend.web.WebSettings;
 import parley.proto.v1.BatchGetUsersRequest;
@@ -37,7 +35,9 @@ import parley.proto.v1.Post;
 import parley.proto.v1.User;
 
 /**
- * A request of an app, and the user in whose name it acts. On the connection's thread only.
+ * A request of an app, and the user in whose name it acts. Methods that call {@code parley.v1}
+ * block. Streams and timeline pages run on the connection's thread, and use the methods that end in
+ * {@code Async}.
  *
  * <p>Apps send the same request as a query, as a form or in JSON. They leave a field out, or send
  * it empty or as null. The methods of this class treat all of these alike. Only {@link #field}
@@ -45,8 +45,14 @@ import parley.proto.v1.User;
  *
  * @param user the user whose token the app has sent; each call that needs the token checks it.
  *     Empty if there is none
+ * @param waiter empty for a handler on the connection's thread
  */
-record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, String user) {
+record AppRequest(
+    Request http,
+    WebSettings settings,
+    StatusRenderer renderer,
+    String user,
+    Optional<BlockingHandlers.Waiter> waiter) {
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
   private static final Pattern ID = Pattern.compile("[1-9]\\d{0,17}");
   private static final Pattern NAME = Pattern.compile("[\\w.-]+");
@@ -63,14 +69,21 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
 
   private static final String BEARER = "bearer ";
 
+  /** Creates a request for a handler on the connection's thread, which must not block. */
   static AppRequest of(Request http, WebSettings settings, StatusRenderer renderer) {
-    return new AppRequest(http, settings, renderer, bearer(http).map(AppRequest::user).orElse(""));
+    return new AppRequest(
+        http, settings, renderer, bearer(http).map(AppRequest::user).orElse(""), Optional.empty());
+  }
+
+  /** Returns the same request for a handler that may block. */
+  AppRequest blocking(BlockingHandlers.Waiter own) {
+    return new AppRequest(http, settings, renderer, user, Optional.of(own));
   }
 
   /** Returns the same request with another token. */
   AppRequest with(String token) {
     return new AppRequest(
-        http.withAuthorization("Bearer " + token), settings, renderer, user(token));
+        http.withAuthorization("Bearer " + token), settings, renderer, user(token), waiter);
   }
 
   private static Optional<String> bearer(Request http) {
@@ -92,7 +105,7 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
   /** Returns the user in whose name the app acts. Refuses an app without a user's token. */
   String self() {
     if (user.isEmpty()) {
-      throw Status.UNAUTHENTICATED.withDescription("sign in to do this").asRuntimeException();
+      throw AppErrors.unauthenticated("sign in to do this");
     }
     return user;
   }
@@ -106,43 +119,16 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
 
   /** Returns whether the call failed because the token's user was removed. */
   boolean isFromNobody(Throwable notFound) {
-    return detail(notFound, ResourceInfo.class)
+    return AppErrors.detail(notFound, ResourceInfo.class)
         .filter(missing -> missing.getResourceName().equals(user))
         .isPresent();
   }
 
-  /** Returns a detail of an error of {@code parley.v1}. */
-  static <T extends Message> Optional<T> detail(Throwable why, Class<T> kind) {
-    try {
-      for (Any detail : StatusProto.fromThrowable(why).getDetailsList()) {
-        if (detail.is(kind)) {
-          return Optional.of(detail.unpack(kind));
-        }
-      }
-      return Optional.empty();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("this frontend's own errors cannot be read", e);
-    }
-  }
-
-  /** Creates the error for a feature that Parley lacks. Apps show its text. */
-  static RuntimeException impossible(String why) {
-    return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
-  }
-
-  static RuntimeException notFound(String why) {
-    return Status.NOT_FOUND.withDescription(why).asRuntimeException();
-  }
-
-  /** Returns the first user. Throws {@link #notFound} with this reason if there is none. */
+  /**
+   * Returns the first user. Throws {@link AppErrors#notFound} with this reason if there is none.
+   */
   static User first(List<User> found, String why) {
-    return found.stream().findFirst().orElseThrow(() -> notFound(why));
-  }
-
-  /** Makes the reason for an error a sentence, because apps and pages show it alone. */
-  static String sentence(String reason) {
-    String begun = reason.substring(0, 1).toUpperCase(Locale.ROOT) + reason.substring(1);
-    return begun.endsWith(".") ? begun : begun + ".";
+    return found.stream().findFirst().orElseThrow(() -> AppErrors.notFound(why));
   }
 
   Entities entities() {
@@ -150,7 +136,9 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
   }
 
   Entities entities(List<User> users) {
-    return new Entities(http.origin(), Maps.uniqueIndex(users, User::getName));
+    Map<String, User> byName = new HashMap<>();
+    users.forEach(each -> byName.put(each.getName(), each));
+    return new Entities(http.origin(), byName);
   }
 
   /**
@@ -164,10 +152,8 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
 
   private static String checked(String name, String value) {
     if (value.indexOf('\0') >= 0) {
-      throw Status.INVALID_ARGUMENT
-          .withDescription(
-              "the field %s has the character U+0000, which can't be stored".formatted(name))
-          .asRuntimeException();
+      throw AppErrors.impossible(
+          "the field %s has the character U+0000, which can't be stored".formatted(name));
     }
     return value;
   }
@@ -216,7 +202,7 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
       }
     }
     if (counts.size() > 1) {
-      throw impossible("send the same fields for each of the " + name);
+      throw AppErrors.impossible("send the same fields for each of the " + name);
     }
     return objects.values();
   }
@@ -240,7 +226,7 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
       return otherwise;
     }
     if (!NUMBER.matcher(value).matches()) {
-      throw impossible("%s must be a number, not %s".formatted(name, value));
+      throw AppErrors.impossible("%s must be a number, not %s".formatted(name, value));
     }
     return Long.parseLong(value);
   }
@@ -273,23 +259,41 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
   /** Reads an id. For any other text, the error says that nothing has this id. */
   static long id(String id) {
     if (!ID.matcher(id).matches()) {
-      throw notFound("nothing has the id " + id);
+      throw AppErrors.notFound("nothing has the id " + id);
     }
     return Long.parseLong(id);
   }
 
-  /** Calls {@code parley.v1}: see {@link Request#call}. */
-  <Q, R> CompletionStage<R> call(MethodDescriptor<Q, R> method, Q question) {
+  /** Starts an asynchronous step on the connection's thread, and blocks until it ends. */
+  <T> T await(Supplier<CompletionStage<T>> step) {
+    return waiter
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    http.path() + " has no thread that may block: use Routes.add"))
+        .await(step);
+  }
+
+  /**
+   * Calls {@code parley.v1} with the app's token, and blocks until it answers.
+   *
+   * @throws io.grpc.StatusRuntimeException if the call fails, or the app has left
+   */
+  <Q, R> R call(MethodDescriptor<Q, R> method, Q question) {
+    return await(() -> callAsync(method, question));
+  }
+
+  <Q, R> CompletionStage<R> callAsync(MethodDescriptor<Q, R> method, Q question) {
     return http.call(method, question);
   }
 
   /** Reads what the caller may know of the hosts, and of the numbers of users and posts. */
-  CompletionStage<Cluster> cluster() {
+  Cluster cluster() {
     return call(ParleyGrpc.getGetClusterMethod(), GetClusterRequest.getDefaultInstance());
   }
 
   /** Reads what the caller may know of the community. */
-  CompletionStage<Community> community() {
+  Community community() {
     return community("");
   }
 
@@ -298,7 +302,7 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
    *
    * @param invitation the code of the link; empty for none
    */
-  CompletionStage<Community> community(String invitation) {
+  Community community(String invitation) {
     return call(
         ParleyGrpc.getGetCommunityMethod(),
         GetCommunityRequest.newBuilder().setInvitation(invitation).build());
@@ -309,73 +313,92 @@ record AppRequest(Request http, WebSettings settings, StatusRenderer renderer, S
   }
 
   /** Reads users, with all that apps show of them. Leaves out removed ones. */
-  CompletionStage<List<User>> users(BatchGetUsersRequest.Builder which) {
-    return call(ParleyGrpc.getBatchGetUsersMethod(), which.setWithLastPosts(true).build())
+  List<User> users(BatchGetUsersRequest.Builder which) {
+    return await(() -> usersAsync(which));
+  }
+
+  private CompletionStage<List<User>> usersAsync(BatchGetUsersRequest.Builder which) {
+    return callAsync(ParleyGrpc.getBatchGetUsersMethod(), which.setWithLastPosts(true).build())
         .thenApply(reply -> reply.getUsersList());
   }
 
-  /**
-   * Reads only the name of the user whose id is in the path, which takes one call to a replica
-   * less.
-   */
-  CompletionStage<String> nameInPath() {
-    return call(
-            ParleyGrpc.getBatchGetUsersMethod(),
-            BatchGetUsersRequest.newBuilder().addIds(id()).build())
-        .thenApply(found -> first(found.getUsersList(), "no user has the id " + id()).getName());
+  /** Reads the user with a name; the list is empty if there is none. */
+  List<User> findUser(String name) {
+    return mayBeName(name) ? users(BatchGetUsersRequest.newBuilder().addNames(name)) : List.of();
   }
 
   /** Reads the user whose id is in the path. */
-  CompletionStage<User> accountInPath() {
+  User accountInPath() {
     return accountInPath("");
   }
 
   /** Reads the same user as another one sees it. */
-  CompletionStage<User> accountInPath(String viewer) {
-    return account(id(), viewer);
+  User accountInPath(String viewer) {
+    return first(
+        users(BatchGetUsersRequest.newBuilder().addIds(id()).setViewer(viewer)),
+        "no user has the id " + id());
   }
 
-  /** Reads the user with an id, as another one sees it. */
-  CompletionStage<User> account(long id, String viewer) {
-    return users(BatchGetUsersRequest.newBuilder().addIds(id).setViewer(viewer))
-        .thenApply(found -> first(found, "no user has the id " + id));
+  /** Reads a user as another one sees it. A user whom a block hides has only the id. */
+  User accountOrPlaceholder(long id, String viewer) {
+    return Iterables.getFirst(
+        users(BatchGetUsersRequest.newBuilder().addIds(id).setViewer(viewer)),
+        User.newBuilder().setId(id).build());
   }
 
   /** Reads a post as the app's user sees it. The index may be that of a boost. */
-  CompletionStage<Post> post(long index) {
-    return call(
+  Post post(long index) {
+    return await(() -> postAsync(index));
+  }
+
+  private CompletionStage<Post> postAsync(long index) {
+    return callAsync(
         ParleyGrpc.getGetPostMethod(),
         GetPostRequest.newBuilder().setIndex(index).setViewer(viewer()).build());
   }
 
+  /** Reads posts in parallel, and leaves out those that do not exist. */
+  List<Post> findPosts(List<Long> indexes) {
+    return await(() -> concat(indexes.stream().map(this::findPostAsync)));
+  }
+
   /** Reads a post; the list is empty if it does not exist. */
-  CompletionStage<List<Post>> findPost(long index) {
-    return post(index)
+  CompletionStage<List<Post>> findPostAsync(long index) {
+    return postAsync(index)
         .thenApply(List::of)
         .exceptionallyCompose(
             why ->
-                Status.fromThrowable(why).getCode() == Status.Code.NOT_FOUND
+                AppErrors.hasCode(why, Status.Code.NOT_FOUND)
                     ? CompletableFuture.completedStage(List.of())
                     : CompletableFuture.failedStage(why));
   }
 
   /** Converts posts for apps. Leaves out posts whose authors were removed meanwhile. */
-  CompletionStage<JsonArray> statuses(List<Post> posts) {
-    return naming(Entities.names(posts)).thenApply(entities -> entities.statuses(posts));
+  JsonArray statuses(List<Post> posts) {
+    return naming(Entities.names(posts)).statuses(posts);
+  }
+
+  CompletionStage<JsonArray> statusesAsync(List<Post> posts) {
+    return namingAsync(Entities.names(posts)).thenApply(entities -> entities.statuses(posts));
   }
 
   /** Reads users by name, to show posts and notifications that mention them. */
-  CompletionStage<Entities> naming(Stream<String> names) {
-    CompletionStage<Map<String, User>> all = CompletableFuture.completedStage(new HashMap<>());
-    for (List<String> some : Lists.partition(names.distinct().toList(), USERS_MAX)) {
-      all =
-          all.thenCombine(
-              users(BatchGetUsersRequest.newBuilder().addAllNames(some)),
-              (byName, users) -> {
-                users.forEach(each -> byName.put(each.getName(), each));
-                return byName;
-              });
-    }
-    return all.thenApply(byName -> new Entities(http.origin(), byName));
+  Entities naming(Stream<String> names) {
+    return await(() -> namingAsync(names));
+  }
+
+  CompletionStage<Entities> namingAsync(Stream<String> names) {
+    return concat(
+            Lists.partition(names.distinct().toList(), USERS_MAX).stream()
+                .map(some -> usersAsync(BatchGetUsersRequest.newBuilder().addAllNames(some))))
+        .thenApply(this::entities);
+  }
+
+  private static <T> CompletionStage<List<T>> concat(Stream<CompletionStage<List<T>>> parts) {
+    return parts
+        .reduce(
+            (head, tail) ->
+                head.thenCombine(tail, (a, b) -> Stream.concat(a.stream(), b.stream()).toList()))
+        .orElse(CompletableFuture.completedStage(List.of()));
   }
 }

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
@@ -18,7 +17,10 @@ import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.TalkMessage;
 
-/** Answers with the context of a status: the thread of a post, or the talk around a message. */
+/**
+ * Answers with the context of a status: the thread of a post, or the talk around a message. Parts
+ * are read asynchronously, so that a slow reader of a long context holds no thread.
+ */
 final class ContextEndpoint {
   // GetThread has the same two limits for posts.
   private static final int EARLIER_MESSAGES_MAX = 1_000;
@@ -28,15 +30,18 @@ final class ContextEndpoint {
 
   private ContextEndpoint() {}
 
-  static CompletionStage<Response> answer(AppRequest request) {
+  static Response answer(AppRequest request) {
     return MessageEndpoints.orMessage(
-            request, request.id(), thread(request, ""), found -> talk(request, found.message()))
-        .thenApply(ContextPart::response);
+            request,
+            request.id(),
+            () -> request.await(() -> thread(request, "")),
+            found -> talk(request, found.message()))
+        .response();
   }
 
   private static CompletionStage<ContextPart> thread(AppRequest request, String pageToken) {
     return request
-        .call(
+        .callAsync(
             ParleyGrpc.getGetThreadMethod(),
             GetThreadRequest.newBuilder()
                 .setIndex(request.id())
@@ -51,7 +56,8 @@ final class ContextEndpoint {
       AppRequest request, GetThreadResponse page) {
     String next = page.getNextPageToken();
     return request
-        .naming(Stream.of(page.getAncestorsList(), page.getRepliesList()).flatMap(Entities::names))
+        .namingAsync(
+            Stream.of(page.getAncestorsList(), page.getRepliesList()).flatMap(Entities::names))
         .thenApply(
             entities ->
                 new ContextPart(
@@ -79,34 +85,30 @@ final class ContextEndpoint {
   }
 
   /** Reads the first part of a talk. The post that the message refers to comes first. */
-  private static CompletionStage<ContextPart> talk(AppRequest request, TalkMessage asked) {
-    CompletionStage<JsonArray> referred =
+  private static ContextPart talk(AppRequest request, TalkMessage asked) {
+    JsonArray ancestors =
         asked.getReplyTo() == 0
-            ? CompletableFuture.completedStage(new JsonArray())
-            : request.findPost(asked.getReplyTo()).thenCompose(request::statuses);
-    return findStart(request, asked, asked.getIndex(), EARLIER_MESSAGES_MAX)
-        .thenCompose(start -> messages(request, asked, start, LATER_MESSAGES_MAX))
-        .thenCombine(
-            referred,
-            (part, ancestors) -> {
-              ancestors.addAll(part.ancestors());
-              return new ContextPart(ancestors, part.descendants(), part.next());
-            });
+            ? new JsonArray()
+            : request.statuses(request.findPosts(List.of(asked.getReplyTo())));
+    long start = findStart(request, asked);
+    ContextPart part = request.await(() -> messages(request, asked, start, LATER_MESSAGES_MAX));
+    ancestors.addAll(part.ancestors());
+    return new ContextPart(ancestors, part.descendants(), part.next());
   }
 
-  /** Goes back by up to {@code count} messages, and returns the index after which they begin. */
-  private static CompletionStage<Long> findStart(
-      AppRequest request, TalkMessage asked, long before, int count) {
-    return MessageEndpoints.list(
-            request, asked.getTalk(), Range.newBuilder().setBefore(before).build(), count)
-        .thenCompose(
-            page -> {
-              int found = page.getMessagesCount();
-              long oldest = found == 0 ? before : page.getMessages(found - 1).getIndex();
-              return found == 0 || found == count || page.getNextPageToken().isEmpty()
-                  ? CompletableFuture.completedStage(oldest - 1)
-                  : findStart(request, asked, oldest, count - found);
-            });
+  /** Returns the index after which the earlier messages of the context begin. */
+  private static long findStart(AppRequest request, TalkMessage asked) {
+    long oldest = asked.getIndex();
+    int left = EARLIER_MESSAGES_MAX;
+    while (left > 0) {
+      ListMessagesResponse page =
+          MessageEndpoints.list(
+              request, asked.getTalk(), Range.newBuilder().setBefore(oldest).build(), left);
+      int found = page.getMessagesCount();
+      oldest = found == 0 ? oldest : page.getMessages(found - 1).getIndex();
+      left = found == 0 || page.getNextPageToken().isEmpty() ? 0 : left - found;
+    }
+    return oldest - 1;
   }
 
   /**
@@ -117,7 +119,8 @@ final class ContextEndpoint {
   private static CompletionStage<ContextPart> messages(
       AppRequest request, TalkMessage asked, long after, int room) {
     Range range = Range.newBuilder().setAfter(after).setOldest(true).build();
-    return MessageEndpoints.list(request, asked.getTalk(), range, Math.min(MESSAGES_PER_PART, room))
+    return MessageEndpoints.listAsync(
+            request, asked.getTalk(), range, Math.min(MESSAGES_PER_PART, room))
         .thenCompose(page -> talkPart(request, asked, page, room));
   }
 
@@ -138,7 +141,7 @@ final class ContextEndpoint {
             || page.getTalk().hasLastMessage()
                 && newest >= page.getTalk().getLastMessage().getIndex();
     return request
-        .naming(Stream.concat(earlier.stream(), later.stream()).flatMap(Entities::names))
+        .namingAsync(Stream.concat(earlier.stream(), later.stream()).flatMap(Entities::names))
         .thenApply(
             entities ->
                 new ContextPart(

@@ -2,9 +2,10 @@ package parley.frontend.mastodon;
 
 import com.google.protobuf.util.Timestamps;
 import java.util.Comparator;
-import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.proto.v1.ListUsersRequest;
+import parley.proto.v1.ListUsersResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.User;
 
@@ -21,7 +22,7 @@ final class DirectoryEndpoint {
    * Lists the users whom the app's user has neither muted nor blocked. Those who posted last come
    * first, or with {@code order=new} those who joined last.
    */
-  static CompletionStage<Response> list(AppRequest request) {
+  static Response list(AppRequest request) {
     int limit = PageLinks.of(request, PAGE_MAX).limit();
     long offset = request.number("offset", 0);
     Comparator<User> byId = Comparator.comparingLong(User::getId);
@@ -30,34 +31,19 @@ final class DirectoryEndpoint {
             ? byId
             : Comparator.comparing(User::getLastPostTime, Timestamps.comparator())
                 .thenComparing(byId);
-    return ForwardPage.first(everybody(request), USERS_MAX)
-        .thenCompose(
-            users ->
-                request.naming(
-                    users.stream()
-                        .filter(user -> !user.getMutedByViewer() && !user.getBlockedByViewer())
-                        .map(User::getName)))
-        .thenApply(
-            entities ->
-                entities.users().values().stream()
-                    .sorted(order.reversed())
-                    .skip(offset)
-                    .limit(limit)
-                    .map(entities::account)
-                    .toList())
-        .thenApply(accounts -> Response.json(Json.array(accounts)));
-  }
-
-  private static ForwardPage.Source<User> everybody(AppRequest request) {
-    return (size, token) ->
-        request
-            .call(
-                ParleyGrpc.getListUsersMethod(),
-                ListUsersRequest.newBuilder()
-                    .setViewer(request.viewer())
-                    .setPageSize(size)
-                    .setPageToken(token)
-                    .build())
-            .thenApply(found -> new ForwardPage<>(found.getUsersList(), found.getNextPageToken()));
+    ForwardPage.Source<User> everybody =
+        ForwardPage.source(
+            request,
+            ParleyGrpc.getListUsersMethod(),
+            ListUsersRequest.newBuilder().setViewer(request.viewer()).build(),
+            ListUsersResponse::getUsersList);
+    Entities entities =
+        request.naming(
+            ForwardPage.first(everybody, USERS_MAX).stream()
+                .filter(user -> !user.getMutedByViewer() && !user.getBlockedByViewer())
+                .map(User::getName));
+    Stream<User> page =
+        entities.users().values().stream().sorted(order.reversed()).skip(offset).limit(limit);
+    return Response.json(Json.array(page.map(entities::account).toList()));
   }
 }

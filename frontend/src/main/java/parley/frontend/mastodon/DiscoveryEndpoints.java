@@ -4,11 +4,10 @@ import static parley.frontend.mastodon.Json.object;
 
 import com.google.gson.JsonObject;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.Community;
+import parley.proto.v1.User;
 
 /** Tells programs that know only an address what this server is, and where its users are. */
 final class DiscoveryEndpoints {
@@ -23,27 +22,21 @@ final class DiscoveryEndpoints {
   private DiscoveryEndpoints() {}
 
   /** Answers with the address of this server's description. Some apps ask for it first. */
-  static CompletionStage<Response> nodeInfos(AppRequest request) {
-    return CompletableFuture.completedStage(
-        Response.json(
-            object(
-                "links",
-                List.of(
-                    object(
-                        "rel",
-                        "http://nodeinfo.diaspora.software/ns/schema/2.0",
-                        "href",
-                        request.http().origin() + "/nodeinfo/2.0")))));
+  static Response nodeInfos(AppRequest request) {
+    return Response.json(
+        object(
+            "links",
+            List.of(
+                object(
+                    "rel",
+                    "http://nodeinfo.diaspora.software/ns/schema/2.0",
+                    "href",
+                    request.http().origin() + "/nodeinfo/2.0"))));
   }
 
-  static CompletionStage<Response> nodeInfo(AppRequest request) {
-    return request
-        .community()
-        .thenCompose(
-            community -> request.cluster().thenApply(cluster -> nodeInfo(community, cluster)));
-  }
-
-  private static Response nodeInfo(Community community, Cluster cluster) {
+  static Response nodeInfo(AppRequest request) {
+    Community community = request.community();
+    Cluster cluster = request.cluster();
     JsonObject usage =
         object("users", object("total", cluster.getUsers()), "localPosts", cluster.getPosts());
     return Response.json(
@@ -70,22 +63,22 @@ final class DiscoveryEndpoints {
    * Says where to ask for users. Apps take the name of the server from this address, if people have
    * entered another one.
    */
-  static CompletionStage<Response> hostMeta(AppRequest request) {
-    return CompletableFuture.completedStage(
-        Response.text(
-            "application/xrd+xml; charset=utf-8",
-            HOST_META.formatted(Html.escape(request.http().origin()))));
+  static Response hostMeta(AppRequest request) {
+    return Response.text(
+        "application/xrd+xml; charset=utf-8",
+        HOST_META.formatted(Html.escape(request.http().origin())));
   }
 
   /** Finds the page of a user, who is named like {@code acct:alice@host1} or by that page. */
-  static CompletionStage<Response> webFinger(AppRequest request) {
+  static Response webFinger(AppRequest request) {
     String resource = request.value("resource").strip();
-    return PageAddress.ofHandle(resource.replaceFirst("^acct:", ""))
-        .or(() -> PageAddress.of(resource))
-        .map(address -> address.users(request))
-        .orElseGet(() -> CompletableFuture.completedStage(List.of()))
-        .thenApply(found -> AppRequest.first(found, "there is no user %s".formatted(resource)))
-        .thenApply(user -> request.entities().webFinger(user))
-        .thenApply(entity -> Response.json(entity).with("content-type", "application/jrd+json"));
+    List<User> found =
+        PageAddress.ofHandle(resource.replaceFirst("^acct:", ""))
+            .or(() -> PageAddress.of(resource))
+            .map(address -> address.users(request))
+            .orElse(List.of());
+    User user = AppRequest.first(found, "there is no user " + resource);
+    return Response.json(request.entities().webFinger(user))
+        .with("content-type", "application/jrd+json");
   }
 }

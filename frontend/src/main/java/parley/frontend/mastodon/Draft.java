@@ -72,7 +72,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
       return new Draft(request, text, isBlank(warning) ? "" : warning, pictures);
     }
     if (isBlank(warning)) {
-      throw AppRequest.impossible(
+      throw AppErrors.impossible(
           "The %s is empty. Write something, or add a picture.".formatted(what));
     }
     return new Draft(request, warning, "", pictures);

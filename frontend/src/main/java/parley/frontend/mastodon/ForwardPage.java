@@ -1,42 +1,75 @@
 package parley.frontend.mastodon;
 
+import com.google.common.collect.EvictingQueue;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
-import parley.proto.v1.User;
 
 /**
  * A page of a list that {@code parley.v1} reads only forward. Apps also go back.
  *
- * @param users the users whom the items name; empty if they must still be read
  * @param next the token of the next page; empty on the last one
  */
-record ForwardPage<T>(List<T> items, List<User> users, String next) {
-  ForwardPage(List<T> items, String next) {
-    this(items, List.of(), next);
-  }
+record ForwardPage<T>(List<T> items, String next) {
 
   /** The largest page of {@code parley.v1}. */
   static final int WIDEST = 1_000;
 
   /** Reads the list from a token on; an empty token stands for its beginning. */
   interface Source<T> {
-    CompletionStage<ForwardPage<T>> read(int size, String token);
+    ForwardPage<T> read(int size, String token);
 
     /** Returns a source for one request, whose list ends after this many pages. */
     default Source<T> limitedTo(int pages) {
       AtomicInteger left = new AtomicInteger(pages);
-      return (size, token) ->
-          read(size, token)
-              .thenApply(
-                  page ->
-                      left.decrementAndGet() > 0
-                          ? page
-                          : new ForwardPage<>(page.items, page.users, ""));
+      return (size, token) -> {
+        ForwardPage<T> page = read(size, token);
+        return left.decrementAndGet() > 0 ? page : new ForwardPage<>(page.items, "");
+      };
     }
+
+    default Source<T> filter(Predicate<T> isWanted) {
+      return (size, token) -> {
+        ForwardPage<T> page = read(size, token);
+        return new ForwardPage<>(page.items.stream().filter(isWanted).toList(), page.next);
+      };
+    }
+  }
+
+  /**
+   * Returns the list behind a method that has {@code page_size} and {@code page_token}. Reading it
+   * blocks.
+   */
+  static <Q extends Message, R extends Message, T> Source<T> source(
+      AppRequest request, MethodDescriptor<Q, R> method, Q question, Function<R, List<T>> items) {
+    return (size, token) -> {
+      R found = request.call(method, forPage(question, size, token));
+      return new ForwardPage<>(items.apply(found), nextToken(found));
+    };
+  }
+
+  /** Sets the size and the token of a page. A token replaces the range, which it contains. */
+  @SuppressWarnings("unchecked") // A message builds its own type.
+  static <Q extends Message> Q forPage(Q question, int size, String token) {
+    Descriptor type = question.getDescriptorForType();
+    Message.Builder page = question.toBuilder().setField(type.findFieldByName("page_size"), size);
+    if (!token.isEmpty()) {
+      page.setField(type.findFieldByName("page_token"), token);
+      Optional.ofNullable(type.findFieldByName("range")).ifPresent(page::clearField);
+    }
+    return (Q) page.build();
+  }
+
+  static String nextToken(Message page) {
+    return (String) page.getField(page.getDescriptorForType().findFieldByName("next_page_token"));
   }
 
   /**
@@ -44,69 +77,54 @@ record ForwardPage<T>(List<T> items, List<User> users, String next) {
    *
    * @param id returns the id of an item, which the app's links may contain
    */
-  static <T> CompletionStage<ForwardPage<T>> read(
-      PageLinks pageLinks, ToLongFunction<T> id, Source<T> source) {
+  static <T> ForwardPage<T> read(PageLinks pageLinks, ToLongFunction<T> id, Source<T> source) {
     if (pageLinks.isBelowAll()) {
-      return CompletableFuture.completedStage(new ForwardPage<>(List.of(), ""));
+      return new ForwardPage<>(List.of(), "");
     }
     return pageLinks.first() > 0
-        ? before(pageLinks, id, source, "", List.of())
+        ? new ForwardPage<>(before(pageLinks, id, source), "")
         : find(source, pageLinks.limit(), pageLinks.token());
   }
 
   /** Reads on until it finds an item, because apps take an empty page for the last one. */
-  static <T> CompletionStage<ForwardPage<T>> find(Source<T> source, int size, String token) {
-    return source
-        .read(size, token)
-        .thenCompose(
-            found ->
-                found.items.isEmpty() && !found.next.isEmpty()
-                    ? find(source, size, found.next)
-                    : CompletableFuture.completedStage(found));
+  static <T> ForwardPage<T> find(Source<T> source, int size, String token) {
+    ForwardPage<T> page = source.read(size, token);
+    while (page.items.isEmpty() && !page.next.isEmpty()) {
+      page = source.read(size, page.next);
+    }
+    return page;
   }
 
   /** Reads the first items of a list, so many if there are enough. */
-  static <T> CompletionStage<List<T>> first(Source<T> source, int count) {
-    return first(source, count, "", List.of());
-  }
-
-  private static <T> CompletionStage<List<T>> first(
-      Source<T> source, int count, String token, List<T> before) {
-    return source
-        .read(Math.min(WIDEST, count - before.size()), token)
-        .thenCompose(
-            found -> {
-              List<T> all = Stream.concat(before.stream(), found.items.stream()).toList();
-              return all.size() >= count || found.next.isEmpty()
-                  ? CompletableFuture.completedStage(all)
-                  : first(source, count, found.next, all);
-            });
+  static <T> List<T> first(Source<T> source, int count) {
+    List<T> items = new ArrayList<>();
+    String token = "";
+    do {
+      ForwardPage<T> page = source.read(Math.min(WIDEST, count - items.size()), token);
+      items.addAll(page.items);
+      token = page.next;
+    } while (items.size() < count && !token.isEmpty());
+    return items;
   }
 
   /**
-   * Reads the page before an item. Starts at the beginning of the list.
-   *
-   * @param last the items closest to that one, among those read so far
+   * Scans the list for the item that the app names, and returns the page before it; empty if it is
+   * missing.
    */
-  private static <T> CompletionStage<ForwardPage<T>> before(
-      PageLinks pageLinks, ToLongFunction<T> id, Source<T> source, String token, List<T> last) {
-    return source
-        .read(WIDEST, token)
-        .thenCompose(
-            found -> {
-              List<T> earlier =
-                  Stream.concat(
-                          last.stream(),
-                          found.items.stream()
-                              .takeWhile(item -> id.applyAsLong(item) != pageLinks.first()))
-                      .toList();
-              List<T> nearest =
-                  earlier.subList(Math.max(0, earlier.size() - pageLinks.limit()), earlier.size());
-              boolean isThere = earlier.size() < last.size() + found.items.size();
-              return isThere || found.next.isEmpty()
-                  ? CompletableFuture.completedStage(
-                      new ForwardPage<>(isThere ? nearest : List.of(), ""))
-                  : before(pageLinks, id, source, found.next, nearest);
-            });
+  private static <T> List<T> before(PageLinks pageLinks, ToLongFunction<T> id, Source<T> source) {
+    long end = pageLinks.first();
+    Queue<T> nearest = EvictingQueue.create(pageLinks.limit());
+    String token = "";
+    do {
+      ForwardPage<T> page = source.read(WIDEST, token);
+      for (T item : page.items) {
+        if (id.applyAsLong(item) == end) {
+          return List.copyOf(nearest);
+        }
+        nearest.add(item);
+      }
+      token = page.next;
+    } while (!token.isEmpty());
+    return List.of();
   }
 }

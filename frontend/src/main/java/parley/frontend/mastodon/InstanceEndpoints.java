@@ -7,9 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,21 +52,12 @@ final class InstanceEndpoints {
   private InstanceEndpoints() {}
 
   /** Answers in the form of Mastodon 3, which most programs still read. */
-  static CompletionStage<Response> first(AppRequest request) {
-    return request
-        .community()
-        .thenCompose(
-            community ->
-                request
-                    .cluster()
-                    .thenCombine(
-                        administrator(request, community),
-                        (numbers, contact) -> first(request, community, numbers, contact)))
-        .thenApply(Response::json);
+  static Response first(AppRequest request) {
+    return Response.json(first(request, request.community(), request.cluster()));
   }
 
-  private static JsonObject first(
-      AppRequest request, Community community, Cluster cluster, Optional<JsonObject> contact) {
+  private static JsonObject first(AppRequest request, Community community, Cluster cluster) {
+    Optional<JsonObject> contact = administrator(request, community);
     JsonObject stats =
         object(
             "user_count",
@@ -96,17 +86,12 @@ final class InstanceEndpoints {
   }
 
   /** Answers in the form of Mastodon 4. */
-  static CompletionStage<Response> second(AppRequest request) {
-    return request
-        .community()
-        .thenCompose(
-            community ->
-                administrator(request, community)
-                    .thenApply(contact -> Response.json(second(request, community, contact))));
+  static Response second(AppRequest request) {
+    return Response.json(second(request, request.community()));
   }
 
-  private static JsonObject second(
-      AppRequest request, Community community, Optional<JsonObject> contact) {
+  private static JsonObject second(AppRequest request, Community community) {
+    Optional<JsonObject> contact = administrator(request, community);
     JsonObject registrations =
         object(
             "enabled",
@@ -132,20 +117,16 @@ final class InstanceEndpoints {
   }
 
   /** Answers with the community's description and contact, which strangers may read, too. */
-  static CompletionStage<Response> extendedDescription(AppRequest request) {
-    return request
-        .community()
-        .thenApply(
-            community -> {
-              String contact = community.getContact();
-              String text = about(community) + (contact.isEmpty() ? "" : "\n\nContact: " + contact);
-              String html = Html.of(text, request.http().origin(), name -> Optional.empty());
-              return Response.json(object("updated_at", null, "content", html));
-            });
+  static Response extendedDescription(AppRequest request) {
+    Community community = request.community();
+    String contact = community.getContact();
+    String text = about(community) + (contact.isEmpty() ? "" : "\n\nContact: " + contact);
+    String html = Html.of(text, request.http().origin(), name -> Optional.empty());
+    return Response.json(object("updated_at", null, "content", html));
   }
 
   /** Lists the languages that apps offer for a post: those of ISO 639-1. */
-  static CompletionStage<Response> languages(AppRequest request) {
+  static Response languages(AppRequest request) {
     List<JsonObject> languages =
         Stream.of(Locale.getISOLanguages())
             .map(Locale::forLanguageTag)
@@ -156,11 +137,11 @@ final class InstanceEndpoints {
                         "code", language.toLanguageTag(),
                         "name", language.getDisplayLanguage(Locale.ENGLISH)))
             .toList();
-    return CompletableFuture.completedStage(Response.json(Json.array(languages)));
+    return Response.json(Json.array(languages));
   }
 
-  static CompletionStage<Response> rules(AppRequest request) {
-    return request.community().thenApply(community -> Response.json(Json.array(rules(community))));
+  static Response rules(AppRequest request) {
+    return Response.json(Json.array(rules(request.community())));
   }
 
   private static List<JsonObject> rules(Community community) {
@@ -203,17 +184,14 @@ final class InstanceEndpoints {
   }
 
   /** Reads the first administrator whom the caller may know. Apps have room for one. */
-  private static CompletionStage<Optional<JsonObject>> administrator(
-      AppRequest request, Community community) {
+  private static Optional<JsonObject> administrator(AppRequest request, Community community) {
     List<String> names = community.getAdministratorsList();
-    return request
-        .naming(names.stream())
-        .thenApply(
-            entities ->
-                names.stream()
-                    .filter(entities.users()::containsKey)
-                    .findFirst()
-                    .map(name -> entities.account(entities.users().get(name))));
+    Entities entities = request.naming(names.stream());
+    return names.stream()
+        .map(entities.users()::get)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .map(entities::account);
   }
 
   private static JsonObject configuration(AppRequest request, Community community) {

@@ -101,7 +101,7 @@ final class LiveTimelines {
       live.subscribe(HOME, "");
     }
     // Read the newest notification before the answer begins, so that the app gets all later ones.
-    return NotificationEndpoints.readWithoutMessages(request, Range.getDefaultInstance(), 1)
+    return NotificationEndpoints.readWithoutMessagesAsync(request, Range.getDefaultInstance(), 1)
         .thenCompose(
             newest -> {
               newest.getNotificationsList().forEach(live::begin);
@@ -147,7 +147,7 @@ final class LiveTimelines {
   private void subscribe(String stream, String tag) {
     if (PublicStream.has(stream)) {
       if (publicStreams.size() == PUBLIC_STREAMS_MAX) {
-        throw AppRequest.impossible(
+        throw AppErrors.impossible(
             "this connection has %d public streams already".formatted(PUBLIC_STREAMS_MAX));
       }
       publicStreams.computeIfAbsent(
@@ -155,7 +155,7 @@ final class LiveTimelines {
     } else if (SILENT.contains(stream) || NOTIFICATIONS.contains(stream) || stream.equals(TALKS)) {
       streams.add(stream);
     } else {
-      throw AppRequest.impossible(
+      throw AppErrors.impossible(
           "there is no live stream '%s', only '%s', '%s', 'public' and 'hashtag'"
               .formatted(stream, HOME, TALKS));
     }
@@ -259,7 +259,7 @@ final class LiveTimelines {
     String self = request.self();
     Talk talk = TalkEndpoints.after(message, self);
     return request
-        .naming(Entities.names(message))
+        .namingAsync(Entities.names(message))
         .thenAccept(
             entities -> {
               tellEach("conversation", entities.conversation(talk, self), List.of(TALKS));
@@ -275,7 +275,7 @@ final class LiveTimelines {
       return CompletableFuture.completedStage(null);
     }
     return request
-        .call(
+        .callAsync(
             ParleyGrpc.getBatchGetUsersMethod(),
             BatchGetUsersRequest.newBuilder()
                 .addNames(edited.getAuthor())
@@ -287,7 +287,7 @@ final class LiveTimelines {
                 authors.isEmpty() || authors.get(0).getMutedByViewer()
                     ? CompletableFuture.completedStage(null)
                     : request
-                        .findPost(edited.getIndex())
+                        .findPostAsync(edited.getIndex())
                         .thenCompose(one -> tellEdit(one, authors.get(0))));
   }
 
@@ -348,8 +348,9 @@ final class LiveTimelines {
     readingNotifications = true;
     long newest = newestNotification;
     Range range = Range.newBuilder().setAfter(knownNotification).setBefore(newest + 1).build();
-    NotificationEndpoints.readWithoutMessages(request, range, NOTIFICATIONS_AT_ONCE)
-        .thenCompose(found -> NotificationEndpoints.entities(request, found.getNotificationsList()))
+    NotificationEndpoints.readWithoutMessagesAsync(request, range, NOTIFICATIONS_AT_ONCE)
+        .thenCompose(
+            found -> NotificationEndpoints.entitiesAsync(request, found.getNotificationsList()))
         .thenAccept(
             found -> {
               knownNotification = newest;

@@ -1,7 +1,6 @@
 package parley.frontend.mastodon;
 
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
 import parley.proto.v1.AddPictureRequest.Opening;
@@ -19,21 +18,16 @@ final class MediaEndpoints {
   /**
    * Uploads a picture. It is complete with this answer, although Mastodon lets apps wait for it.
    */
-  static CompletionStage<Response> create(AppRequest request) {
-    return upload(request, "file")
-        .thenCompose(
-            picture ->
-                describe(
-                    request,
-                    picture.orElseThrow(
-                        () ->
-                            AppRequest.impossible(
-                                "send the picture as multipart/form-data, in the field file"))))
-        .thenApply(picture -> answer(request, picture));
+  static Response create(AppRequest request, Optional<Picture> uploaded) {
+    Picture picture =
+        uploaded.orElseThrow(
+            () ->
+                AppErrors.impossible("send the picture as multipart/form-data, in the field file"));
+    return answer(request, describe(request, picture));
   }
 
   /** Uploads a picture from a field of the form; empty if the field has none. */
-  static CompletionStage<Optional<Picture>> upload(AppRequest request, String field) {
+  static CompletionStage<Optional<Picture>> uploadAsync(AppRequest request, String field) {
     String self = request.self();
     return request
         .http()
@@ -46,35 +40,34 @@ final class MediaEndpoints {
                     .build());
   }
 
-  static CompletionStage<Response> one(AppRequest request) {
-    return find(request).thenApply(picture -> answer(request, picture));
+  static Response one(AppRequest request) {
+    return answer(request, find(request));
   }
 
-  static CompletionStage<Response> update(AppRequest request) {
-    return find(request)
-        .thenCompose(picture -> describe(request, picture))
-        .thenApply(picture -> answer(request, picture));
+  static Response update(AppRequest request) {
+    return answer(request, describe(request, find(request)));
   }
 
   /**
    * Only checks that the picture exists. Hosts remove it by themselves when nothing has shown it
    * for two days.
    */
-  static CompletionStage<Response> remove(AppRequest request) {
-    return find(request).thenApply(picture -> Response.json(Json.object()));
+  static Response remove(AppRequest request) {
+    find(request);
+    return Response.json(Json.object());
   }
 
-  private static CompletionStage<Picture> find(AppRequest request) {
+  private static Picture find(AppRequest request) {
     return request.call(
         ParleyGrpc.getGetPictureMethod(),
         GetPictureRequest.newBuilder().setUser(request.self()).setId(request.id()).build());
   }
 
   /** Gives a picture the description in the request, if there is a new one. */
-  private static CompletionStage<Picture> describe(AppRequest request, Picture picture) {
+  private static Picture describe(AppRequest request, Picture picture) {
     String description = request.field(DESCRIPTION).orElse(picture.getDescription());
     return description.equals(picture.getDescription())
-        ? CompletableFuture.completedStage(picture)
+        ? picture
         : request.call(
             ParleyGrpc.getUpdatePictureMethod(),
             UpdatePictureRequest.newBuilder()

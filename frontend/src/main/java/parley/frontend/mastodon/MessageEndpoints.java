@@ -2,6 +2,7 @@ package parley.frontend.mastodon;
 
 import com.google.gson.JsonObject;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.proto.v1.DeleteMessageRequest;
@@ -46,16 +48,30 @@ final class MessageEndpoints {
    * Goes on with the message at an index if the first attempt has found nothing there. Without such
    * a message the first error stands. So strangers cannot tell a message from an empty index.
    */
-  static <T> CompletionStage<T> orMessage(
-      AppRequest request,
-      long index,
-      CompletionStage<T> attempt,
-      Function<Found, CompletionStage<T>> then) {
-    return attempt.exceptionallyCompose(
-        why ->
-            Status.fromThrowable(why).getCode() != Status.Code.NOT_FOUND
-                ? attempt
-                : find(request, index).thenCompose(found -> found.map(then).orElse(attempt)));
+  static <T> T orMessage(
+      AppRequest request, long index, Supplier<T> attempt, Function<Found, T> then) {
+    try {
+      return attempt.get();
+    } catch (StatusRuntimeException e) {
+      if (!AppErrors.hasCode(e, Status.Code.NOT_FOUND)) {
+        throw e;
+      }
+      return then.apply(find(request, index).orElseThrow(() -> e));
+    }
+  }
+
+  /**
+   * Makes an attempt that needs a post at the index in the path. Refuses with this text if the user
+   * can read a message there.
+   */
+  static <T> T refusingMessage(AppRequest request, Supplier<T> attempt, String refusal) {
+    return orMessage(
+        request,
+        request.id(),
+        attempt,
+        message -> {
+          throw AppErrors.impossible(refusal);
+        });
   }
 
   /**
@@ -74,21 +90,21 @@ final class MessageEndpoints {
                     : CompletableFuture.failedStage(why));
   }
 
-  private static CompletionStage<Optional<Found>> find(AppRequest request, long index) {
+  private static Optional<Found> find(AppRequest request, long index) {
     if (request.viewer().isEmpty()) {
-      return CompletableFuture.completedStage(Optional.empty());
+      return Optional.empty();
     }
-    return list(request, index, PageLinks.only(index), 1)
-        .thenApply(
-            page ->
-                texts(page)
-                    .findFirst()
-                    .map(text -> new Found(text, page.getTalk(), page.getHiddenPeople())))
-        .exceptionallyCompose(
-            why ->
-                NO_MESSAGE.contains(Status.fromThrowable(why).getCode())
-                    ? CompletableFuture.completedStage(Optional.empty())
-                    : CompletableFuture.failedStage(why));
+    try {
+      ListMessagesResponse page = list(request, index, PageLinks.only(index), 1);
+      return texts(page)
+          .findFirst()
+          .map(text -> new Found(text, page.getTalk(), page.getHiddenPeople()));
+    } catch (StatusRuntimeException e) {
+      if (NO_MESSAGE.contains(e.getStatus().getCode())) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   /**
@@ -96,9 +112,13 @@ final class MessageEndpoints {
    *
    * @param talk the index of any of its messages
    */
-  static CompletionStage<ListMessagesResponse> list(
+  static ListMessagesResponse list(AppRequest request, long talk, Range range, int size) {
+    return request.await(() -> listAsync(request, talk, range, size));
+  }
+
+  static CompletionStage<ListMessagesResponse> listAsync(
       AppRequest request, long talk, Range range, int size) {
-    return request.call(
+    return request.callAsync(
         ParleyGrpc.getListMessagesMethod(),
         ListMessagesRequest.newBuilder()
             .setUser(request.self())
@@ -116,12 +136,9 @@ final class MessageEndpoints {
   }
 
   /** Converts one message. */
-  static CompletionStage<JsonObject> status(AppRequest request, TalkMessage message) {
-    return request
-        .naming(Entities.names(message))
-        .thenApply(
-            entities ->
-                StatusEndpoints.only(entities.messages(List.of(message)), message.getAuthor()));
+  static JsonObject status(AppRequest request, TalkMessage message) {
+    Entities entities = request.naming(Entities.names(message));
+    return StatusEndpoints.only(entities.messages(List.of(message)), message.getAuthor());
   }
 
   /**
@@ -129,58 +146,46 @@ final class MessageEndpoints {
    *
    * @param post the post that it refers to; 0 for none
    */
-  static CompletionStage<Response> write(AppRequest request, long post) {
-    return AddressedText.read(request)
-        .thenCompose(
-            written -> {
-              List<String> people = written.people();
-              SendMessageRequest.Builder message =
-                  Draft.message(request, written.text()).addAllPeople(people).setReplyTo(post);
-              return AllowedMentions.forPeople(request, people, () -> send(request, message));
-            });
+  static Response write(AppRequest request, long post) {
+    AddressedText written = AddressedText.read(request);
+    List<String> people = written.people();
+    SendMessageRequest message =
+        Draft.message(request, written.text()).addAllPeople(people).setReplyTo(post).build();
+    return AllowedMentions.forPeople(request, people, () -> send(request, message));
   }
 
   /** Sends an answer to a message. It stays in the talk, whichever visibility the app asks for. */
-  static CompletionStage<Response> answer(AppRequest request, Found answered) {
-    List<String> people = answered.talk().getPeopleList();
-    return AddressedText.readAnswer(request, answered)
-        .thenApply(text -> Draft.message(request, text).setTalk(answered.talk().getId()))
-        .thenCompose(
-            message -> AllowedMentions.forPeople(request, people, () -> send(request, message)));
+  static Response answer(AppRequest request, Found answered) {
+    Talk talk = answered.talk();
+    String text = AddressedText.readAnswer(request, answered);
+    SendMessageRequest message = Draft.message(request, text).setTalk(talk.getId()).build();
+    return AllowedMentions.forPeople(request, talk.getPeopleList(), () -> send(request, message));
   }
 
-  private static CompletionStage<Response> send(
-      AppRequest request, SendMessageRequest.Builder message) {
-    return request
-        .call(ParleyGrpc.getSendMessageMethod(), message.build())
-        .exceptionallyCompose(why -> CompletableFuture.failedStage(shown(request, why)))
-        .thenCompose(sent -> status(request, sent))
-        .thenApply(Response::json);
-  }
-
-  /** Converts the error for a missing person or picture, because apps show no text with a 404. */
-  private static Throwable shown(AppRequest request, Throwable why) {
-    Status status = Status.fromThrowable(why);
-    boolean lacksSomething =
-        status.getCode() == Status.Code.NOT_FOUND && !request.isFromNobody(why);
-    return lacksSomething ? AppRequest.impossible(status.getDescription()) : why;
+  private static Response send(AppRequest request, SendMessageRequest message) {
+    TalkMessage sent;
+    try {
+      sent = request.call(ParleyGrpc.getSendMessageMethod(), message);
+    } catch (StatusRuntimeException e) {
+      // Apps show no text with a 404, but the user must learn which person or picture is missing.
+      boolean isMissing = AppErrors.hasCode(e, Status.Code.NOT_FOUND) && !request.isFromNobody(e);
+      throw isMissing ? AppErrors.impossible(e.getStatus().getDescription()) : e;
+    }
+    return Response.json(status(request, sent));
   }
 
   /**
    * Deletes a message of the app's user, and answers with it. The answer lacks its pictures. Hosts
    * remove them with the message, so the app cannot send them again.
    */
-  static CompletionStage<Response> remove(AppRequest request, TalkMessage message) {
-    DeleteMessageRequest own =
+  static Response remove(AppRequest request, TalkMessage message) {
+    JsonObject status = status(request, message.toBuilder().clearPictures().build());
+    request.call(
+        ParleyGrpc.getDeleteMessageMethod(),
         DeleteMessageRequest.newBuilder()
             .setAuthor(request.self())
             .setIndex(message.getIndex())
-            .build();
-    return status(request, message.toBuilder().clearPictures().build())
-        .thenCompose(
-            status ->
-                request
-                    .call(ParleyGrpc.getDeleteMessageMethod(), own)
-                    .thenApply(done -> Response.json(status)));
+            .build());
+    return Response.json(status);
   }
 }

@@ -3,10 +3,6 @@ package parley.frontend.mastodon;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import parley.frontend.web.Response;
 
@@ -88,10 +84,10 @@ final class MissingFeatures {
           Map.entry("/api/v1/tags/{tag}/feature", "Profiles can't feature hashtags here."),
           Map.entry("/api/v1/tags/{tag}/follow", "Hashtags can't be followed here, only people."));
 
-  private static final Map<String, Function<AppRequest, CompletionStage<Response>>> OPPOSITES =
+  private static final Map<String, Routes.Handler> OPPOSITES =
       Map.of(
-          "/api/v1/accounts/{id}/unendorse", AccountEndpoints::relationship,
-          "/api/v1/accounts/{id}/unpin", AccountEndpoints::relationship,
+          "/api/v1/accounts/{id}/unendorse", RelationshipEndpoints::relationship,
+          "/api/v1/accounts/{id}/unpin", RelationshipEndpoints::relationship,
           "/api/v1/statuses/{id}/unmute", StatusEndpoints::one,
           "/api/v1/statuses/{id}/unpin", StatusEndpoints::one,
           "/api/v1/tags/{tag}/unfeature", TagEndpoints::one,
@@ -134,41 +130,45 @@ final class MissingFeatures {
   private MissingFeatures() {}
 
   /** Adds all routes. They must precede routes for one account, post or notification. */
-  static void addTo(BiConsumer<String, Function<AppRequest, CompletionStage<Response>>> routes) {
+  static void addTo(Routes routes) {
     Response empty = Response.json(Json.array(List.of()));
-    LISTS.forEach(
-        path -> routes.accept("GET " + path, request -> CompletableFuture.completedStage(empty)));
-    LISTS_OF_ACCOUNTS.forEach(
-        path ->
-            routes.accept(
-                "GET " + path, request -> request.accountInPath().thenApply(user -> empty)));
+    LISTS.forEach(path -> routes.addImmediate("GET " + path, request -> empty));
+    for (String path : LISTS_OF_ACCOUNTS) {
+      routes.add(
+          "GET " + path,
+          request -> {
+            request.accountInPath();
+            return empty;
+          });
+    }
     CHANGES.forEach(
         (path, why) ->
-            routes.accept(
+            routes.addImmediate(
                 "POST " + path,
-                request -> CompletableFuture.failedStage(AppRequest.impossible(why))));
-    OPPOSITES.forEach((path, answer) -> routes.accept("POST " + path, answer));
-    Response noLanguages = Response.json(Json.object());
-    routes.accept(
-        "GET /api/v1/instance/translation_languages",
-        request -> CompletableFuture.completedStage(noLanguages));
+                request -> {
+                  throw AppErrors.impossible(why);
+                }));
+    OPPOSITES.forEach((path, answer) -> routes.add("POST " + path, answer));
+    routes.addImmediate(
+        "GET /api/v1/instance/translation_languages", request -> Response.json(Json.object()));
     List.of("GET ", "PATCH ", "PUT ")
-        .forEach(method -> routes.accept(method + POLICY, MissingFeatures::notificationPolicy));
+        .forEach(method -> routes.add(method + POLICY, MissingFeatures::notificationPolicy));
   }
 
   /** Answers with the only policy that Parley has, and refuses any other. */
-  private static CompletionStage<Response> notificationPolicy(AppRequest request) {
+  private static Response notificationPolicy(AppRequest request) {
     JsonObject policy = new JsonObject();
     for (String field : POLICY_FIELDS) {
       if (!List.of("", ACCEPT).contains(request.value(field))) {
-        throw AppRequest.impossible(
+        throw AppErrors.impossible(
             "Notifications can't be filtered here. You can mute or block people.");
       }
       policy.addProperty(field, ACCEPT);
     }
     policy.add(
         "summary", Json.object("pending_requests_count", 0, "pending_notifications_count", 0));
-    return AccountEndpoints.token(request).thenApply(token -> Response.json(policy));
+    AccountEndpoints.token(request);
+    return Response.json(policy);
   }
 
   /**
@@ -186,7 +186,7 @@ final class MissingFeatures {
     settings.forEach(
         (setting, why) -> {
           if (isWanted.test(setting)) {
-            throw AppRequest.impossible(why);
+            throw AppErrors.impossible(why);
           }
         });
   }

@@ -2,6 +2,7 @@ package parley.frontend.mastodon;
 
 import static parley.frontend.mastodon.Json.object;
 
+import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -10,13 +11,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
-import parley.proto.v1.ListHomeTimelineRequest;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
-import parley.proto.v1.MarkReadRequest;
 import parley.proto.v1.Notification;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -25,9 +23,8 @@ import parley.proto.v1.Report;
 import parley.proto.v1.TalkMessage;
 
 /**
- * Lists a user's notifications, and stores how far the user has read. An announcement is listed as
- * a mention: some apps take a push only as a signal to fetch this list, and others never ask for
- * announcements.
+ * Lists and dismisses a user's notifications. An announcement is listed as a mention: some apps
+ * take a push only as a signal to fetch this list, and others never ask for announcements.
  */
 final class NotificationEndpoints {
   private static final int PAGE_MAX = 80;
@@ -47,19 +44,9 @@ final class NotificationEndpoints {
           Notification.Kind.WAITS,
           Notification.Kind.REPORTED);
 
-  private static final String HOME = "home";
-  private static final String NOTIFICATIONS = "notifications";
+  private NotificationEndpoints() {}
 
-  private final LongSupplier clusterMs;
-
-  /**
-   * @param clusterMs cluster time
-   */
-  NotificationEndpoints(LongSupplier clusterMs) {
-    this.clusterMs = clusterMs;
-  }
-
-  static CompletionStage<Response> list(AppRequest request) {
+  static Response list(AppRequest request) {
     return list(request, all -> all);
   }
 
@@ -68,48 +55,39 @@ final class NotificationEndpoints {
    *
    * @param form makes the body of the answer from them
    */
-  static CompletionStage<Response> list(AppRequest request, Function<JsonArray, JsonElement> form) {
+  static Response list(AppRequest request, Function<JsonArray, JsonElement> form) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
-    return read(request, pageLinks.range(), pageLinks.limit(), kinds(request))
-        .thenCompose(
-            found -> {
-              List<Long> indexes =
-                  found.getNotificationsList().stream().map(Notification::getIndex).toList();
-              return entities(request, found.getNotificationsList())
-                  .thenApply(
-                      all ->
-                          pageLinks.answer(
-                              indexes, form.apply(all), !found.getNextPageToken().isEmpty()));
-            });
+    ListNotificationsResponse page =
+        read(request, pageLinks.range(), pageLinks.limit(), kinds(request));
+    return pageLinks.answer(
+        Lists.transform(page.getNotificationsList(), Notification::getIndex),
+        form.apply(entities(request, page.getNotificationsList())),
+        !page.getNextPageToken().isEmpty());
   }
 
-  static CompletionStage<Response> one(AppRequest request) {
-    return find(request, request.id()).thenApply(Response::json);
+  static Response one(AppRequest request) {
+    return Response.json(find(request, request.id()));
   }
 
   /**
    * Reads one notification. An app asks for it when its phone rings. So this also finds messages
    * that no list has, because they are no longer the newest of their talks.
    */
-  static CompletionStage<JsonObject> find(AppRequest request, long id) {
+  static JsonObject find(AppRequest request, long id) {
     String self = request.self();
-    CompletionStage<JsonObject> listed =
-        readWithoutMessages(request, PageLinks.only(id), 1)
-            .thenCompose(found -> entity(request, id, found.getNotificationsList()));
     return MessageEndpoints.orMessage(
-        request, id, listed, found -> entity(request, id, of(found.message(), self)));
+        request,
+        id,
+        () -> entity(request, id, newest(request, PageLinks.only(id)).getNotificationsList()),
+        found -> entity(request, id, of(found.message(), self)));
   }
 
-  private static CompletionStage<JsonObject> entity(
-      AppRequest request, long id, List<Notification> found) {
-    return entities(request, found)
-        .thenApply(
-            one -> {
-              if (one.isEmpty()) {
-                throw unknown(id);
-              }
-              return one.get(0).getAsJsonObject();
-            });
+  private static JsonObject entity(AppRequest request, long id, List<Notification> found) {
+    JsonArray one = entities(request, found);
+    if (one.isEmpty()) {
+      throw unknown(id);
+    }
+    return one.get(0).getAsJsonObject();
   }
 
   /** Returns the notification of a message; none for the user's own one. */
@@ -127,7 +105,7 @@ final class NotificationEndpoints {
   }
 
   private static RuntimeException unknown(long id) {
-    return AppRequest.notFound("no notification has the id " + id);
+    return AppErrors.notFound("no notification has the id " + id);
   }
 
   /**
@@ -135,7 +113,7 @@ final class NotificationEndpoints {
    */
   private static List<Notification.Kind> kinds(AppRequest request) {
     if (!request.value("account_id").isEmpty()) {
-      throw AppRequest.impossible("notifications cannot be listed for one account_id");
+      throw AppErrors.impossible("notifications cannot be listed for one account_id");
     }
     List<String> wanted = request.all("types");
     List<String> unwanted = request.all("exclude_types");
@@ -146,16 +124,25 @@ final class NotificationEndpoints {
   }
 
   /** Reads the newest notifications of a range, or its oldest. */
-  static CompletionStage<ListNotificationsResponse> readWithoutMessages(
+  static CompletionStage<ListNotificationsResponse> readWithoutMessagesAsync(
       AppRequest request, Range range, int limit) {
-    return read(
+    return readAsync(
         request,
         range,
         limit,
         KINDS.stream().filter(kind -> kind != Notification.Kind.MESSAGE).toList());
   }
 
-  private static CompletionStage<ListNotificationsResponse> read(
+  private static ListNotificationsResponse newest(AppRequest request, Range range) {
+    return request.await(() -> readWithoutMessagesAsync(request, range, 1));
+  }
+
+  private static ListNotificationsResponse read(
+      AppRequest request, Range range, int limit, List<Notification.Kind> kinds) {
+    return request.await(() -> readAsync(request, range, limit, kinds));
+  }
+
+  private static CompletionStage<ListNotificationsResponse> readAsync(
       AppRequest request, Range range, int limit, List<Notification.Kind> kinds) {
     if (kinds.isEmpty()) {
       return CompletableFuture.completedStage(ListNotificationsResponse.getDefaultInstance());
@@ -168,7 +155,7 @@ final class NotificationEndpoints {
             .addAllKinds(kinds);
     return MessageEndpoints.withThemIfAllowed(
         allowed ->
-            request.call(
+            request.callAsync(
                 ParleyGrpc.getListNotificationsMethod(),
                 question
                     .setWithMessages(allowed && kinds.contains(Notification.Kind.MESSAGE))
@@ -177,7 +164,11 @@ final class NotificationEndpoints {
   }
 
   /** Converts notifications for apps. */
-  static CompletionStage<JsonArray> entities(AppRequest request, List<Notification> all) {
+  private static JsonArray entities(AppRequest request, List<Notification> all) {
+    return request.await(() -> entitiesAsync(request, all));
+  }
+
+  static CompletionStage<JsonArray> entitiesAsync(AppRequest request, List<Notification> all) {
     Stream<String> users =
         all.stream()
             .flatMap(
@@ -190,10 +181,10 @@ final class NotificationEndpoints {
         all.stream().filter(Notification::hasPost).map(Notification::getPost).toList();
     CompletionStage<Map<Long, Report>> reports =
         all.stream().anyMatch(each -> each.getKind() == Notification.Kind.REPORTED)
-            ? ReportEndpoints.newest(request, PAGE_MAX)
+            ? ReportEndpoints.newestAsync(request, PAGE_MAX)
             : CompletableFuture.completedStage(Map.of());
     return request
-        .naming(Stream.concat(users, Entities.names(posts)))
+        .namingAsync(Stream.concat(users, Entities.names(posts)))
         .thenCombine(reports, (entities, byIndex) -> entities.notifications(all, byIndex));
   }
 
@@ -201,117 +192,44 @@ final class NotificationEndpoints {
    * Counts by reading, because the count of {@code parley.v1} includes kinds that apps lack, and
    * neither messages nor announcements.
    */
-  static CompletionStage<Response> countUnread(AppRequest request) {
+  static Response countUnread(AppRequest request) {
     List<Notification.Kind> kinds = kinds(request);
-    return notificationsRead(request)
-        .thenCompose(
-            index -> read(request, Range.newBuilder().setAfter(index).build(), UNREAD_MAX, kinds))
-        .thenApply(unread -> Response.json(object("count", unread.getNotificationsCount())));
+    Range unread = Range.newBuilder().setAfter(readIndex(request)).build();
+    return Response.json(
+        object("count", read(request, unread, UNREAD_MAX, kinds).getNotificationsCount()));
   }
 
-  private static CompletionStage<Long> notificationsRead(AppRequest request) {
-    return readWithoutMessages(request, Range.getDefaultInstance(), 1)
-        .thenApply(ListNotificationsResponse::getReadIndex);
+  /** Returns the index up to which the user has read the notifications. */
+  static long readIndex(AppRequest request) {
+    return newest(request, Range.getDefaultInstance()).getReadIndex();
   }
 
-  private static CompletionStage<Long> homeRead(AppRequest request) {
-    return request
-        .call(
-            ParleyGrpc.getListHomeTimelineMethod(),
-            ListHomeTimelineRequest.newBuilder().setUser(request.self()).setPageSize(1).build())
-        .thenApply(found -> found.getReadIndex());
+  static Response clear(AppRequest request) {
+    ListNotificationsResponse newest = read(request, Range.getDefaultInstance(), 1, KINDS);
+    return newest.getNotificationsCount() == 0
+        ? Response.json(object())
+        : clear(request, newest.getNotifications(0).getIndex());
   }
 
-  static CompletionStage<Response> clear(AppRequest request) {
-    return read(request, Range.getDefaultInstance(), 1, KINDS)
-        .thenCompose(
-            newest ->
-                newest.getNotificationsCount() == 0
-                    ? CompletableFuture.completedStage(Response.json(object()))
-                    : clear(request, newest.getNotifications(0).getIndex()));
-  }
-
-  private static CompletionStage<Response> clear(AppRequest request, long upTo) {
-    return request
-        .call(
-            ParleyGrpc.getMarkReadMethod(),
-            MarkReadRequest.newBuilder().setUser(request.self()).setClearedIndex(upTo).build())
-        .thenApply(done -> Response.json(object()));
+  private static Response clear(AppRequest request, long upTo) {
+    MarkerEndpoints.markRead(request, mark -> mark.setClearedIndex(upTo));
+    return Response.json(object());
   }
 
   /**
    * Hides the oldest notification. Others cannot be hidden alone, because Parley only stores an
    * index up to which all are hidden.
    */
-  static CompletionStage<Response> dismiss(AppRequest request, long id) {
-    return read(request, Range.newBuilder().setBefore(id + 1).build(), 2, KINDS)
-        .thenCompose(
-            found -> {
-              if (found.getNotificationsCount() == 0
-                  || found.getNotifications(0).getIndex() != id) {
-                throw unknown(id);
-              }
-              if (found.getNotificationsCount() > 1) {
-                throw AppRequest.impossible(
-                    "only the oldest notification can be dismissed, or all of them");
-              }
-              return clear(request, id);
-            });
-  }
-
-  /** Answers with the indexes up to which the user has read. */
-  CompletionStage<Response> markers(AppRequest request) {
-    List<String> wanted = request.all("timeline");
-    return markers(request, wanted.isEmpty() ? List.of(HOME, NOTIFICATIONS) : wanted);
-  }
-
-  private CompletionStage<Response> markers(AppRequest request, List<String> timelines) {
-    CompletionStage<Long> home =
-        timelines.contains(HOME) ? homeRead(request) : CompletableFuture.completedStage(0L);
-    CompletionStage<Long> notifications =
-        timelines.contains(NOTIFICATIONS)
-            ? notificationsRead(request)
-            : CompletableFuture.completedStage(0L);
-    return home.thenCombine(
-        notifications,
-        (homeIndex, notificationsIndex) -> {
-          JsonObject markers = new JsonObject();
-          addMarker(markers, HOME, homeIndex);
-          addMarker(markers, NOTIFICATIONS, notificationsIndex);
-          return Response.json(markers);
-        });
-  }
-
-  private void addMarker(JsonObject markers, String timeline, long readIndex) {
-    if (readIndex > 0) {
-      markers.add(
-          timeline,
-          object(
-              "last_read_id", Long.toString(readIndex),
-              "version", 0,
-              "updated_at", Entities.time(clusterMs.getAsLong())));
+  static Response dismiss(AppRequest request, long id) {
+    List<Notification> found =
+        read(request, Range.newBuilder().setBefore(id + 1).build(), 2, KINDS)
+            .getNotificationsList();
+    if (found.isEmpty() || found.get(0).getIndex() != id) {
+      throw unknown(id);
     }
-  }
-
-  CompletionStage<Response> mark(AppRequest request) {
-    long home = lastRead(request, HOME);
-    long notifications = lastRead(request, NOTIFICATIONS);
-    CompletionStage<?> marked =
-        home + notifications == 0
-            ? CompletableFuture.completedStage(null)
-            : request.call(
-                ParleyGrpc.getMarkReadMethod(),
-                MarkReadRequest.newBuilder()
-                    .setUser(request.self())
-                    .setIndex(home)
-                    .setNotificationsIndex(notifications)
-                    .build());
-    return marked.thenCompose(done -> markers(request));
-  }
-
-  /** Reads a marker; 0 if the app has sent none. */
-  private static long lastRead(AppRequest request, String timeline) {
-    String id = request.value(timeline + "[last_read_id]");
-    return id.isEmpty() ? 0 : AppRequest.id(id);
+    if (found.size() > 1) {
+      throw AppErrors.impossible("only the oldest notification can be dismissed, or all of them");
+    }
+    return clear(request, id);
   }
 }

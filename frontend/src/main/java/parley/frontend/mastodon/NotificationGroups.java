@@ -6,7 +6,6 @@ import com.google.gson.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
 
 /**
@@ -16,21 +15,21 @@ import parley.frontend.web.Response;
 final class NotificationGroups {
   private NotificationGroups() {}
 
-  static CompletionStage<Response> list(AppRequest request) {
+  static Response list(AppRequest request) {
     return NotificationEndpoints.list(request, NotificationGroups::results);
   }
 
-  static CompletionStage<Response> one(AppRequest request) {
-    return NotificationEndpoints.find(request, id(request))
-        .thenApply(found -> Response.json(results(Json.array(List.of(found)))));
+  static Response one(AppRequest request) {
+    JsonObject found = NotificationEndpoints.find(request, id(request));
+    return Response.json(results(Json.array(List.of(found))));
   }
 
-  static CompletionStage<Response> accounts(AppRequest request) {
-    return NotificationEndpoints.find(request, id(request))
-        .thenApply(found -> Response.json(Json.array(List.of(found.get("account")))));
+  static Response accounts(AppRequest request) {
+    JsonObject found = NotificationEndpoints.find(request, id(request));
+    return Response.json(Json.array(List.of(found.get("account"))));
   }
 
-  static CompletionStage<Response> dismiss(AppRequest request) {
+  static Response dismiss(AppRequest request) {
     return NotificationEndpoints.dismiss(request, id(request));
   }
 

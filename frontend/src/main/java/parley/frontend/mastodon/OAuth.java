@@ -9,11 +9,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,10 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.UserHandle;
 import parley.frontend.web.Response;
-import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SignInRequest;
-import parley.proto.v1.SignInResponse;
 import parley.proto.v1.SignOutRequest;
 import parley.proto.v1.User;
 
@@ -56,49 +51,9 @@ final class OAuth {
   private static final String NO_PASSWORD =
       "%s has no password yet, which apps need; ask an administrator to run 'parley account %s'";
 
-  /** The page gets these parameters, and sends them again with name and password. */
-  private static final List<String> HANDED_ON =
-      List.of(
-          "client_id",
-          "redirect_uri",
-          "response_type",
-          "scope",
-          "state",
-          "code_challenge",
-          "code_challenge_method");
-
-  private static final String PAGE =
-      """
-      <!DOCTYPE html>
-      <html lang="en">
-      <head>
-        <meta charset="utf-8">
-        <title>Sign in to %s</title>
-        <meta name="viewport" content="width=device-width, initial-scale=1">
-        <meta name="color-scheme" content="light dark">
-        <link rel="stylesheet" href="/style.css">
-      </head>
-      <body><main>%s</main></body>
-      </html>
-      """;
-
-  private static final String FORM =
-      """
-      <h1>Sign in to <bdi translate="no">%s</bdi></h1>
-      <p><b><bdi translate="no">%s</bdi></b> wants to access your account: it can read your timeline, post and follow people as you. %s</p>
-      <form method="post" action="/oauth/authorize" class="narrow">
-        %s
-        <label class="field"><span>Username</span>
-          <input name="username" value="%s" autocomplete="username" autocapitalize="none" required autofocus></label>
-        <label class="field"><span>Password</span>
-          <input name="password" type="password" autocomplete="current-password" required></label>
-        <p class="problem" role="alert">%s</p>
-        <button class="primary">Sign in</button>
-      </form>
-      """;
-
-  private static final String PROBLEM =
-      "<h1>This app can’t sign in</h1><p class=\"problem\">%s</p>";
+  private static final Set<Status.Code> TRANSIENT =
+      Set.of(
+          Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.RESOURCE_EXHAUSTED);
 
   private final LongSupplier clusterMs;
 
@@ -110,57 +65,52 @@ final class OAuth {
   }
 
   /** Registers an app. */
-  CompletionStage<Response> register(AppRequest request) {
+  Response register(AppRequest request) {
     List<String> redirects =
         request.all("redirect_uris").stream()
             .flatMap(uris -> Arrays.stream(uris.strip().split("\\s+")))
             .toList();
     App.Registration registration = App.register(request.value("client_name"), redirects);
-    return request
-        .community()
-        .thenApply(
-            community ->
-                Response.json(
-                    Json.object(
-                        "id", "1",
-                        "name", registration.app().name(),
-                        "website", request.has("website") ? request.value("website") : null,
-                        "scopes", List.of(scope(request).split(" ")),
-                        "redirect_uri", String.join("\n", redirects),
-                        "redirect_uris", redirects,
-                        "client_id", registration.app().id(),
-                        "client_secret", registration.secret(),
-                        "vapid_key", community.getPushKey())));
+    return Response.json(
+        Json.object(
+            "id", "1",
+            "name", registration.app().name(),
+            "website", request.has("website") ? request.value("website") : null,
+            "scopes", List.of(scope(request).split(" ")),
+            "redirect_uri", String.join("\n", redirects),
+            "redirect_uris", redirects,
+            "client_id", registration.app().id(),
+            "client_secret", registration.secret(),
+            "vapid_key", request.community().getPushKey()));
   }
 
   /** Describes these calls, as RFC 8414 says. Some apps use {@code code_challenge} only then. */
-  static CompletionStage<Response> describe(AppRequest request) {
+  static Response describe(AppRequest request) {
     String origin = request.http().origin();
-    return done(
-        Response.json(
-            Json.object(
-                "issuer",
-                origin + "/",
-                "authorization_endpoint",
-                origin + "/oauth/authorize",
-                "token_endpoint",
-                origin + "/oauth/token",
-                "revocation_endpoint",
-                origin + "/oauth/revoke",
-                "app_registration_endpoint",
-                origin + "/api/v1/apps",
-                "scopes_supported",
-                SCOPES,
-                "response_types_supported",
-                List.of("code"),
-                "response_modes_supported",
-                List.of("query"),
-                "grant_types_supported",
-                List.of("authorization_code", "password", "client_credentials"),
-                "token_endpoint_auth_methods_supported",
-                List.of("client_secret_basic", "client_secret_post"),
-                "code_challenge_methods_supported",
-                List.of("S256"))));
+    return Response.json(
+        Json.object(
+            "issuer",
+            origin + "/",
+            "authorization_endpoint",
+            origin + "/oauth/authorize",
+            "token_endpoint",
+            origin + "/oauth/token",
+            "revocation_endpoint",
+            origin + "/oauth/revoke",
+            "app_registration_endpoint",
+            origin + "/api/v1/apps",
+            "scopes_supported",
+            SCOPES,
+            "response_types_supported",
+            List.of("code"),
+            "response_modes_supported",
+            List.of("query"),
+            "grant_types_supported",
+            List.of("authorization_code", "password", "client_credentials"),
+            "token_endpoint_auth_methods_supported",
+            List.of("client_secret_basic", "client_secret_post"),
+            "code_challenge_methods_supported",
+            List.of("S256")));
   }
 
   /** Returns the scope of a token. It is always the whole account, so tell the app. */
@@ -176,28 +126,28 @@ final class OAuth {
   }
 
   /** Shows the page where users sign in. */
-  CompletionStage<Response> ask(AppRequest request) {
-    return inPage(request, title -> done(form(request, title, app(request), "")));
+  Response ask(AppRequest request) {
+    return SignInPage.showingErrors(
+        request, title -> SignInPage.form(request, title, app(request), ""));
   }
 
   /** Handles the filled-in page. */
-  CompletionStage<Response> grant(AppRequest request) {
-    return inPage(
-        request,
-        title -> {
-          App app = app(request);
-          return signIn(request, app.name())
-              .handle(
-                  (token, why) ->
-                      why == null
-                          ? handOver(request, title, app, token)
-                          : form(
-                                  request,
-                                  title,
-                                  app,
-                                  AppRequest.sentence(refusal(why).getDescription()))
-                              .withStatus(403));
-        });
+  Response grant(AppRequest request) {
+    return SignInPage.showingErrors(request, title -> grant(request, title));
+  }
+
+  private Response grant(AppRequest request, String title) {
+    App app = app(request);
+    SignInRequest credentials = credentials(request, app.name());
+    String token;
+    try {
+      token = signIn(request, credentials);
+    } catch (StatusRuntimeException e) {
+      return SignInPage.form(
+              request, title, app, AppErrors.sentence(e.getStatus().getDescription()))
+          .withStatus(403);
+    }
+    return handOver(request, title, app, token);
   }
 
   /**
@@ -207,20 +157,17 @@ final class OAuth {
     App app = App.of(request.value("client_id"));
     String redirect = request.value("redirect_uri");
     if (!app.redirects().contains(redirect)) {
-      throw invalid("%s may not send its users to '%s'".formatted(app.name(), redirect));
+      throw AppErrors.impossible(
+          "%s may not send its users to '%s'".formatted(app.name(), redirect));
     }
     if (!request.value("response_type").equals("code")) {
-      throw invalid("the only response_type is code");
+      throw AppErrors.impossible("the only response_type is code");
     }
     if (!request.value("code_challenge").isEmpty()
         && !request.value("code_challenge_method").equals("S256")) {
-      throw invalid("the only code_challenge_method is S256");
+      throw AppErrors.impossible("the only code_challenge_method is S256");
     }
     return app;
-  }
-
-  private static RuntimeException invalid(String why) {
-    return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
   }
 
   private Response handOver(AppRequest request, String title, App app, String token) {
@@ -235,10 +182,7 @@ final class OAuth {
                 token));
     String redirect = request.value("redirect_uri");
     if (redirect.equals(App.BY_HAND)) {
-      return page(
-          title,
-          "<h1>Almost done</h1><p>Copy this code to %s:</p><p class=\"text\"><code translate=\"no\">%s</code></p>"
-              .formatted(Html.escape(app.name()), code));
+      return SignInPage.code(title, app, code);
     }
     String state = request.value("state");
     return Response.redirect(
@@ -249,64 +193,6 @@ final class OAuth {
             + (state.isEmpty()
                 ? ""
                 : "&state=" + URLEncoder.encode(state, StandardCharsets.UTF_8)));
-  }
-
-  /**
-   * Shows errors as a page, because people read them.
-   *
-   * @param answer takes the name of the community
-   */
-  private static CompletionStage<Response> inPage(
-      AppRequest request, Function<String, CompletionStage<Response>> answer) {
-    return request
-        .community()
-        .thenApply(InstanceEndpoints::title)
-        .thenCompose(
-            title -> {
-              try {
-                return answer.apply(title);
-              } catch (StatusRuntimeException e) {
-                String why = Html.escape(AppRequest.sentence(e.getStatus().getDescription()));
-                return done(page(title, PROBLEM.formatted(why)).withStatus(400));
-              }
-            });
-  }
-
-  private static Response form(AppRequest request, String title, App app, String problem) {
-    String hidden =
-        HANDED_ON.stream()
-            .map(
-                name ->
-                    "<input type=\"hidden\" name=\"%s\" value=\"%s\">"
-                        .formatted(name, Html.escape(request.value(name))))
-            .collect(Collectors.joining());
-    return page(
-        title,
-        FORM.formatted(
-            Html.escape(title),
-            Html.escape(app.name()),
-            Html.escape(destination(request.value("redirect_uri"))),
-            hidden,
-            Html.escape(request.value("username")),
-            Html.escape(problem)));
-  }
-
-  /**
-   * Names the address to which users will return. An app can choose its name freely, but not this.
-   */
-  private static String destination(String redirect) {
-    return redirect.equals(App.BY_HAND)
-        ? "You will get a code to enter there."
-        : "You will return to %s.".formatted(redirect.replaceFirst("(^[^:]+:(//[^/?]*)?).*", "$1"));
-  }
-
-  private static Response page(String title, String content) {
-    // Do not limit form-action. Browsers would apply it to the redirect to the app, too.
-    return Response.html(PAGE.formatted(Html.escape(title), content))
-        .with(
-            "content-security-policy",
-            "default-src 'none'; style-src 'self'; base-uri 'none'; frame-ancestors 'none'")
-        .with("cache-control", "no-store");
   }
 
   /** The app that requests a token. It identifies itself in the form, or in a header instead. */
@@ -325,7 +211,7 @@ final class OAuth {
         String[] parts = new String(pair, StandardCharsets.UTF_8).split(":", 2);
         return new Client(parts[0], parts.length > 1 ? parts[1] : "");
       } catch (IllegalArgumentException e) {
-        throw invalid("the authorization is no 'Basic' in Base64: " + e.getMessage());
+        throw AppErrors.impossible("the authorization is no 'Basic' in Base64: " + e.getMessage());
       }
     }
 
@@ -336,19 +222,15 @@ final class OAuth {
   }
 
   /** Gives a user's token for a password or a code, or a token without a user. */
-  CompletionStage<Response> token(AppRequest request) {
+  Response token(AppRequest request) {
     return switch (request.value("grant_type")) {
-      case "password" ->
-          signIn(request, device(Client.of(request)))
-              .thenApply(token -> token(token, granted(scope(request))))
-              .exceptionally(OAuth::refuse);
-      case "authorization_code" -> done(redeem(request));
-      case "client_credentials" -> done(introduce(request));
+      case "password" -> passwordGrant(request);
+      case "authorization_code" -> redeem(request);
+      case "client_credentials" -> introduce(request);
       default ->
-          done(
-              refuse(
-                  "unsupported_grant_type",
-                  "there is authorization_code, password and client_credentials"));
+          refuse(
+              "unsupported_grant_type",
+              "there is authorization_code, password and client_credentials");
     };
   }
 
@@ -356,8 +238,8 @@ final class OAuth {
    * Gives a token for the name and the password with which a user has just signed up. The app named
    * its scopes for its own token, which does not keep them. Libraries check for all four.
    */
-  CompletionStage<Response> welcome(AppRequest request, App app) {
-    return signIn(request, app.name()).thenApply(token -> token(token, String.join(" ", SCOPES)));
+  Response welcome(AppRequest request, App app) {
+    return token(signIn(request, credentials(request, app.name())), String.join(" ", SCOPES));
   }
 
   private static String device(Client client) {
@@ -380,38 +262,31 @@ final class OAuth {
   }
 
   /** Tells an app whose token it has: its own, or a user's. */
-  CompletionStage<Response> verify(AppRequest request) {
+  Response verify(AppRequest request) {
     return request
         .app()
         .map(app -> application(request, app.name(), app.redirects()))
         .orElseGet(
-            () ->
-                AccountEndpoints.token(request)
-                    .thenCompose(token -> application(request, token.getDevice(), List.of())));
+            () -> application(request, AccountEndpoints.token(request).getDevice(), List.of()));
   }
 
-  private static CompletionStage<Response> application(
-      AppRequest request, String name, List<String> redirects) {
-    return request
-        .community()
-        .thenApply(
-            community ->
-                Response.json(
-                    Json.object(
-                        "id",
-                        "1",
-                        "name",
-                        name,
-                        "website",
-                        null,
-                        "scopes",
-                        SCOPES,
-                        "redirect_uri",
-                        String.join("\n", redirects),
-                        "redirect_uris",
-                        redirects,
-                        "vapid_key",
-                        community.getPushKey())));
+  private static Response application(AppRequest request, String name, List<String> redirects) {
+    return Response.json(
+        Json.object(
+            "id",
+            "1",
+            "name",
+            name,
+            "website",
+            null,
+            "scopes",
+            SCOPES,
+            "redirect_uri",
+            String.join("\n", redirects),
+            "redirect_uris",
+            redirects,
+            "vapid_key",
+            request.community().getPushKey()));
   }
 
   private Response redeem(AppRequest request) {
@@ -454,20 +329,24 @@ final class OAuth {
   }
 
   /**
-   * Converts an error. For some, the app should forget the password, which would be refused again.
+   * Gives a token for a password. After {@code invalid_grant}, the app should forget the password.
    */
-  private static Response refuse(Throwable why) {
-    Status refusal = refusal(why);
-    return switch (refusal.getCode()) {
-      case UNAUTHENTICATED, PERMISSION_DENIED, INVALID_ARGUMENT ->
-          refuse("invalid_grant", refusal.getDescription());
-      // The original error also says how long to wait.
-      default -> throw why instanceof RuntimeException known ? known : new CompletionException(why);
-    };
+  private Response passwordGrant(AppRequest request) {
+    SignInRequest credentials = credentials(request, device(Client.of(request)));
+    try {
+      return token(signIn(request, credentials), granted(scope(request)));
+    } catch (StatusRuntimeException e) {
+      return switch (e.getStatus().getCode()) {
+        case UNAUTHENTICATED, PERMISSION_DENIED, INVALID_ARGUMENT ->
+            refuse("invalid_grant", e.getStatus().getDescription());
+        // The original error also says how long to wait.
+        default -> throw e;
+      };
+    }
   }
 
   private static Response refuse(String code, String why) {
-    return Response.json(Json.object("error", code, "error_description", AppRequest.sentence(why)))
+    return Response.json(Json.object("error", code, "error_description", AppErrors.sentence(why)))
         .withStatus(400);
   }
 
@@ -475,60 +354,43 @@ final class OAuth {
    * Signs a user in, and returns the token. It refuses users without a password, because anyone
    * could be them.
    */
-  private static CompletionStage<String> signIn(AppRequest request, String device) {
-    String name = UserHandle.name(request.value("username"));
-    return request
-        .call(
-            ParleyGrpc.getSignInMethod(),
-            SignInRequest.newBuilder()
-                .setName(name)
-                .setPassword(request.value("password"))
-                .setDevice(device)
-                .build())
-        .thenApply(SignInResponse::getToken)
-        .exceptionallyCompose(
-            why ->
-                refusal(why).getCode() == Status.Code.UNAUTHENTICATED
-                    ? lacksPassword(request, name)
-                        .thenApply(
-                            lacks -> {
-                              throw (lacks
-                                      ? Status.UNAUTHENTICATED.withDescription(
-                                          NO_PASSWORD.formatted(name, name))
-                                      : refusal(why))
-                                  .asRuntimeException();
-                            })
-                    : CompletableFuture.failedStage(why));
+  private static String signIn(AppRequest request, SignInRequest credentials) {
+    try {
+      return request.call(ParleyGrpc.getSignInMethod(), credentials).getToken();
+    } catch (StatusRuntimeException e) {
+      String name = credentials.getName();
+      boolean hasNone =
+          AppErrors.hasCode(e, Status.Code.UNAUTHENTICATED) && lacksPassword(request, name);
+      throw hasNone ? AppErrors.unauthenticated(NO_PASSWORD.formatted(name, name)) : e;
+    }
+  }
+
+  private static SignInRequest credentials(AppRequest request, String device) {
+    return SignInRequest.newBuilder()
+        .setName(UserHandle.name(request.value("username")))
+        .setPassword(request.value("password"))
+        .setDevice(device)
+        .build();
   }
 
   /** Returns whether a user has no password. Does not look where names are secret. */
-  private static CompletionStage<Boolean> lacksPassword(AppRequest request, String name) {
-    return request
-        .community()
-        .thenCompose(
-            community ->
-                AppRequest.isClosed(community)
-                    ? CompletableFuture.completedStage(false)
-                    : request
-                        .users(BatchGetUsersRequest.newBuilder().addNames(name))
-                        .thenApply(found -> !found.stream().allMatch(User::getHasPassword)));
+  private static boolean lacksPassword(AppRequest request, String name) {
+    return !AppRequest.isClosed(request.community())
+        && !request.findUser(name).stream().allMatch(User::getHasPassword);
   }
 
-  private static Status refusal(Throwable why) {
-    return Status.fromThrowable(why);
-  }
-
-  /** Ends a token. Succeeds even if the token is not valid. */
-  CompletionStage<Response> revoke(AppRequest request) {
+  /** Ends a token. Succeeds if the token is not valid, but not if it may still work (RFC 7009). */
+  Response revoke(AppRequest request) {
     AppRequest ending = request.with(request.value("token"));
-    return ending
-        .call(
-            ParleyGrpc.getSignOutMethod(),
-            SignOutRequest.newBuilder().setName(ending.user()).build())
-        .handle((done, why) -> Response.json(new JsonObject()));
-  }
-
-  private static CompletionStage<Response> done(Response response) {
-    return CompletableFuture.completedStage(response);
+    try {
+      ending.call(
+          ParleyGrpc.getSignOutMethod(),
+          SignOutRequest.newBuilder().setName(ending.user()).build());
+    } catch (StatusRuntimeException e) {
+      if (TRANSIENT.contains(e.getStatus().getCode())) {
+        throw e;
+      }
+    }
+    return Response.json(new JsonObject());
   }
 }

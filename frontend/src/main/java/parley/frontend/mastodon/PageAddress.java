@@ -3,11 +3,8 @@ package parley.frontend.mastodon;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.Cluster.Host;
 import parley.proto.v1.Post;
 import parley.proto.v1.User;
@@ -65,44 +62,23 @@ record PageAddress(String host, String name, long index) {
   }
 
   /** Returns whether the address belongs to a host of this cluster. */
-  private CompletionStage<Boolean> isHere(AppRequest request) {
+  private boolean isHere(AppRequest request) {
     return isOn(request.http().origin())
-        ? CompletableFuture.completedStage(true)
-        : request
-            .cluster()
-            .thenApply(
-                cluster ->
-                    cluster.getHostsList().stream().map(Host::getWebAddress).anyMatch(this::isOn));
+        || request.cluster().getHostsList().stream().map(Host::getWebAddress).anyMatch(this::isOn);
   }
 
   /** Finds the user at this address; none if it leads to a post, or elsewhere. */
-  CompletionStage<List<User>> users(AppRequest request) {
-    return index > 0 || !request.mayBeName(name)
-        ? CompletableFuture.completedStage(List.of())
-        : isHere(request)
-            .thenCompose(
-                here ->
-                    here
-                        ? request.users(BatchGetUsersRequest.newBuilder().addNames(name))
-                        : CompletableFuture.completedStage(List.of()));
+  List<User> users(AppRequest request) {
+    return index == 0 && isHere(request) ? request.findUser(name) : List.of();
   }
 
   /** Finds the post at this address; none if it leads to a user, or elsewhere. */
-  CompletionStage<List<Post>> posts(AppRequest request) {
-    return index == 0
-        ? CompletableFuture.completedStage(List.of())
-        : isHere(request)
-            .thenCompose(
-                here -> here ? post(request) : CompletableFuture.completedStage(List.of()));
-  }
-
-  private CompletionStage<List<Post>> post(AppRequest request) {
-    return request
-        .findPost(index)
-        .thenApply(
-            found ->
-                found.stream()
-                    .filter(post -> Entities.bringer(post).equalsIgnoreCase(name))
-                    .toList());
+  List<Post> posts(AppRequest request) {
+    if (index == 0 || !isHere(request)) {
+      return List.of();
+    }
+    return request.findPosts(List.of(index)).stream()
+        .filter(post -> Entities.bringer(post).equalsIgnoreCase(name))
+        .toList();
   }
 }

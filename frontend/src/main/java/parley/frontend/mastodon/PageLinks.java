@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import parley.frontend.web.Response;
@@ -58,18 +56,15 @@ record PageLinks(AppRequest request, int limit) {
     return !request.value(name).isEmpty();
   }
 
-  /** Returns the range for such a list, unless a page token already contains it. */
-  Range range(String token) {
-    return token.isEmpty() ? range() : Range.getDefaultInstance();
-  }
-
   /** Reads the results of a search that the app wants: the page after the first {@code offset}. */
-  <T> CompletionStage<List<T>> results(ForwardPage.Source<T> source) {
+  <T> List<T> results(ForwardPage.Source<T> source) {
     long offset = id("offset");
     return offset >= RESULTS_MAX
-        ? CompletableFuture.completedStage(List.of())
-        : ForwardPage.first(source, (int) offset + limit)
-            .thenApply(all -> all.stream().skip(offset).limit(limit).toList());
+        ? List.of()
+        : ForwardPage.first(source, (int) offset + limit).stream()
+            .skip(offset)
+            .limit(limit)
+            .toList();
   }
 
   /** Returns whether the app wants the items below the id 0. No list has any. */

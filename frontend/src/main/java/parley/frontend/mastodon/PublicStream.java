@@ -1,7 +1,6 @@
 package parley.frontend.mastodon;
 
 import com.google.gson.JsonElement;
-import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -56,11 +55,7 @@ final class PublicStream {
 
   private static String tag(String written) {
     return TextLinks.asTag(written)
-        .orElseThrow(
-            () ->
-                Status.INVALID_ARGUMENT
-                    .withDescription("name the hashtag of the stream in 'tag'")
-                    .asRuntimeException());
+        .orElseThrow(() -> AppErrors.impossible("name the hashtag of the stream in 'tag'"));
   }
 
   /**
@@ -78,7 +73,8 @@ final class PublicStream {
         .thenCompose(
             found ->
                 request
-                    .statuses(begins ? List.of() : found.stream().filter(this::isWanted).toList())
+                    .statusesAsync(
+                        begins ? List.of() : found.stream().filter(this::isWanted).toList())
                     .thenAccept(
                         statuses -> {
                           known = found.isEmpty() ? Math.max(0, known) : found.get(0).getIndex();
@@ -104,7 +100,7 @@ final class PublicStream {
   private CompletionStage<List<Post>> posts(int size, Range range) {
     return tag.isEmpty()
         ? request
-            .call(
+            .callAsync(
                 ParleyGrpc.getListPublicTimelineMethod(),
                 ListPublicTimelineRequest.newBuilder()
                     .setPageSize(size)
@@ -113,7 +109,7 @@ final class PublicStream {
                     .build())
             .thenApply(ListPublicTimelineResponse::getPostsList)
         : request
-            .call(
+            .callAsync(
                 ParleyGrpc.getSearchPostsMethod(),
                 SearchPostsRequest.newBuilder()
                     .setTag(tag)

@@ -2,7 +2,6 @@ package parley.frontend.mastodon;
 
 import com.google.gson.JsonObject;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.frontend.web.Response;
@@ -32,11 +31,11 @@ final class PushEndpoints {
 
   private PushEndpoints() {}
 
-  static CompletionStage<Response> create(AppRequest request) {
+  static Response create(AppRequest request) {
     SetPushRequest.Builder push = wishes(request);
     String endpoint = request.value("subscription[endpoint]");
     if (endpoint.isEmpty()) {
-      throw AppRequest.impossible("name the address of the push service in subscription[endpoint]");
+      throw AppErrors.impossible("name the address of the push service in subscription[endpoint]");
     }
     return set(
         request,
@@ -49,7 +48,7 @@ final class PushEndpoints {
   }
 
   /** Replaces the alerts and the policy. */
-  static CompletionStage<Response> update(AppRequest request) {
+  static Response update(AppRequest request) {
     return set(request, wishes(request));
   }
 
@@ -70,26 +69,19 @@ final class PushEndpoints {
     return push;
   }
 
-  private static CompletionStage<Response> set(AppRequest request, SetPushRequest.Builder push) {
-    return request
-        .call(ParleyGrpc.getSetPushMethod(), push.build())
-        .thenApply(PushEndpoints::answer);
+  private static Response set(AppRequest request, SetPushRequest.Builder push) {
+    return answer(request.call(ParleyGrpc.getSetPushMethod(), push.build()));
   }
 
-  static CompletionStage<Response> one(AppRequest request) {
-    return request
-        .call(
-            ParleyGrpc.getGetPushMethod(),
-            GetPushRequest.newBuilder().setUser(request.self()).build())
-        .thenApply(PushEndpoints::answer);
+  static Response one(AppRequest request) {
+    GetPushRequest own = GetPushRequest.newBuilder().setUser(request.self()).build();
+    return answer(request.call(ParleyGrpc.getGetPushMethod(), own));
   }
 
-  static CompletionStage<Response> remove(AppRequest request) {
-    return request
-        .call(
-            ParleyGrpc.getDeletePushMethod(),
-            DeletePushRequest.newBuilder().setUser(request.self()).build())
-        .thenApply(done -> Response.json(Json.object()));
+  static Response remove(AppRequest request) {
+    DeletePushRequest own = DeletePushRequest.newBuilder().setUser(request.self()).build();
+    request.call(ParleyGrpc.getDeletePushMethod(), own);
+    return Response.json(Json.object());
   }
 
   /** Answers with a WebPushSubscription. Unlike all other ids, its id is a number in Mastodon. */

@@ -8,12 +8,10 @@ import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
 import parley.log.Command;
 import parley.proto.v1.AddReportRequest;
-import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.Community;
 import parley.proto.v1.ListReportsRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Report;
-import parley.proto.v1.User;
 
 /**
  * Tells administrators about a user. A report has only a text. So the category and the rules that
@@ -25,28 +23,17 @@ final class ReportEndpoints {
 
   private ReportEndpoints() {}
 
-  static CompletionStage<Response> create(AppRequest request) {
+  static Response create(AppRequest request) {
     AddReportRequest.Builder report = AddReportRequest.newBuilder().setUser(request.self());
     if (request.value("account_id").isEmpty()) {
-      throw AppRequest.impossible("name the reported account in account_id");
+      throw AppErrors.impossible("name the reported account in account_id");
     }
     request.all("status_ids").stream().map(AppRequest::id).distinct().forEach(report::addPosts);
     long about = AppRequest.id(request.value("account_id"));
-    return request
-        .community()
-        .thenApply(community -> report.setAboutId(about).setText(text(request, community)).build())
-        .thenCompose(whole -> request.call(ParleyGrpc.getAddReportMethod(), whole))
-        .thenCompose(
-            added ->
-                reported(request, about)
-                    .thenApply(user -> answer(request, request.entities().report(added, user))));
-  }
-
-  /** Reads the reported user. A user who blocks the reporter has nothing but the id. */
-  private static CompletionStage<User> reported(AppRequest request, long id) {
-    return request
-        .users(BatchGetUsersRequest.newBuilder().addIds(id))
-        .thenApply(found -> found.isEmpty() ? User.newBuilder().setId(id).build() : found.get(0));
+    report.setAboutId(about).setText(text(request, request.community()));
+    Report added = request.call(ParleyGrpc.getAddReportMethod(), report.build());
+    return answer(
+        request, request.entities().report(added, request.accountOrPlaceholder(about, "")));
   }
 
   /** Returns the numbers of the rules that the app names. */
@@ -64,7 +51,7 @@ final class ReportEndpoints {
     List<String> rules = rules(request);
     for (String rule : rules) {
       if (!InstanceEndpoints.rulesById(community).containsKey(rule)) {
-        throw AppRequest.impossible("there is no rule " + rule);
+        throw AppErrors.impossible("there is no rule " + rule);
       }
     }
     String reason =
@@ -75,7 +62,7 @@ final class ReportEndpoints {
     String text = (reason + "\n" + request.value("comment")).strip();
     int excess = text.length() - Command.Report.TEXT_CHARS_MAX;
     if (excess > 0) {
-      throw AppRequest.impossible(
+      throw AppErrors.impossible(
           "the comment is too long: shorten it by %d characters".formatted(excess));
     }
     return text;
@@ -92,9 +79,9 @@ final class ReportEndpoints {
   }
 
   /** Reads the newest open reports, by index. For administrators. */
-  static CompletionStage<Map<Long, Report>> newest(AppRequest request, int count) {
+  static CompletionStage<Map<Long, Report>> newestAsync(AppRequest request, int count) {
     return request
-        .call(
+        .callAsync(
             ParleyGrpc.getListReportsMethod(),
             ListReportsRequest.newBuilder().setPageSize(count).build())
         .thenApply(found -> Maps.uniqueIndex(found.getReportsList(), Report::getIndex));

@@ -4,13 +4,13 @@ import static parley.frontend.mastodon.Json.object;
 
 import com.google.rpc.BadRequest;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import parley.common.InvitationCode;
 import parley.frontend.web.Response;
+import parley.proto.v1.Community;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.ParleyGrpc;
 
@@ -36,53 +36,43 @@ final class SignUpEndpoints {
   private SignUpEndpoints() {}
 
   /** Answers with the code of a link that lets new members in. */
-  static CompletionStage<Response> invitation(AppRequest request) {
+  static Response invitation(AppRequest request) {
     String sent = request.http().part("code");
     String code = InvitationCode.find(sent).orElse(sent);
-    return request
-        .community(code)
-        .thenApply(
-            community -> {
-              if (!community.hasInvitation()) {
-                throw Status.UNAUTHENTICATED
-                    .withDescription(InvitationCode.explainRefusal(code))
-                    .asRuntimeException();
-              }
-              if (!community.getInvitation().getForUser().isEmpty()) {
-                throw AppRequest.notFound("This link sets a new password. Open it in a browser.");
-              }
-              String instance = request.http().origin() + "/api/v2/instance";
-              return Response.json(object("invite_code", code, "instance_api_url", instance));
-            });
+    Community community = request.community(code);
+    if (!community.hasInvitation()) {
+      throw AppErrors.unauthenticated(InvitationCode.explainRefusal(code));
+    }
+    if (!community.getInvitation().getForUser().isEmpty()) {
+      throw AppErrors.notFound("This link sets a new password. Open it in a browser.");
+    }
+    String instance = request.http().origin() + "/api/v2/instance";
+    return Response.json(object("invite_code", code, "instance_api_url", instance));
   }
 
   /** Creates a user, and answers with a token. Ignores the e-mail address. */
-  static CompletionStage<Response> create(AppRequest request, OAuth oauth) {
+  static Response create(AppRequest request, OAuth oauth) {
     App app = request.app().orElseThrow(NO_APP::asRuntimeException);
     if (!request.flag("agreement")) {
-      return CompletableFuture.completedStage(
-          refusal("agreement", "ERR_ACCEPTED", "Agree to the rules to sign up."));
+      return refusal("agreement", "ERR_ACCEPTED", "Agree to the rules to sign up.");
     }
     // Without a password, parley.v1 would create a name that anybody can use.
     if (request.value("password").isEmpty()) {
-      return CompletableFuture.completedStage(
-          refusal("password", "ERR_BLANK", "Choose a password."));
+      return refusal("password", "ERR_BLANK", "Choose a password.");
     }
-    return request
-        .call(
-            ParleyGrpc.getCreateUserMethod(),
-            CreateUserRequest.newBuilder()
-                .setName(request.value("username").strip())
-                .setPassword(request.value("password"))
-                .setJoinReason(request.value("reason"))
-                .setInvitation(request.value("invite_code").strip())
-                .build())
-        .thenCompose(user -> oauth.welcome(request, app))
-        .exceptionallyCompose(
-            why ->
-                refusal(why)
-                    .map(CompletableFuture::completedStage)
-                    .orElseGet(() -> CompletableFuture.failedStage(why)));
+    try {
+      request.call(
+          ParleyGrpc.getCreateUserMethod(),
+          CreateUserRequest.newBuilder()
+              .setName(request.value("username").strip())
+              .setPassword(request.value("password"))
+              .setJoinReason(request.value("reason"))
+              .setInvitation(request.value("invite_code").strip())
+              .build());
+      return oauth.welcome(request, app);
+    } catch (StatusRuntimeException e) {
+      return refusal(e).orElseThrow(() -> e);
+    }
   }
 
   /** Converts an error about a field of the app's form; empty for any other error. */
@@ -92,9 +82,9 @@ final class SignUpEndpoints {
         && status.getCode() != Status.Code.ALREADY_EXISTS) {
       return Optional.empty();
     }
-    return AppRequest.detail(why, BadRequest.class)
+    return AppErrors.detail(why, BadRequest.class)
         .map(wrong -> FIELDS.get(wrong.getFieldViolations(0).getField()))
-        .map(field -> refusal(field, kind(status), AppRequest.sentence(status.getDescription())));
+        .map(field -> refusal(field, kind(status), AppErrors.sentence(status.getDescription())));
   }
 
   /** Returns Mastodon's word for an error. Some apps show their own text for it. */

@@ -4,15 +4,12 @@ import com.google.gson.JsonArray;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.log.TextFolding;
 import parley.log.TextLinks;
-import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.SearchPostsRequest;
 
@@ -26,54 +23,41 @@ final class TagEndpoints {
 
   private TagEndpoints() {}
 
-  static CompletionStage<Response> one(AppRequest request) {
+  static Response one(AppRequest request) {
     String written = request.http().part("tag");
     return TextLinks.asTag(written.strip())
-        .map(tag -> CompletableFuture.completedStage(Response.json(request.entities().tag(tag))))
-        .orElseThrow(() -> AppRequest.notFound("%s cannot be a hashtag".formatted(written)));
+        .map(tag -> Response.json(request.entities().tag(tag)))
+        .orElseThrow(() -> AppErrors.notFound("%s cannot be a hashtag".formatted(written)));
   }
 
   /**
    * Finds hashtags that begin like the query, ignoring accents. The one in the query comes first,
    * however old its posts are. The others are those of new posts, the most frequent first.
    */
-  static CompletionStage<JsonArray> search(AppRequest request, PageLinks pageLinks) {
+  static JsonArray search(AppRequest request, PageLinks pageLinks) {
     String written = request.value("q").strip();
     Optional<String> asked = TextLinks.asTagBeginning(written);
     if (asked.isEmpty()) {
-      return CompletableFuture.completedStage(new JsonArray());
+      return new JsonArray();
     }
     String beginning = asked.get();
-    CompletionStage<List<Post>> newest =
+    List<String> exact =
+        TextLinks.asTag(written).filter(tag -> isUsed(request, tag)).stream().toList();
+    List<Post> newest =
         posts(request, SearchPostsRequest.newBuilder().setQuery("#" + beginning), POSTS);
-    return TextLinks.asTag(written)
-        .map(tag -> ifUsed(request, tag))
-        .orElseGet(() -> CompletableFuture.completedStage(List.of()))
-        .thenCombine(newest, (exact, similar) -> found(beginning, exact, similar))
-        .thenCompose(
-            tags ->
-                pageLinks.results(
-                    (size, token) -> CompletableFuture.completedStage(new ForwardPage<>(tags, ""))))
-        .thenApply(tags -> Json.array(tags.stream().map(request.entities()::tag).toList()));
+    List<String> tags =
+        pageLinks.results((size, token) -> new ForwardPage<>(found(beginning, exact, newest), ""));
+    return Json.array(tags.stream().map(request.entities()::tag).toList());
   }
 
-  /** Returns the tag if a post has it, or else an empty list. */
-  private static CompletionStage<List<String>> ifUsed(AppRequest request, String tag) {
-    return posts(request, SearchPostsRequest.newBuilder().setTag(tag), 1)
-        .thenApply(found -> found.isEmpty() ? List.of() : List.of(tag));
+  private static boolean isUsed(AppRequest request, String tag) {
+    return !posts(request, SearchPostsRequest.newBuilder().setTag(tag), 1).isEmpty();
   }
 
-  private static CompletionStage<List<Post>> posts(
+  private static List<Post> posts(
       AppRequest request, SearchPostsRequest.Builder search, int count) {
-    ForwardPage.Source<Post> source =
-        (size, token) ->
-            request
-                .call(
-                    ParleyGrpc.getSearchPostsMethod(),
-                    search.setPageSize(size).setPageToken(token).build())
-                .thenApply(
-                    found -> new ForwardPage<>(found.getPostsList(), found.getNextPageToken()));
-    return ForwardPage.find(source.limitedTo(PAGES_MAX), count, "").thenApply(ForwardPage::items);
+    ForwardPage.Source<Post> source = SearchEndpoints.matches(request, search);
+    return ForwardPage.find(source.limitedTo(PAGES_MAX), count, "").items();
   }
 
   private static List<String> found(String beginning, List<String> exact, List<Post> similar) {

@@ -1,13 +1,12 @@
 package parley.frontend.mastodon;
 
+import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.proto.v1.ListTalksRequest;
-import parley.proto.v1.MarkReadRequest;
+import parley.proto.v1.ListTalksResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Range;
 import parley.proto.v1.Talk;
@@ -20,76 +19,49 @@ final class TalkEndpoints {
   private TalkEndpoints() {}
 
   /** Lists talks. As in Mastodon, pages go by the ids of their last messages. */
-  static CompletionStage<Response> list(AppRequest request) {
+  static Response list(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
-    return ForwardPage.find((size, token) -> read(pageLinks, size, token), pageLinks.limit(), "")
-        .thenCompose(
-            page -> {
-              List<Long> indexes =
-                  page.items().stream().map(talk -> talk.getLastMessage().getIndex()).toList();
-              return conversations(request, page.items())
-                  .thenApply(all -> pageLinks.answer(indexes, all, !page.next().isEmpty()));
-            });
-  }
-
-  /** Leaves out talks without a message, because apps open a conversation by its last one. */
-  private static CompletionStage<ForwardPage<Talk>> read(
-      PageLinks pageLinks, int size, String token) {
-    AppRequest request = pageLinks.request();
-    return request
-        .call(
+    ForwardPage.Source<Talk> talks =
+        ForwardPage.source(
+            request,
             ParleyGrpc.getListTalksMethod(),
             ListTalksRequest.newBuilder()
                 .setUser(request.self())
-                .setPageSize(size)
-                .setPageToken(token)
-                .setRange(pageLinks.range(token))
-                .build())
-        .thenApply(
-            found ->
-                new ForwardPage<>(
-                    found.getTalksList().stream().filter(Talk::hasLastMessage).toList(),
-                    found.getNextPageToken()));
+                .setRange(pageLinks.range())
+                .build(),
+            ListTalksResponse::getTalksList);
+    // Apps open a conversation by its last message.
+    ForwardPage<Talk> page =
+        ForwardPage.find(talks.filter(Talk::hasLastMessage), pageLinks.limit(), "");
+    List<Long> indexes = Lists.transform(page.items(), talk -> talk.getLastMessage().getIndex());
+    return pageLinks.answer(indexes, conversations(request, page.items()), !page.next().isEmpty());
   }
 
-  private static CompletionStage<JsonArray> conversations(AppRequest request, List<Talk> talks) {
+  private static JsonArray conversations(AppRequest request, List<Talk> talks) {
     String self = request.self();
-    return request
-        .naming(Stream.concat(Stream.of(self), talks.stream().flatMap(Entities::names)))
-        .thenApply(
-            entities ->
-                Json.array(talks.stream().map(talk -> entities.conversation(talk, self)).toList()));
+    Entities entities =
+        request.naming(Stream.concat(Stream.of(self), talks.stream().flatMap(Entities::names)));
+    return Json.array(Lists.transform(talks, talk -> entities.conversation(talk, self)));
   }
 
   /** Marks a talk as read up to its last message. */
-  static CompletionStage<Response> markRead(AppRequest request) {
-    return MessageEndpoints.list(request, request.id(), Range.getDefaultInstance(), 1)
-        .thenCompose(found -> markRead(request, found.getTalk()))
-        .thenCompose(talk -> conversations(request, List.of(talk)))
-        .thenApply(one -> Response.json(one.get(0)));
-  }
-
-  private static CompletionStage<Talk> markRead(AppRequest request, Talk talk) {
-    if (!talk.getUnread()) {
-      return CompletableFuture.completedStage(talk);
+  static Response markRead(AppRequest request) {
+    Talk talk =
+        MessageEndpoints.list(request, request.id(), Range.getDefaultInstance(), 1).getTalk();
+    if (talk.getUnread()) {
+      MarkerEndpoints.markRead(
+          request,
+          mark -> mark.setTalk(talk.getId()).setTalkIndex(talk.getLastMessage().getIndex()));
     }
-    return request
-        .call(
-            ParleyGrpc.getMarkReadMethod(),
-            MarkReadRequest.newBuilder()
-                .setUser(request.self())
-                .setTalk(talk.getId())
-                .setTalkIndex(talk.getLastMessage().getIndex())
-                .build())
-        .thenApply(done -> talk.toBuilder().setUnread(false).build());
+    return Response.json(
+        conversations(request, List.of(talk.toBuilder().setUnread(false).build())).get(0));
   }
 
   /** Refuses, because Mastodon's users expect the conversation back with its next message. */
-  static CompletionStage<Response> remove(AppRequest request) {
-    return CompletableFuture.failedStage(
-        AppRequest.impossible(
-            "Conversations can't be hidden here. You can leave one for ever at %s/messages."
-                .formatted(request.http().origin())));
+  static Response remove(AppRequest request) {
+    throw AppErrors.impossible(
+        "Conversations can't be hidden here. You can leave one for ever at %s/messages."
+            .formatted(request.http().origin()));
   }
 
   /** Returns a talk as it is right after a new message. */

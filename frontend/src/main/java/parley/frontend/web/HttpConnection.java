@@ -117,7 +117,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   // The current request. These fields are null between two requests.
   private HttpRequest head;
   private ByteBuf body;
-  private HttpRequestCalls calls;
+  private Request current;
 
   /** Reads the body of a streamed request; null for any other. */
   private BodyStream bodyStream;
@@ -291,9 +291,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private void answer() {
     become(State.ANSWERING);
     HttpCaller client = peer.caller(head.headers());
-    calls = new HttpRequestCalls(client, Request.authorization(head), context.executor());
-    web.answer(new Request(head, client, body, bodyStream, web.parley(calls)))
-        .thenAccept(response -> peer.thread().execute(() -> answer(response)));
+    HttpRequestCalls calls =
+        new HttpRequestCalls(client, Request.authorization(head), context.executor());
+    current = new Request(head, client, body, bodyStream, web.parley(calls));
+    var unused = current.ended().thenRun(calls::end);
+    web.answer(current).thenAccept(response -> peer.thread().execute(() -> answer(response)));
   }
 
   /** Sends the answer, unless the client has gone or got an error meanwhile. */
@@ -408,9 +410,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       live.close();
       live = null;
     }
-    if (calls != null) {
-      calls.end();
-      calls = null;
+    if (current != null) {
+      current.ended().complete(null);
+      current = null;
     }
     if (body != null) {
       body.release();

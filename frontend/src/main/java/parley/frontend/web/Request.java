@@ -10,10 +10,12 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
@@ -41,11 +43,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import parley.frontend.error.ApiError;
+import parley.frontend.call.Connections;
 import parley.proto.v1.AddPictureRequest.Opening;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Picture;
 
-/** A request of an HTTP client. On the connection's thread only. */
+/**
+ * A request of an HTTP client. On the connection's thread only, except that one of the {@link
+ * BlockingHandlers} may read it.
+ */
 public final class Request {
   /**
    * A parameter of the query, for clients that cannot send headers, such as browsers' EventSource.
@@ -58,9 +64,11 @@ public final class Request {
   private final HttpRequest head;
   private final HttpCaller client;
   private final QueryStringDecoder target;
-  private final ByteBuf body;
+
   private final BodyStream bodyStream;
   private final Channel parley;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private ByteBuf body;
   private Map<String, String> parts = Map.of();
   private Map<String, List<String>> values;
 
@@ -123,6 +131,26 @@ public final class Request {
   /** Returns the connection's thread. Any thread may hand it a task. */
   public Executor thread() {
     return client.thread();
+  }
+
+  /** Returns the address under which the client's share is counted. */
+  String address() {
+    return Connections.address(client.attributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+  }
+
+  /**
+   * Returns a future that the connection completes when the answer is sent, or the client has left.
+   */
+  CompletableFuture<Void> ended() {
+    return ended;
+  }
+
+  /**
+   * Copies the body for another thread, because the connection frees its buffer when the client
+   * leaves.
+   */
+  void detachBody() {
+    body = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(body));
   }
 
   /** Returns the method in capitals; GET for HEAD. */

@@ -652,7 +652,12 @@ class GateTest {
             name -> CompletableFuture.failedStage(Status.NOT_FOUND.asRuntimeException()),
             settings,
             () -> 0)) {
-      MastodonApi.addTo(web.router(), () -> 0, settings, (reader, other) -> true);
+      MastodonApi.addTo(
+          web.router(),
+          BlockingHandlers.Pools.on(new ManualPlatform()),
+          () -> 0,
+          settings,
+          (reader, other) -> true);
       // The package app adds this route, from parts that need a running frontend.
       return Stream.concat(web.router().routes().stream(), Stream.of("GET /metrics")).toList();
     }

@@ -1,0 +1,159 @@
+package parley.frontend.mastodon;
+
+import com.google.common.collect.Lists;
+import io.grpc.MethodDescriptor;
+import java.util.List;
+import java.util.function.BiFunction;
+import parley.frontend.web.Response;
+import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.BlockUserRequest;
+import parley.proto.v1.FollowUserRequest;
+import parley.proto.v1.ListBlockedRequest;
+import parley.proto.v1.ListBlockedResponse;
+import parley.proto.v1.ListFolloweesRequest;
+import parley.proto.v1.ListFolloweesResponse;
+import parley.proto.v1.ListFollowersRequest;
+import parley.proto.v1.ListFollowersResponse;
+import parley.proto.v1.ListMutedRequest;
+import parley.proto.v1.ListMutedResponse;
+import parley.proto.v1.MuteUserRequest;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.RemoveFollowerRequest;
+import parley.proto.v1.UnblockUserRequest;
+import parley.proto.v1.UnfollowUserRequest;
+import parley.proto.v1.UnmuteUserRequest;
+import parley.proto.v1.User;
+
+/** Changes and lists follows, mutes and blocks. */
+final class RelationshipEndpoints {
+
+  private RelationshipEndpoints() {}
+
+  static Response relationships(AppRequest request) {
+    List<User> users =
+        request.users(
+            BatchGetUsersRequest.newBuilder()
+                .setViewer(request.self())
+                .addAllIds(request.ids("id")));
+    return Response.json(Json.array(Lists.transform(users, Entities::relationship)));
+  }
+
+  /** Answers with the relation between the app's user and another one. */
+  static Response relationship(AppRequest request) {
+    return Response.json(Entities.relationship(request.accountInPath(request.self())));
+  }
+
+  static Response follow(AppRequest request) {
+    MissingFeatures.refuseSettings(request);
+    return change(
+        request,
+        ParleyGrpc.getFollowUserMethod(),
+        (self, other) ->
+            FollowUserRequest.newBuilder().setFollower(self).setFollowee(other).build());
+  }
+
+  static Response unfollow(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getUnfollowUserMethod(),
+        (self, other) ->
+            UnfollowUserRequest.newBuilder().setFollower(self).setFollowee(other).build());
+  }
+
+  static Response removeFollower(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getRemoveFollowerMethod(),
+        (self, other) ->
+            RemoveFollowerRequest.newBuilder().setUser(self).setFollower(other).build());
+  }
+
+  static Response mute(AppRequest request) {
+    MissingFeatures.refuseSettings(request);
+    long seconds = request.number("duration", 0);
+    return change(
+        request,
+        ParleyGrpc.getMuteUserMethod(),
+        (self, other) ->
+            MuteUserRequest.newBuilder().setUser(self).setMuted(other).setSeconds(seconds).build());
+  }
+
+  static Response unmute(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getUnmuteUserMethod(),
+        (self, other) -> UnmuteUserRequest.newBuilder().setUser(self).setMuted(other).build());
+  }
+
+  static Response block(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getBlockUserMethod(),
+        (self, other) -> BlockUserRequest.newBuilder().setUser(self).setBlocked(other).build());
+  }
+
+  static Response unblock(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getUnblockUserMethod(),
+        (self, other) -> UnblockUserRequest.newBuilder().setUser(self).setBlocked(other).build());
+  }
+
+  /**
+   * Changes the relation between the app's user and another one, and answers with the new one. If
+   * both block each other, the other one is hidden after an unblock. There is no relation then.
+   */
+  private static <Q> Response change(
+      AppRequest request, MethodDescriptor<Q, ?> method, BiFunction<String, String, Q> change) {
+    String self = request.self();
+    User other = request.accountInPath();
+    if (other.getName().equals(self)) {
+      throw AppErrors.impossible("This is your own account.");
+    }
+    request.call(method, change.apply(self, other.getName()));
+    return Response.json(Entities.relationship(request.accountOrPlaceholder(request.id(), self)));
+  }
+
+  static Response followees(AppRequest request) {
+    return AccountEndpoints.list(request, followeesOf(request, request.accountInPath().getName()));
+  }
+
+  static ForwardPage.Source<User> followeesOf(AppRequest request, String user) {
+    return ForwardPage.source(
+        request,
+        ParleyGrpc.getListFolloweesMethod(),
+        ListFolloweesRequest.newBuilder().setUser(user).build(),
+        ListFolloweesResponse::getUsersList);
+  }
+
+  static Response followers(AppRequest request) {
+    return AccountEndpoints.list(
+        request,
+        ForwardPage.source(
+            request,
+            ParleyGrpc.getListFollowersMethod(),
+            ListFollowersRequest.newBuilder().setUser(request.accountInPath().getName()).build(),
+            ListFollowersResponse::getUsersList));
+  }
+
+  static Response muted(AppRequest request) {
+    return AccountEndpoints.list(
+        request,
+        request.entities()::mutedAccount,
+        ForwardPage.source(
+            request,
+            ParleyGrpc.getListMutedMethod(),
+            ListMutedRequest.newBuilder().setUser(request.self()).build(),
+            ListMutedResponse::getUsersList));
+  }
+
+  static Response blocked(AppRequest request) {
+    return AccountEndpoints.list(
+        request,
+        ForwardPage.source(
+            request,
+            ParleyGrpc.getListBlockedMethod(),
+            ListBlockedRequest.newBuilder().setUser(request.self()).build(),
+            ListBlockedResponse::getUsersList));
+  }
+}

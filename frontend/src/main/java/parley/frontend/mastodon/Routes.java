@@ -1,0 +1,93 @@
+package parley.frontend.mastodon;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import parley.frontend.web.BlockingHandlers;
+import parley.frontend.web.Request;
+import parley.frontend.web.Response;
+import parley.frontend.web.Router;
+import parley.frontend.web.WebSettings;
+import parley.proto.v1.Picture;
+
+/**
+ * Adds routes to the HTTP port. Decides on which thread each handler runs, and converts its errors.
+ */
+final class Routes {
+  private final Router router;
+  private final BlockingHandlers.Pools pools;
+  private final LongSupplier clusterMs;
+  private final WebSettings settings;
+  private final StatusRenderer renderer = new StatusRenderer();
+
+  /** Answers a request, or throws an error with a gRPC status. */
+  interface Handler {
+    Response answer(AppRequest request);
+  }
+
+  Routes(
+      Router router, BlockingHandlers.Pools pools, LongSupplier clusterMs, WebSettings settings) {
+    this.router = router;
+    this.pools = pools;
+    this.clusterMs = clusterMs;
+    this.settings = settings;
+  }
+
+  /** Adds a handler that may block. This is the usual kind. */
+  void add(String route, Handler handler) {
+    addAsync(
+        route,
+        request ->
+            run(route.startsWith("GET ") ? pools.reads() : pools.writes(), request, handler));
+  }
+
+  /** Adds a handler that may block while a password is hashed. */
+  void addSignIn(String route, Handler handler) {
+    addAsync(route, request -> run(pools.passwords(), request, handler));
+  }
+
+  /** Adds a handler for programs to a route of the page. It may block. */
+  void addForJson(String route, Handler handler) {
+    router.addForJson(route, http -> answer(http, request -> run(pools.reads(), request, handler)));
+  }
+
+  /**
+   * Adds a route whose form may have a picture in a field. The handler gets a thread only after the
+   * upload, so slow clients hold none.
+   */
+  void addUpload(
+      String route, String field, BiFunction<AppRequest, Optional<Picture>, Response> handler) {
+    Function<AppRequest, CompletionStage<Response>> upload =
+        request ->
+            MediaEndpoints.uploadAsync(request, field)
+                .thenCompose(
+                    picture -> run(pools.writes(), request, own -> handler.apply(own, picture)));
+    router.addStreamed(route, "multipart/form-data", http -> answer(http, upload));
+  }
+
+  /** Adds a handler that makes no call, and so needs no thread. */
+  void addImmediate(String route, Handler handler) {
+    addAsync(route, request -> CompletableFuture.completedStage(handler.answer(request)));
+  }
+
+  /** Adds a handler that runs on the connection's thread: a stream, or a timeline page. */
+  void addAsync(String route, Function<AppRequest, CompletionStage<Response>> handler) {
+    router.add(route, http -> answer(http, handler));
+  }
+
+  private static CompletionStage<Response> run(
+      BlockingHandlers pool, AppRequest request, Handler handler) {
+    return pool.run(request.http(), waiter -> handler.answer(request.blocking(waiter)));
+  }
+
+  private CompletionStage<Response> answer(
+      Request http, Function<AppRequest, CompletionStage<Response>> handler) {
+    AppRequest request = AppRequest.of(http, settings, renderer);
+    return CompletableFuture.completedStage(request)
+        .thenCompose(handler)
+        .exceptionally(why -> AppErrors.response(request, why, clusterMs.getAsLong()));
+  }
+}

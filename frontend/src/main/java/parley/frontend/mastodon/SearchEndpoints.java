@@ -1,0 +1,140 @@
+package parley.frontend.mastodon;
+
+import static parley.frontend.mastodon.Json.object;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import parley.common.UserHandle;
+import parley.frontend.web.Response;
+import parley.log.SearchQuery;
+import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.ListUsersRequest;
+import parley.proto.v1.ListUsersResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+import parley.proto.v1.SearchPostsRequest;
+import parley.proto.v1.SearchPostsResponse;
+import parley.proto.v1.User;
+
+/** Searches accounts, posts and hashtags, and resolves links to this cluster. */
+final class SearchEndpoints {
+  private static final int PAGE_MAX = 40;
+
+  /** Without a search index, this many pages cover 12 million commands. */
+  private static final int SEARCH_PAGES_MAX = 100;
+
+  private static final Pattern LINK = Pattern.compile("^\\s*https?://", Pattern.CASE_INSENSITIVE);
+
+  private SearchEndpoints() {}
+
+  static Response all(AppRequest request) {
+    PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
+    boolean isLink = request.flag("resolve") && LINK.matcher(request.value("q")).find();
+    Optional<PageAddress> address = PageAddress.of(request.value("q").strip());
+    JsonObject found = object("accounts", List.of(), "statuses", List.of(), "hashtags", List.of());
+    if (wants(request, "accounts")) {
+      List<User> users =
+          isLink
+              ? address.map(at -> at.users(request)).orElse(List.of())
+              : users(request, pageLinks);
+      found.add("accounts", AccountEndpoints.accounts(request, users, request.entities()::account));
+    }
+    if (wants(request, "statuses")) {
+      List<Post> posts =
+          isLink
+              ? address.map(at -> at.posts(request)).orElse(List.of())
+              : posts(request, pageLinks);
+      found.add("statuses", request.statuses(posts));
+    }
+    if (wants(request, "hashtags") && !isLink) {
+      found.add("hashtags", TagEndpoints.search(request, pageLinks));
+    }
+    return Response.json(found);
+  }
+
+  private static boolean wants(AppRequest request, String type) {
+    return List.of("", type).contains(request.value("type"));
+  }
+
+  static Response accounts(AppRequest request) {
+    List<User> users = users(request, PageLinks.of(request, AccountEndpoints.PAGE_MAX));
+    return Response.json(AccountEndpoints.accounts(request, users, request.entities()::account));
+  }
+
+  /**
+   * Finds users. The one with exactly this name comes first, because apps look up mentioned users
+   * this way.
+   */
+  private static List<User> users(AppRequest request, PageLinks pageLinks) {
+    String name = UserHandle.name(request.value("q"));
+    if (name.isEmpty()) {
+      return List.of();
+    }
+    if (request.flag("following")) {
+      return pageLinks.results(followed(request, SearchQuery.forNames(name)));
+    }
+    return PageAddress.ofHandle(request.value("q"))
+        .map(handle -> handle.users(request))
+        .orElseGet(() -> pageLinks.results(similar(request, name, request.findUser(name))));
+  }
+
+  /** Returns the users whose names are similar. Some come first, and not again. */
+  private static ForwardPage.Source<User> similar(
+      AppRequest request, String name, List<User> first) {
+    ForwardPage.Source<User> others =
+        ForwardPage.source(
+                request,
+                ParleyGrpc.getListUsersMethod(),
+                ListUsersRequest.newBuilder().setQuery(name).build(),
+                ListUsersResponse::getUsersList)
+            .filter(user -> first.stream().noneMatch(each -> each.getId() == user.getId()));
+    return (size, token) -> {
+      ForwardPage<User> page = others.read(size, token);
+      return token.isEmpty()
+          ? new ForwardPage<>(
+              Stream.concat(first.stream(), page.items().stream()).toList(), page.next())
+          : page;
+    };
+  }
+
+  /** Returns the users whom the app's user follows, and whose names match. */
+  private static ForwardPage.Source<User> followed(AppRequest request, Predicate<String> words) {
+    ForwardPage.Source<User> matching =
+        RelationshipEndpoints.followeesOf(request, request.self())
+            .filter(user -> words.test(user.getName()) || words.test(user.getDisplayName()));
+    return (size, token) -> matching.read(ForwardPage.WIDEST, token);
+  }
+
+  /** Finds the newest posts with the words in the query, of everybody or of one account. */
+  private static List<Post> posts(AppRequest request, PageLinks pageLinks) {
+    SearchPostsRequest.Builder search =
+        SearchPostsRequest.newBuilder()
+            .setQuery(request.value("q"))
+            .setOperators(true)
+            .setRange(pageLinks.range())
+            .setViewer(request.viewer());
+    String account = request.value("account_id");
+    if (!account.isEmpty()) {
+      List<User> author =
+          request.users(BatchGetUsersRequest.newBuilder().addIds(AppRequest.id(account)));
+      if (author.isEmpty()) {
+        return List.of();
+      }
+      search.setAuthor(author.get(0).getName());
+    }
+    return pageLinks.results(matches(request, search).limitedTo(SEARCH_PAGES_MAX));
+  }
+
+  /** Returns the list of posts that a search finds. */
+  static ForwardPage.Source<Post> matches(AppRequest request, SearchPostsRequest.Builder search) {
+    return ForwardPage.source(
+        request,
+        ParleyGrpc.getSearchPostsMethod(),
+        search.build(),
+        SearchPostsResponse::getPostsList);
+  }
+}
