@@ -28,6 +28,8 @@ for (const [failure, cause] of Object.entries({
   'status 503': request => request.answer({}, 503),
   'status 429': request => request.answer({}, 429),
   'an answer of an older release': request => request.answer({ error: 'there is nothing at /call' }, 404),
+  'an unknown path': request => request.answer({ error: 'any wording', reason: 'UNKNOWN_PATH' }, 404),
+  'an unknown field': request => request.answer({ error: 'any wording', reason: 'UNKNOWN_FIELD' }, 400),
 })) {
   test(`after ${failure}, a call continues at the next host with its key`, async () => {
     const { browser, net } = await open();
@@ -40,6 +42,14 @@ for (const [failure, cause] of Object.entries({
     assert.deepEqual(await result, { index: 7 });
   });
 }
+
+test('wording matters only if a host sends no reason', async () => {
+  const { Refused } = (await open()).net;
+  assert.equal(new Refused(403, { error: 'your account is suspended' }).reason, 'ACCOUNT_SUSPENDED');
+  assert.equal(new Refused(403, { error: 'sign in as suspended', reason: 'WRONG_USER' }).reason, 'WRONG_USER');
+  assert.equal(new Refused(400, { error: 'there is no field x' }).outdated, true);
+  assert.equal(new Refused(404, { error: 'there is nothing at 7', reason: 'POST_NOT_FOUND' }).outdated, false);
+});
 
 test('calls that fail together skip only one host', async () => {
   const { browser, net } = await open();

@@ -5,6 +5,7 @@ import static parley.frontend.mastodon.Json.object;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.rpc.ErrorInfo;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.web.Response;
+import parley.proto.v1.ErrorReason;
 
 /** Creates errors, and converts them into the responses that Mastodon's apps expect. */
 final class AppErrors {
@@ -38,6 +40,12 @@ final class AppErrors {
 
   static RuntimeException unauthenticated(String why) {
     return Status.UNAUTHENTICATED.withDescription(why).asRuntimeException();
+  }
+
+  static ErrorReason reason(Throwable error) {
+    return detail(error, ErrorInfo.class)
+        .map(info -> ErrorReason.valueOf(info.getReason()))
+        .orElse(ErrorReason.ERROR_REASON_UNSPECIFIED);
   }
 
   static boolean hasCode(Throwable error, Status.Code code) {

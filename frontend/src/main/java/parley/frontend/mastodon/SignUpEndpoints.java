@@ -84,20 +84,18 @@ final class SignUpEndpoints {
     }
     return AppErrors.detail(why, BadRequest.class)
         .map(wrong -> FIELDS.get(wrong.getFieldViolations(0).getField()))
-        .map(field -> refusal(field, kind(status), AppErrors.sentence(status.getDescription())));
+        .map(field -> refusal(field, kind(why), AppErrors.sentence(status.getDescription())));
   }
 
   /** Returns Mastodon's word for an error. Some apps show their own text for it. */
-  private static String kind(Status status) {
-    String text = status.getDescription();
-    if (status.getCode() == Status.Code.ALREADY_EXISTS) {
-      return "ERR_TAKEN";
-    } else if (text.contains(" is too short")) {
-      return "ERR_TOO_SHORT";
-    } else if (text.contains(" is too long")) {
-      return "ERR_TOO_LONG";
-    }
-    return text.endsWith(" is empty") ? "ERR_BLANK" : "ERR_INVALID";
+  private static String kind(Throwable why) {
+    return switch (AppErrors.reason(why)) {
+      case NAME_TAKEN, NAME_TOO_SIMILAR, NAME_OF_DELETED_USER -> "ERR_TAKEN";
+      case PASSWORD_TOO_SHORT -> "ERR_TOO_SHORT";
+      case TOO_MANY_BYTES, TOO_MANY_CHARACTERS -> "ERR_TOO_LONG";
+      case FIELD_EMPTY -> "ERR_BLANK";
+      default -> "ERR_INVALID";
+    };
   }
 
   /** Creates an error that apps show below a field of their form. */

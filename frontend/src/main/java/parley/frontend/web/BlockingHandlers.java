@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import parley.frontend.call.OpenCalls;
+import parley.frontend.error.ApiError;
 import parley.frontend.loop.HandlerPool;
 import parley.frontend.loop.Platform;
 
@@ -82,7 +83,7 @@ public final class BlockingHandlers {
   }
 
   private static RuntimeException busy() {
-    return OpenCalls.TOO_MANY.asRuntimeException();
+    return ApiError.of(OpenCalls.TOO_MANY).toGrpc();
   }
 
   private final class Job implements Waiter {
@@ -163,8 +164,7 @@ public final class BlockingHandlers {
     }
 
     private void cancel(CompletableFuture<?> step) {
-      step.completeExceptionally(
-          Status.CANCELLED.withDescription("the HTTP request has ended").asRuntimeException());
+      step.completeExceptionally(Status.CANCELLED.asRuntimeException());
     }
 
     /**

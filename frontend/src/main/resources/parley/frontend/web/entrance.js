@@ -286,7 +286,7 @@ export function loginView({ name = '', go }) {
         try {
           await signIn(name, values.password);
         } catch (error) {
-          if (error.status !== 403 || !/\bsuspended\b/.test(error.message)) {
+          if (error.reason !== 'ACCOUNT_SUSPENDED') {
             throw error;
           }
           view.element.replaceChildren(...suspendedView(name, error.message).element.children);

@@ -33,16 +33,39 @@ export const connection = { state: 'connecting', host: '' };
 /** Returns whether posts must wait until a host can be reached. */
 export const isCut = () => connection.state === 'reconnecting' || connection.state === 'cut';
 
-/** The cluster has understood a call, but refuses it. The message is for people. */
+/**
+ * Infers the reasons that the page needs from an error of release 0.3 or earlier, which sends none. The page meets such
+ * hosts during an upgrade. Their wording can no longer change.
+ *
+ * @param {number} status
+ * @param {string} message
+ * @returns {string | undefined}
+ */
+function legacyReason(status, message) {
+  if (/^there is no (parameter|field) /.test(message)) {
+    return 'UNKNOWN_FIELD';
+  }
+  if (message.startsWith('there is nothing at ')) {
+    return 'UNKNOWN_PATH';
+  }
+  return status === 403 && /\bsuspended\b/.test(message) ? 'ACCOUNT_SUSPENDED' : undefined;
+}
+
+/**
+ * The cluster has understood a call, but refuses it. The message is for people. Code branches on `reason`, an
+ * ErrorReason of parley.proto, whose values are in `metadata`.
+ */
 export class Refused extends Error {
-  constructor(status, { error, code, field } = {}) {
+  constructor(status, { error, code, field, reason, metadata = {} } = {}) {
     super(error || `Something went wrong (status ${status}).`);
     Object.assign(this, { status, code, field: field?.replace(/_(\w)/g, (_, letter) => letter.toUpperCase()) });
+    this.reason = reason ?? legacyReason(status, this.message);
+    this.metadata = metadata;
   }
 
   /** Whether the host does not know this call. During an upgrade, hosts of an older release do not. */
   get outdated() {
-    return /^there is (no (parameter|field)|nothing at) /.test(this.message);
+    return this.reason === 'UNKNOWN_FIELD' || this.reason === 'UNKNOWN_PATH';
   }
 }
 

@@ -84,6 +84,13 @@ final class MemoryExchange<T> extends SimpleChannelInboundHandler<HttpObject>
     sent.headers().set("host", host).set("content-length", sent.content().readableBytes());
     request.headers().map().forEach(sent.headers()::set);
     channel.pipeline().addLast(this).writeAndFlush(sent);
+    var unused =
+        response.whenComplete(
+            (done, failure) -> {
+              if (response.isCancelled()) {
+                cancel();
+              }
+            });
     return response;
   }
 

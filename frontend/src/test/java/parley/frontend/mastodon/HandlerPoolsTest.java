@@ -72,4 +72,15 @@ class HandlerPoolsTest extends MastodonTest {
 
     assertThat(revoked).isCompletedWithValueMatching(answer -> answer.statusCode() == 504);
   }
+
+  @Test
+  void clientsThatLeaveFreeTheirThreadsAndPlaces() throws Exception {
+    stuckPosts().forEach(post -> post.cancel(true));
+
+    // This request commits nothing, but needs a thread of the same pool.
+    var registered = begin("/api/v1/apps?redirect_uris=" + App.BY_HAND);
+    settle();
+
+    assertThat(registered).isCompletedWithValueMatching(answer -> answer.statusCode() == 200);
+  }
 }

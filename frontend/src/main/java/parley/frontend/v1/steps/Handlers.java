@@ -9,6 +9,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
+import parley.frontend.loop.HandlerPool;
 
 /**
  * Runs blocking handlers. Reads, writes and calls with passwords have separate pools, so none can

@@ -1,4 +1,4 @@
-package parley.frontend.v1.steps;
+package parley.frontend.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
