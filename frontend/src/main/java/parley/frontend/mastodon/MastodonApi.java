@@ -141,7 +141,6 @@ public final class MastodonApi {
     // Mastodon.py ends this path with a slash.
     addOwnList("GET /api/v1/conversations/", TalkEndpoints::list);
     add("POST /api/v1/conversations/{id}/read", TalkEndpoints::markRead);
-    routes.addImmediate("DELETE /api/v1/conversations/{id}", TalkEndpoints::remove);
 
     add("POST /api/v1/push/subscription", PushEndpoints::create);
     add("GET /api/v1/push/subscription", PushEndpoints::one);

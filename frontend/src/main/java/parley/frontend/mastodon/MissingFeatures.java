@@ -148,6 +148,14 @@ final class MissingFeatures {
                 request -> {
                   throw AppErrors.impossible(why);
                 }));
+    // Mastodon's users expect a deleted conversation back with its next message.
+    routes.addImmediate(
+        "DELETE /api/v1/conversations/{id}",
+        request -> {
+          throw AppErrors.impossible(
+              "Conversations can't be hidden here. You can leave one for ever at %s/messages."
+                  .formatted(request.http().origin()));
+        });
     OPPOSITES.forEach((path, answer) -> routes.add("POST " + path, answer));
     routes.addImmediate(
         "GET /api/v1/instance/translation_languages", request -> Response.json(Json.object()));

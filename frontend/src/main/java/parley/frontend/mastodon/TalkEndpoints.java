@@ -57,13 +57,6 @@ final class TalkEndpoints {
         conversations(request, List.of(talk.toBuilder().setUnread(false).build())).get(0));
   }
 
-  /** Refuses, because Mastodon's users expect the conversation back with its next message. */
-  static Response remove(AppRequest request) {
-    throw AppErrors.impossible(
-        "Conversations can't be hidden here. You can leave one for ever at %s/messages."
-            .formatted(request.http().origin()));
-  }
-
   /** Returns a talk as it is right after a new message. */
   static Talk after(TalkMessage message, String self) {
     return Talk.newBuilder()
