@@ -77,7 +77,12 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- Only the commands (parley.client.cli and .traffic) need these: programs that use the library get none of them. -->
+    <!-- Only the commands (parley.client.cli, .json and .traffic) need these: programs that use the library get none of them. -->
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java-util</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

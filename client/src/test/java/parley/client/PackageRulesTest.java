@@ -30,7 +30,8 @@ class PackageRulesTest {
   static final ArchRule LIBRARY_NEEDS_NO_OPTIONAL_JAR =
       classes()
           .that()
-          .resideOutsideOfPackages("parley.client.cli..", "parley.client.traffic")
+          .resideOutsideOfPackages(
+              "parley.client.cli..", "parley.client.traffic", "parley.client.json")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(

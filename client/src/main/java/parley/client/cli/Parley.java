@@ -86,6 +86,7 @@ final class Parley implements Runnable {
     COMMANDS.put("community", CommunityCommand.class);
     COMMANDS.put("member", MemberCommand.class);
     COMMANDS.put("invite", InviteCommand.class);
+    COMMANDS.put("call", CallCommand.class);
     COMMANDS.put("status", StatusCommand.class);
     COMMANDS.put("check", CheckCommand.class);
     COMMANDS.put("wait", WaitCommand.class);
@@ -248,6 +249,9 @@ final class Parley implements Runnable {
   private static String words(Exception e, CommandLine command) {
     if (e instanceof IOException file) {
       return FileProblem.words(file);
+    }
+    if (e instanceof ParleyException failure && command.getCommand() instanceof CallCommand call) {
+      return call.describe(failure);
     }
     if (e instanceof ParleyException refused
         && refused.kind() == ParleyException.Kind.NOT_SIGNED_IN) {

@@ -89,7 +89,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
       ListUsersRequest.Builder request, PageRequest page) {
     return client.call(
         ParleyGrpc.getListUsersMethod(),
-        request.setPageSize(page.size()).setPageToken(page.token()).build(),
+        page.applyTo(request).build(),
         response ->
             Messages.page(
                 response.getUsersList(), CommunityMessages::member, response.getNextPageToken()));
@@ -120,10 +120,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   public CompletableFuture<Page<Invitation>> invitations(PageRequest page) {
     return client.call(
         ParleyGrpc.getListInvitationsMethod(),
-        ListInvitationsRequest.newBuilder()
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(ListInvitationsRequest.newBuilder()).build(),
         response ->
             Messages.page(
                 response.getInvitationsList(),
@@ -236,11 +233,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   public CompletableFuture<Page<String>> blocked(String user, PageRequest page) {
     return client.call(
         ParleyGrpc.getListBlockedMethod(),
-        ListBlockedRequest.newBuilder()
-            .setUser(user)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(ListBlockedRequest.newBuilder().setUser(user)).build(),
         response -> Messages.users(response.getUsersList(), response.getNextPageToken()));
   }
 
@@ -263,7 +256,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   public CompletableFuture<Page<Report>> reports(PageRequest page) {
     return client.call(
         ParleyGrpc.getListReportsMethod(),
-        ListReportsRequest.newBuilder().setPageSize(page.size()).setPageToken(page.token()).build(),
+        page.applyTo(ListReportsRequest.newBuilder()).build(),
         response ->
             Messages.page(
                 response.getReportsList(), CommunityMessages::report, response.getNextPageToken()));
@@ -333,7 +326,7 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   public CompletableFuture<Page<Deed>> deeds(PageRequest page) {
     return client.call(
         ParleyGrpc.getListDeedsMethod(),
-        ListDeedsRequest.newBuilder().setPageSize(page.size()).setPageToken(page.token()).build(),
+        page.applyTo(ListDeedsRequest.newBuilder()).build(),
         response ->
             Messages.page(
                 response.getDeedsList(), CommunityMessages::deed, response.getNextPageToken()));

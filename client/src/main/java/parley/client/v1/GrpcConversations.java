@@ -41,12 +41,11 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
   public CompletableFuture<Home> homeTimeline(Set<Filter> filters, PageRequest page) {
     return client.call(
         ParleyGrpc.getListHomeTimelineMethod(),
-        ListHomeTimelineRequest.newBuilder()
-            .setUser(user)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .setWithBoosts(filters.contains(Filter.WITH_BOOSTS))
-            .setFewerReplies(filters.contains(Filter.FEWER_REPLIES))
+        page.applyTo(
+                ListHomeTimelineRequest.newBuilder()
+                    .setUser(user)
+                    .setWithBoosts(filters.contains(Filter.WITH_BOOSTS))
+                    .setFewerReplies(filters.contains(Filter.FEWER_REPLIES)))
             .build(),
         response ->
             new Home(
@@ -86,13 +85,12 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
       String author, Set<Filter> filters, PageRequest page) {
     return client.call(
         ParleyGrpc.getListPostsMethod(),
-        ListPostsRequest.newBuilder()
-            .setAuthor(author)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .setViewer(user)
-            .setWithBoosts(filters.contains(Filter.WITH_BOOSTS))
-            .setWithoutReplies(filters.contains(Filter.FEWER_REPLIES))
+        page.applyTo(
+                ListPostsRequest.newBuilder()
+                    .setAuthor(author)
+                    .setViewer(user)
+                    .setWithBoosts(filters.contains(Filter.WITH_BOOSTS))
+                    .setWithoutReplies(filters.contains(Filter.FEWER_REPLIES)))
             .build(),
         response -> Messages.details(response.getPostsList(), response.getNextPageToken()));
   }
@@ -101,11 +99,7 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
   public CompletableFuture<Page<PostDetails>> publicTimeline(PageRequest page) {
     return client.call(
         ParleyGrpc.getListPublicTimelineMethod(),
-        ListPublicTimelineRequest.newBuilder()
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .setViewer(user)
-            .build(),
+        page.applyTo(ListPublicTimelineRequest.newBuilder().setViewer(user)).build(),
         response -> Messages.details(response.getPostsList(), response.getNextPageToken()));
   }
 
@@ -136,7 +130,7 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
       SearchPostsRequest.Builder request, PageRequest page) {
     return client.call(
         ParleyGrpc.getSearchPostsMethod(),
-        request.setPageSize(page.size()).setPageToken(page.token()).setViewer(user).build(),
+        page.applyTo(request.setViewer(user)).build(),
         response -> Messages.details(response.getPostsList(), response.getNextPageToken()));
   }
 
@@ -192,12 +186,11 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
   public CompletableFuture<Page<PostDetails>> reactedPosts(Reaction reaction, PageRequest page) {
     return client.call(
         ParleyGrpc.getListReactedPostsMethod(),
-        ListReactedPostsRequest.newBuilder()
-            .setUser(user)
-            .setReaction(Messages.reaction(reaction))
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .setViewer(user)
+        page.applyTo(
+                ListReactedPostsRequest.newBuilder()
+                    .setUser(user)
+                    .setReaction(Messages.reaction(reaction))
+                    .setViewer(user))
             .build(),
         response -> Messages.details(response.getPostsList(), response.getNextPageToken()));
   }
@@ -206,12 +199,11 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
   public CompletableFuture<Page<String>> reactors(long index, Reaction reaction, PageRequest page) {
     return client.call(
         ParleyGrpc.getListReactorsMethod(),
-        ListReactorsRequest.newBuilder()
-            .setIndex(index)
-            .setReaction(Messages.reaction(reaction))
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .setViewer(user)
+        page.applyTo(
+                ListReactorsRequest.newBuilder()
+                    .setIndex(index)
+                    .setReaction(Messages.reaction(reaction))
+                    .setViewer(user))
             .build(),
         response -> Messages.users(response.getUsersList(), response.getNextPageToken()));
   }
@@ -233,8 +225,7 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
 
   @Override
   public CompletableFuture<Page<NotificationDetails>> notificationDetails(PageRequest page) {
-    return listNotifications(
-        ListNotificationsRequest.newBuilder().setPageSize(page.size()).setPageToken(page.token()));
+    return listNotifications(page.applyTo(ListNotificationsRequest.newBuilder()));
   }
 
   @Override
@@ -313,11 +304,7 @@ record GrpcConversations(GrpcParleyClient client, String user) implements Conver
   public CompletableFuture<Page<String>> muted(PageRequest page) {
     return client.call(
         ParleyGrpc.getListMutedMethod(),
-        ListMutedRequest.newBuilder()
-            .setUser(user)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(ListMutedRequest.newBuilder().setUser(user)).build(),
         response -> Messages.users(response.getUsersList(), response.getNextPageToken()));
   }
 }

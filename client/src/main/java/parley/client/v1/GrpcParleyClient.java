@@ -2,6 +2,7 @@ package parley.client.v1;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.client.ServerAddress;
@@ -134,7 +135,7 @@ final class GrpcParleyClient implements ParleyClient {
   public CompletableFuture<Page<String>> users(PageRequest page) {
     return call(
         ParleyGrpc.getListUsersMethod(),
-        ListUsersRequest.newBuilder().setPageSize(page.size()).setPageToken(page.token()).build(),
+        page.applyTo(ListUsersRequest.newBuilder()).build(),
         response -> Messages.users(response.getUsersList(), response.getNextPageToken()));
   }
 
@@ -158,11 +159,7 @@ final class GrpcParleyClient implements ParleyClient {
   public CompletableFuture<Page<String>> followees(String user, PageRequest page) {
     return call(
         ParleyGrpc.getListFolloweesMethod(),
-        ListFolloweesRequest.newBuilder()
-            .setUser(user)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(ListFolloweesRequest.newBuilder().setUser(user)).build(),
         response -> Messages.users(response.getUsersList(), response.getNextPageToken()));
   }
 
@@ -170,11 +167,7 @@ final class GrpcParleyClient implements ParleyClient {
   public CompletableFuture<Page<String>> followers(String user, PageRequest page) {
     return call(
         ParleyGrpc.getListFollowersMethod(),
-        ListFollowersRequest.newBuilder()
-            .setUser(user)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(ListFollowersRequest.newBuilder().setUser(user)).build(),
         response -> Messages.users(response.getUsersList(), response.getNextPageToken()));
   }
 
@@ -182,11 +175,7 @@ final class GrpcParleyClient implements ParleyClient {
   public CompletableFuture<Page<Post>> posts(String author, PageRequest page) {
     return call(
         ParleyGrpc.getListPostsMethod(),
-        ListPostsRequest.newBuilder()
-            .setAuthor(author)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(ListPostsRequest.newBuilder().setAuthor(author)).build(),
         response -> Messages.posts(response.getPostsList(), response.getNextPageToken()));
   }
 
@@ -194,10 +183,7 @@ final class GrpcParleyClient implements ParleyClient {
   public CompletableFuture<Page<Post>> publicTimeline(PageRequest page) {
     return call(
         ParleyGrpc.getListPublicTimelineMethod(),
-        ListPublicTimelineRequest.newBuilder()
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(ListPublicTimelineRequest.newBuilder()).build(),
         response -> Messages.posts(response.getPostsList(), response.getNextPageToken()));
   }
 
@@ -205,12 +191,7 @@ final class GrpcParleyClient implements ParleyClient {
   public CompletableFuture<Page<Post>> search(String words, String author, PageRequest page) {
     return call(
         ParleyGrpc.getSearchPostsMethod(),
-        SearchPostsRequest.newBuilder()
-            .setQuery(words)
-            .setAuthor(author)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(SearchPostsRequest.newBuilder().setQuery(words).setAuthor(author)).build(),
         response -> Messages.posts(response.getPostsList(), response.getNextPageToken()));
   }
 
@@ -230,11 +211,7 @@ final class GrpcParleyClient implements ParleyClient {
   public CompletableFuture<HomeTimeline> homeTimeline(String user, PageRequest page) {
     return call(
         ParleyGrpc.getListHomeTimelineMethod(),
-        ListHomeTimelineRequest.newBuilder()
-            .setUser(user)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(ListHomeTimelineRequest.newBuilder().setUser(user)).build(),
         Messages::homeTimeline);
   }
 
@@ -267,7 +244,7 @@ final class GrpcParleyClient implements ParleyClient {
   CompletableFuture<Long> post(String author, CreatePostRequest.Builder request) {
     return call(
         ParleyGrpc.getCreatePostMethod(),
-        request.setAuthor(author).setRequestId(UUID.randomUUID().toString()).build(),
+        RetryRules.withRequestId(request.setAuthor(author).build()),
         parley.proto.v1.Post::getIndex);
   }
 
@@ -276,22 +253,18 @@ final class GrpcParleyClient implements ParleyClient {
       AddPictureRequest.Opening opening, ByteString file, LongConsumer sent) {
     CompletableFuture<Picture> picture = new CompletableFuture<>();
     Executor turns = MoreExecutors.newSequentialExecutor(callbacks);
-    boolean handedOver =
-        loop.maybeExecute(
-            () ->
-                beginNow(
-                    new PictureUpload(
-                        loop,
-                        connector,
-                        opening,
-                        file,
-                        options.callTimeout(),
-                        bytes -> turns.execute(() -> sent.accept(bytes)),
-                        picture,
-                        ongoing::remove)));
-    if (!handedOver) {
-      picture.completeExceptionally(ended.orElseThrow());
-    }
+    begin(
+        picture,
+        () ->
+            new PictureUpload(
+                loop,
+                connector,
+                opening,
+                file,
+                options.callTimeout(),
+                bytes -> turns.execute(() -> sent.accept(bytes)),
+                picture,
+                ongoing::remove));
     return picture;
   }
 
@@ -381,6 +354,17 @@ final class GrpcParleyClient implements ParleyClient {
     List.copyOf(ongoing).forEach(each -> loop.execute(() -> each.fail(why)));
   }
 
+  @Override
+  public <Q extends Message, R> CompletableFuture<R> call(
+      MethodDescriptor<Q, R> method, Q request) {
+    if (method.getType() != MethodDescriptor.MethodType.UNARY) {
+      throw new IllegalArgumentException(
+          method.getBareMethodName() + " is a stream: use outbox, watch or pictures");
+    }
+    Q keyed = RetryRules.withRequestId(request);
+    return call(method, keyed, RetryRules.repeat(method, keyed), Function.identity());
+  }
+
   <Q extends MessageLite, R, T> CompletableFuture<T> call(
       MethodDescriptor<Q, R> method, Q request, Function<R, T> result) {
     return call(method, request, Repeat.ALWAYS, result);
@@ -425,22 +409,18 @@ final class GrpcParleyClient implements ParleyClient {
                 .ifPresentOrElse(future::complete, () -> future.completeExceptionally(why));
           }
         };
-    boolean handedOver =
-        loop.maybeExecute(
-            () ->
-                beginNow(
-                    new RetriedCall<>(
-                        loop,
-                        connector,
-                        method,
-                        request,
-                        repeat,
-                        options.callTimeout(),
-                        listener,
-                        ongoing::remove)));
-    if (!handedOver) {
-      future.completeExceptionally(ended.orElseThrow());
-    }
+    begin(
+        future,
+        () ->
+            new RetriedCall<>(
+                loop,
+                connector,
+                method,
+                request,
+                repeat,
+                options.callTimeout(),
+                listener,
+                ongoing::remove));
     return future;
   }
 
@@ -453,6 +433,13 @@ final class GrpcParleyClient implements ParleyClient {
   /** Returns a rule for {@link #call}: this status is a result, and no failure. */
   static <T> Function<Status, Optional<T>> instead(Status.Code code, T result) {
     return status -> status.getCode() == code ? Optional.of(result) : Optional.empty();
+  }
+
+  /** Creates a call on the loop, and begins it. Fails its result if the client has ended. */
+  private void begin(CompletableFuture<?> result, Supplier<ResumableCall> call) {
+    if (!loop.maybeExecute(() -> beginNow(call.get()))) {
+      result.completeExceptionally(ended.orElseThrow());
+    }
   }
 
   private void begin(ResumableCall begun) {

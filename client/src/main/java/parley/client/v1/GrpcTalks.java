@@ -3,7 +3,6 @@ package parley.client.v1;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import parley.client.v1.RetryRules.Repeat;
@@ -36,7 +35,7 @@ record GrpcTalks(GrpcParleyClient client, String user) implements Talks {
   private CompletableFuture<Message> send(SendMessageRequest.Builder request) {
     return client.call(
         ParleyGrpc.getSendMessageMethod(),
-        request.setAuthor(user).setRequestId(UUID.randomUUID().toString()).build(),
+        RetryRules.withRequestId(request.setAuthor(user).build()),
         Repeat.UNLESS_FULL,
         sent -> message(sent, Message.Kind.TEXT));
   }
@@ -45,11 +44,7 @@ record GrpcTalks(GrpcParleyClient client, String user) implements Talks {
   public CompletableFuture<Page<Talk>> list(PageRequest page) {
     return client.call(
         ParleyGrpc.getListTalksMethod(),
-        ListTalksRequest.newBuilder()
-            .setUser(user)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(ListTalksRequest.newBuilder().setUser(user)).build(),
         response ->
             Messages.page(response.getTalksList(), GrpcTalks::talk, response.getNextPageToken()));
   }
@@ -58,12 +53,7 @@ record GrpcTalks(GrpcParleyClient client, String user) implements Talks {
   public CompletableFuture<TalkPage> messages(long talk, PageRequest page) {
     return client.call(
         ParleyGrpc.getListMessagesMethod(),
-        ListMessagesRequest.newBuilder()
-            .setUser(user)
-            .setTalk(talk)
-            .setPageSize(page.size())
-            .setPageToken(page.token())
-            .build(),
+        page.applyTo(ListMessagesRequest.newBuilder().setUser(user).setTalk(talk)).build(),
         response ->
             new TalkPage(
                 talk(response.getTalk()),

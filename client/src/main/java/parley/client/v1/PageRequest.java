@@ -1,5 +1,8 @@
 package parley.client.v1;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Message;
+
 /**
  * Asks for one page of a list.
  *
@@ -17,5 +20,13 @@ public record PageRequest(int size, String token) {
   /** Asks for the page that begins where another one ended. */
   public PageRequest from(String nextToken) {
     return new PageRequest(size, nextToken);
+  }
+
+  /** Sets {@code page_size} and {@code page_token} in the request for a list. */
+  <B extends Message.Builder> B applyTo(B request) {
+    Descriptor type = request.getDescriptorForType();
+    request.setField(type.findFieldByName("page_size"), size);
+    request.setField(type.findFieldByName("page_token"), token);
+    return request;
   }
 }

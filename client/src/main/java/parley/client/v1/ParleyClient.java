@@ -1,5 +1,7 @@
 package parley.client.v1;
 
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -150,6 +152,21 @@ public interface ParleyClient extends AutoCloseable {
    */
   default CompletableFuture<OptionalInt> deletePicture(String name) {
     throw new UnsupportedOperationException("this client has no pictures");
+  }
+
+  /**
+   * Calls any unary method of parley.proto, such as {@code ParleyGrpc.getGetUserMethod()}.
+   *
+   * <p>If an answer is lost, the client retries reads, writes that only set a state (follows,
+   * mutes, blocks, reactions, read markers, profiles, picture descriptions, push), and requests
+   * with a {@code request_id}, which it fills in if it is empty. Any other write then fails with
+   * {@link ParleyException.Kind#UNREACHABLE}, and may have had its effect.
+   *
+   * @throws IllegalArgumentException if the method is a stream
+   */
+  default <Q extends Message, R> CompletableFuture<R> call(
+      MethodDescriptor<Q, R> method, Q request) {
+    throw new UnsupportedOperationException("this client has no generic calls");
   }
 
   /** Opens an outbox for the posts of one author. The author must exist. */

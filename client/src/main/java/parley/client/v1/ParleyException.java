@@ -1,5 +1,9 @@
 package parley.client.v1;
 
+import com.google.rpc.ErrorInfo;
+import java.util.Map;
+import java.util.Optional;
+
 /** A call has failed, and was not repeated any more. The message is one line for people. */
 public final class ParleyException extends Exception {
 
@@ -16,7 +20,8 @@ public final class ParleyException extends Exception {
     NOT_SIGNED_IN,
     /**
      * No frontend answered in time. The call may have had an effect. It is safe to call again,
-     * except for {@link Community#invite} and {@link Community#report}.
+     * except for {@link Community#invite}, {@link Community#report} and the writes of {@link
+     * ParleyClient#call}.
      */
     UNREACHABLE,
     /**
@@ -42,5 +47,23 @@ public final class ParleyException extends Exception {
 
   public Kind kind() {
     return kind;
+  }
+
+  /**
+   * Returns the cluster's stable code for this error, such as {@code USER_NOT_FOUND}: a name of
+   * {@code ErrorReason} in parley.proto. Later releases add names. Empty if the error arose in the
+   * client, or the host runs release 0.3 or earlier.
+   */
+  public Optional<String> reason() {
+    return info().map(ErrorInfo::getReason);
+  }
+
+  /** Returns the values that belong to the {@link #reason}, such as {@code limit}. */
+  public Map<String, String> metadata() {
+    return info().map(ErrorInfo::getMetadataMap).orElse(Map.of());
+  }
+
+  private Optional<ErrorInfo> info() {
+    return RetryRules.details(this, ErrorInfo.class).stream().findFirst();
   }
 }

@@ -101,12 +101,13 @@ final class PictureUpload extends ResumableCall {
         Kind.UNREACHABLE, "the picture was sent, but may not have been stored: " + why, null);
   }
 
-  private void onError(String where, Status status) {
+  private void onError(String where, Throwable failure) {
+    Status status = Status.fromThrowable(failure);
     Optional<ParleyException> permanent =
         status.getCode() == Status.Code.RESOURCE_EXHAUSTED
             // The user's daily limit, or full disks. Both last longer than callers wait.
-            ? Optional.of(RetryRules.failure(Kind.REFUSED, status))
-            : RetryRules.permanent(status);
+            ? Optional.of(RetryRules.failure(Kind.REFUSED, failure))
+            : RetryRules.permanent(failure);
     if (permanent.isPresent()) {
       fail(permanent.get());
     } else if (isSent) {
@@ -186,7 +187,7 @@ final class PictureUpload extends ResumableCall {
     public void onError(Throwable e) {
       if (!isOver) {
         isOver = true;
-        PictureUpload.this.onError(frontendConnection.frontend() + ": ", Status.fromThrowable(e));
+        PictureUpload.this.onError(frontendConnection.frontend() + ": ", e);
       }
     }
 

@@ -73,7 +73,7 @@ final class RetriedCall<Q extends MessageLite, R> extends ResumableCall {
     if (repeat != Repeat.NEVER) {
       left = Math.min(left, ATTEMPT.toNanos());
     } else if (attempt.isPresent()) {
-      fail(RetryRules.unclear("the connection was lost"));
+      fail(RetryRules.unclear("the connection was lost", null));
       return;
     }
     ClientCall<Q, R> call =

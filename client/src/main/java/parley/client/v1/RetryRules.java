@@ -1,15 +1,23 @@
 package parley.client.v1;
 
 import com.google.protobuf.Any;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.rpc.BadRequest;
 import com.google.rpc.PreconditionFailure;
 import com.google.rpc.RetryInfo;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import parley.client.WrongPort;
 import parley.client.v1.ParleyException.Kind;
 import parley.common.StatusWords;
@@ -22,6 +30,28 @@ final class RetryRules {
 
   /** The default limit of gRPC servers. */
   private static final int MESSAGE_BYTES_MAX = 4 << 20;
+
+  private static final Pattern READ = Pattern.compile("(Get|BatchGet|List|Search)[A-Z].*");
+
+  /** Writes that set a state, and succeed if it is set already. */
+  private static final Set<String> IDEMPOTENT =
+      Set.of(
+          "AddReaction",
+          "RemoveReaction",
+          "BlockUser",
+          "UnblockUser",
+          "FollowUser",
+          "UnfollowUser",
+          "RemoveFollower",
+          "MuteUser",
+          "UnmuteUser",
+          "MarkRead",
+          "SetPush",
+          "DeletePush",
+          "UpdatePicture",
+          "UpdateUser");
+
+  private static final String REQUEST_ID = "request_id";
 
   /** Says when a call is sent again. Every call is sent again if a busy frontend names a pause. */
   enum Repeat {
@@ -37,35 +67,53 @@ final class RetryRules {
 
   private RetryRules() {}
 
+  /** Gives a request a random {@code request_id}, if it has this field and the field is empty. */
+  @SuppressWarnings("unchecked") // A message builds its own type.
+  static <Q extends Message> Q withRequestId(Q request) {
+    FieldDescriptor id = request.getDescriptorForType().findFieldByName(REQUEST_ID);
+    return id == null || request.hasField(id)
+        ? request
+        : (Q) request.toBuilder().setField(id, UUID.randomUUID().toString()).build();
+  }
+
+  /** Returns the rule for an arbitrary call. A write that is not known to be safe is sent once. */
+  static Repeat repeat(MethodDescriptor<?, ?> method, Message request) {
+    String name = method.getBareMethodName();
+    if (READ.matcher(name).matches()) {
+      return Repeat.ALWAYS;
+    }
+    FieldDescriptor id = request.getDescriptorForType().findFieldByName(REQUEST_ID);
+    boolean hasId = id != null && request.hasField(id);
+    return hasId || IDEMPOTENT.contains(name) ? Repeat.UNLESS_FULL : Repeat.NEVER;
+  }
+
   /** Returns the failure to report for a single call. Empty if it should be repeated. */
   static Optional<ParleyException> permanent(Repeat repeat, Throwable failure) {
     Status status = Status.fromThrowable(failure);
     if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
       // The call had no effect.
-      return repeat == Repeat.ALWAYS || namesPause(failure)
+      return repeat == Repeat.ALWAYS || !details(failure, RetryInfo.class).isEmpty()
           ? Optional.empty()
-          : Optional.of(failure(Kind.REFUSED, status));
+          : Optional.of(failure(Kind.REFUSED, failure));
     }
-    return permanent(status)
-        .or(() -> repeat == Repeat.NEVER ? Optional.of(unclear(words(status))) : Optional.empty());
+    return permanent(failure)
+        .or(
+            () ->
+                repeat == Repeat.NEVER
+                    ? Optional.of(unclear(words(status), failure))
+                    : Optional.empty());
   }
 
   /** Returns the failure of a call that was sent, is not answered, and must not be repeated. */
-  static ParleyException unclear(String why) {
+  static ParleyException unclear(String why, Throwable cause) {
     return new ParleyException(
-        Kind.UNREACHABLE, "no answer, but the call may have had an effect: " + why, null);
-  }
-
-  private static boolean namesPause(Throwable failure) {
-    com.google.rpc.Status status = StatusProto.fromThrowable(failure);
-    return status != null
-        && status.getDetailsList().stream().anyMatch(detail -> detail.is(RetryInfo.class));
+        Kind.UNREACHABLE, "no answer, but the call may have had an effect: " + why, cause);
   }
 
   /** Returns the failure to report. Empty if the call should be repeated. */
-  static Optional<ParleyException> permanent(Status status) {
+  static Optional<ParleyException> permanent(Throwable failure) {
     Kind kind =
-        switch (status.getCode()) {
+        switch (Status.fromThrowable(failure).getCode()) {
           case INVALID_ARGUMENT, OUT_OF_RANGE -> Kind.INVALID;
           case NOT_FOUND -> Kind.NOT_FOUND;
           case ALREADY_EXISTS, FAILED_PRECONDITION, UNIMPLEMENTED, PERMISSION_DENIED, DATA_LOSS ->
@@ -73,12 +121,14 @@ final class RetryRules {
           case UNAUTHENTICATED -> Kind.NOT_SIGNED_IN;
           default -> null;
         };
-    return Optional.ofNullable(kind).map(k -> failure(k, status));
+    return Optional.ofNullable(kind).map(k -> failure(k, failure));
   }
 
   /** Returns the failure for a status, also where other calls would be repeated. */
-  static ParleyException failure(Kind kind, Status status) {
-    return new ParleyException(kind, words(status), status.asException());
+  static ParleyException failure(Kind kind, Throwable failure) {
+    Status status = Status.fromThrowable(failure);
+    return new ParleyException(
+        kind, words(status), status.asException(Status.trailersFromThrowable(failure)));
   }
 
   /**
@@ -99,25 +149,27 @@ final class RetryRules {
 
   /** Tells whether a failure names this field of a request, or a field within it. */
   static boolean isAbout(String field, Throwable failure) {
-    com.google.rpc.Status status = StatusProto.fromThrowable(failure);
-    return status != null
-        && status.getDetailsList().stream()
-            .flatMap(detail -> fields(detail).stream())
-            .anyMatch(name -> name.equals(field) || name.startsWith(field + "."));
+    return Stream.concat(
+            details(failure, BadRequest.class).stream()
+                .flatMap(detail -> detail.getFieldViolationsList().stream())
+                .map(BadRequest.FieldViolation::getField),
+            details(failure, PreconditionFailure.class).stream()
+                .flatMap(detail -> detail.getViolationsList().stream())
+                .map(PreconditionFailure.Violation::getSubject))
+        .anyMatch(name -> name.equals(field) || name.startsWith(field + "."));
   }
 
-  private static List<String> fields(Any detail) {
+  /** Returns a failure's details of one type; none if they can't be decoded. */
+  static <T extends Message> List<T> details(Throwable failure, Class<T> type) {
+    com.google.rpc.Status status = StatusProto.fromThrowable(failure);
+    List<T> found = new ArrayList<>();
     try {
-      if (detail.is(BadRequest.class)) {
-        return detail.unpack(BadRequest.class).getFieldViolationsList().stream()
-            .map(BadRequest.FieldViolation::getField)
-            .toList();
-      } else if (detail.is(PreconditionFailure.class)) {
-        return detail.unpack(PreconditionFailure.class).getViolationsList().stream()
-            .map(PreconditionFailure.Violation::getSubject)
-            .toList();
+      for (Any detail : status == null ? List.<Any>of() : status.getDetailsList()) {
+        if (detail.is(type)) {
+          found.add(detail.unpack(type));
+        }
       }
-      return List.of();
+      return found;
     } catch (InvalidProtocolBufferException garbled) {
       return List.of();
     }

@@ -183,7 +183,7 @@ final class StreamOutbox extends ResumableCall implements Outbox {
 
   private void onBroken(Throwable e) {
     Status status = Status.fromThrowable(e);
-    Optional<ParleyException> permanent = RetryRules.permanent(status);
+    Optional<ParleyException> permanent = RetryRules.permanent(e);
     if (permanent.isEmpty()) {
       openLater();
     } else if (RetryRules.isAbout("post.sequence", e)) {

@@ -154,8 +154,8 @@ final class StreamSubscription extends ResumableCall implements Subscription {
     stream.ifPresent(current -> current.request(1));
   }
 
-  private void onBroken(Status status) {
-    RetryRules.permanent(status).ifPresentOrElse(this::fail, this::openLater);
+  private void onBroken(Throwable failure) {
+    RetryRules.permanent(failure).ifPresentOrElse(this::fail, this::openLater);
   }
 
   /** One WatchHomeTimeline. */
@@ -215,7 +215,7 @@ final class StreamSubscription extends ResumableCall implements Subscription {
     public void onError(Throwable e) {
       if (!abandoned) {
         abandoned = true;
-        onBroken(Status.fromThrowable(e));
+        onBroken(e);
       }
     }
 

@@ -1,0 +1,132 @@
+package parley.client.json;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import parley.client.v1.ParleyClient;
+import parley.client.v1.ParleyException;
+import parley.proto.v1.ParleyGrpc;
+
+/**
+ * A call of {@code parley.v1} whose request and response are in protobuf's JSON form. Immutable.
+ */
+public final class JsonCall {
+  private static final Map<String, MethodDescriptor<?, ?>> METHODS =
+      new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  static {
+    ParleyGrpc.getServiceDescriptor()
+        .getMethods()
+        .forEach(method -> METHODS.put(method.getBareMethodName(), method));
+  }
+
+  private final MethodDescriptor<Message, Message> method;
+  private final Message request;
+
+  private JsonCall(MethodDescriptor<Message, Message> method, Message request) {
+    this.method = method;
+    this.request = request;
+  }
+
+  /** Returns a call with an empty request for each method that is not a stream, sorted by name. */
+  public static List<JsonCall> all() {
+    return METHODS.values().stream().map(JsonCall::empty).filter(call -> !call.isStream()).toList();
+  }
+
+  /** Finds a method, ignoring case, and returns a call with an empty request. */
+  public static Optional<JsonCall> find(String name) {
+    return Optional.ofNullable(METHODS.get(name)).map(JsonCall::empty);
+  }
+
+  @SuppressWarnings("unchecked") // Each request is built from the method's own prototype.
+  private static JsonCall empty(MethodDescriptor<?, ?> any) {
+    var method = (MethodDescriptor<Message, Message>) any;
+    return new JsonCall(
+        method,
+        ((PrototypeMarshaller<Message>) method.getRequestMarshaller()).getMessagePrototype());
+  }
+
+  /** Returns the method's name, such as {@code GetUser}. */
+  public String name() {
+    return method.getBareMethodName();
+  }
+
+  /** Returns whether the method is a stream, which can't be {@linkplain #send sent}. */
+  public boolean isStream() {
+    return method.getType() != MethodDescriptor.MethodType.UNARY;
+  }
+
+  /** Returns the JSON names of the request's fields. */
+  public List<String> fields() {
+    return request.getDescriptorForType().getFields().stream()
+        .map(FieldDescriptor::getJsonName)
+        .toList();
+  }
+
+  /**
+   * Returns the same call with another request.
+   *
+   * @throws IllegalArgumentException if the JSON is not a request of this method; the message is
+   *     for people
+   */
+  public JsonCall withRequest(String json) {
+    checkSyntax(json);
+    Message.Builder parsed = request.newBuilderForType();
+    try {
+      JsonFormat.parser().merge(json, parsed);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException(
+          "%s; %s has the fields %s".formatted(e.getMessage(), name(), fields()), e);
+    }
+    return new JsonCall(method, parsed.build());
+  }
+
+  /**
+   * Protobuf's parser would silently drop a second object, a repeated field, or half a character.
+   */
+  private static void checkSyntax(String json) {
+    JsonNode tree;
+    try {
+      tree =
+          new ObjectMapper()
+              .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+              .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+              .readTree(json);
+    } catch (JsonProcessingException e) {
+      String where = e.getLocation() == null ? "" : " at " + e.getLocation().offsetDescription();
+      throw new IllegalArgumentException(
+          "the request is not valid JSON%s; write one object with distinct fields, in single quotes for the shell"
+              .formatted(where),
+          e);
+    }
+    if (!tree.isObject()) {
+      throw new IllegalArgumentException("the request must be a JSON object, such as {}");
+    }
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(tree.toString())) {
+      throw new IllegalArgumentException("the request has an unpaired surrogate in a \\u escape");
+    }
+  }
+
+  /** Makes the call as {@link ParleyClient#call} does, and returns the response in one line. */
+  public String send(ParleyClient client)
+      throws InterruptedException, ParleyException, IOException {
+    return JsonFormat.printer()
+        .alwaysPrintFieldsWithNoPresence()
+        .omittingInsignificantWhitespace()
+        .print(ParleyClient.await(client.call(method, request)));
+  }
+}
