@@ -5,10 +5,14 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import parley.proto.store.Entry.CommandCase;
 import parley.proto.store.Posts;
 
-/** A request to change the timeline. */
+/**
+ * A request to change the timeline. Each record has a message of the same name in {@code
+ * log.proto}. Its encoding, users, time, limits and readers follow from that message. Posts,
+ * reactions and follows override the reflective defaults for speed.
+ */
 public sealed interface Command {
 
   /**
@@ -93,7 +97,14 @@ public sealed interface Command {
   <R> R passTo(Cases<R> cases);
 
   /** Returns the users in the command, in the order of its components. */
-  List<String> users();
+  default List<String> users() {
+    return CommandType.of(this).users(this);
+  }
+
+  /** Returns the command's case in {@code log.proto}, for switches that must cover all commands. */
+  default CommandCase commandCase() {
+    return CommandType.of(this).commandCase;
+  }
 
   /**
    * Returns the first user: the one who acts, or for whom an administrator acts. Empty if the
@@ -109,7 +120,7 @@ public sealed interface Command {
    * Commands without a time return themselves.
    */
   default Command at(long timeMs) {
-    return this;
+    return CommandType.of(this).withTime(this, timeMs);
   }
 
   /**
@@ -131,11 +142,6 @@ public sealed interface Command {
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
     }
-
-    @Override
-    public List<String> users() {
-      return List.of();
-    }
   }
 
   /**
@@ -146,11 +152,6 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of();
     }
   }
 
@@ -194,31 +195,16 @@ public sealed interface Command {
     public CreateUser(String name) {
       this(name, Profile.EMPTY, "", 0);
     }
-
-    @Override
-    public Command at(long newTimeMs) {
-      return new CreateUser(name, profile, password, link, told, newTimeMs);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
-    }
   }
 
   /** Stores why a waiting user wants to join. It is erased when the user no longer waits. */
   record SetJoinReason(String name, String text) implements Command {
     /** The longest text, in characters. */
-    public static final int TEXT_CHARS_MAX = 1_000;
+    public static final int TEXT_CHARS_MAX = MarkedField.named("SetJoinReason", "text").maxLength();
 
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
     }
   }
 
@@ -231,16 +217,6 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public Command at(long newTimeMs) {
-      return new UseLink(name, link, newTimeMs);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
     }
   }
 
@@ -277,11 +253,6 @@ public sealed interface Command {
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
     }
-
-    @Override
-    public List<String> users() {
-      return List.of(follower, followee);
-    }
   }
 
   /**
@@ -313,6 +284,11 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
+    }
+
+    @Override
+    public CommandCase commandCase() {
+      return CommandCase.POST;
     }
 
     /** The years 1 to 9999. google.protobuf.Timestamp and its JSON allow no others. */
@@ -457,11 +433,6 @@ public sealed interface Command {
     public RemovePost(String author, long index, boolean keepsPictures) {
       this(author, index, keepsPictures, 0);
     }
-
-    @Override
-    public List<String> users() {
-      return List.of(author);
-    }
   }
 
   /**
@@ -474,11 +445,6 @@ public sealed interface Command {
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
     }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
-    }
   }
 
   /** Replaces a user's profile. */
@@ -486,11 +452,6 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
     }
   }
 
@@ -522,11 +483,6 @@ public sealed interface Command {
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
     }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
-    }
   }
 
   /** Signs a user in. A client with the token may act as the user. */
@@ -545,11 +501,6 @@ public sealed interface Command {
     @Override
     public long timeMs() {
       return token.createdMs();
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
     }
   }
 
@@ -572,11 +523,6 @@ public sealed interface Command {
     /** Tells whether this token of the user ends. */
     public boolean includes(Token token) {
       return isForAll() || digest.equals(token.digest());
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
     }
   }
 
@@ -623,11 +569,6 @@ public sealed interface Command {
     /** Stores how far a user has read the home timeline. */
     public MarkRead(String name, long index) {
       this(name, index, 0, 0);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
     }
   }
 
@@ -724,11 +665,6 @@ public sealed interface Command {
     public Mute(String name, String muted, boolean off) {
       this(name, muted, off, 0);
     }
-
-    @Override
-    public List<String> users() {
-      return List.of(name, muted);
-    }
   }
 
   /**
@@ -751,16 +687,6 @@ public sealed interface Command {
     public AddPicture(String name, Picture picture, long again) {
       this(name, picture, again, false, 0);
     }
-
-    @Override
-    public Command at(long newTimeMs) {
-      return new AddPicture(name, picture, again, removed, newTimeMs);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
-    }
   }
 
   /**
@@ -771,11 +697,6 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
     }
   }
 
@@ -803,11 +724,6 @@ public sealed interface Command {
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
     }
-
-    @Override
-    public List<String> users() {
-      return List.of();
-    }
   }
 
   /** Approves, suspends or promotes a user, or takes that back. Nobody can be made to wait. */
@@ -815,11 +731,6 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
     }
   }
 
@@ -835,7 +746,7 @@ public sealed interface Command {
   record AddLinks(List<ByteString> digests, String forUser, int people, long untilMs, long cluster)
       implements Command {
     /** The most links of one command. */
-    public static final int LINKS_MAX = 1_000;
+    public static final int LINKS_MAX = MarkedField.named("AddLinks", "digests").maxCount();
 
     public AddLinks {
       digests = List.copyOf(digests);
@@ -850,11 +761,6 @@ public sealed interface Command {
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
     }
-
-    @Override
-    public List<String> users() {
-      return List.of();
-    }
   }
 
   /** Withdraws all links of the {@link AddLinks} at this index. */
@@ -862,11 +768,6 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of();
     }
   }
 
@@ -889,16 +790,16 @@ public sealed interface Command {
       long timeMs)
       implements Command {
     /** The most posts of one report. */
-    public static final int POSTS_MAX = 10;
+    public static final int POSTS_MAX = MarkedField.named("Report", "posts").maxCount();
 
     /** The longest copy. */
-    public static final int COPY_BYTES_MAX = 64 << 10;
+    public static final int COPY_BYTES_MAX = MarkedField.named("Report", "copy").maxLength();
 
     /** The longest text, in characters. */
-    public static final int TEXT_CHARS_MAX = 1_000;
+    public static final int TEXT_CHARS_MAX = MarkedField.named("Report", "text").maxLength();
 
     /** The most administrators that one command notifies. */
-    public static final int TOLD_MAX = 20;
+    public static final int TOLD_MAX = MarkedField.named("Report", "told").maxCount();
 
     public Report {
       posts = List.copyOf(posts);
@@ -945,16 +846,6 @@ public sealed interface Command {
         return Posts.getDefaultInstance();
       }
     }
-
-    @Override
-    public Command at(long newTimeMs) {
-      return new Report(name, about, posts, text, copy, told, newTimeMs);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name, about);
-    }
   }
 
   /** Closes the {@link Report} at this index, which erases its text and its copy. */
@@ -962,11 +853,6 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of();
     }
   }
 
@@ -1005,11 +891,6 @@ public sealed interface Command {
       this(author, index, text, more.encode(), false, 0, readIndex);
     }
 
-    @Override
-    public Command at(long newTimeMs) {
-      return new EditPost(author, index, text, more, removed, newTimeMs, readIndex);
-    }
-
     /** Returns how many bytes the text and its additions take in the log. */
     public int textBytes() {
       return ByteString.copyFromUtf8(text).size() + more.size();
@@ -1018,11 +899,6 @@ public sealed interface Command {
     /** Returns the edit as it is once the log has lost its text. */
     public EditPost withoutText() {
       return new EditPost(author, index, "", ByteString.EMPTY, true, timeMs, readIndex);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(author);
     }
   }
 
@@ -1043,11 +919,6 @@ public sealed interface Command {
     /** Returns the id of the talk, given the index of this command. */
     default long talkAt(long index) {
       return talk() == 0 ? index : talk();
-    }
-
-    @Override
-    default List<String> users() {
-      return Stream.concat(Stream.of(user()), others().stream()).toList();
     }
   }
 
@@ -1087,16 +958,6 @@ public sealed interface Command {
     public Post asPost() {
       return new Post(author, text, 0, 0, false, PostKey.NONE, timeMs, more);
     }
-
-    @Override
-    public Command at(long newTimeMs) {
-      return new TalkMessage(author, talk, others, text, more, key, removed, newTimeMs);
-    }
-
-    @Override
-    public String user() {
-      return author;
-    }
   }
 
   /**
@@ -1115,11 +976,6 @@ public sealed interface Command {
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
     }
-
-    @Override
-    public String user() {
-      return author;
-    }
   }
 
   /**
@@ -1135,16 +991,6 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public Command at(long newTimeMs) {
-      return new LeaveTalk(name, talk, others, newTimeMs);
-    }
-
-    @Override
-    public String user() {
-      return name;
     }
   }
 
@@ -1170,7 +1016,7 @@ public sealed interface Command {
     public static final int ENDPOINT_CHARS_MAX = 1_000;
 
     /** The longest encoded subscription. */
-    public static final int BYTES_MAX = 2_500;
+    public static final int BYTES_MAX = MarkedField.named("SetPush", "subscription").maxLength();
 
     @Override
     public <R> R passTo(Cases<R> cases) {
@@ -1196,16 +1042,6 @@ public sealed interface Command {
     public boolean isEnd() {
       return subscription.isEmpty();
     }
-
-    @Override
-    public Command at(long newTimeMs) {
-      return new SetPush(name, token, subscription, accessToken, replaces, newTimeMs);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of(name);
-    }
   }
 
   /** Phones have got all news up to this index. The mark only grows. */
@@ -1213,11 +1049,6 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of();
     }
   }
 
@@ -1231,11 +1062,6 @@ public sealed interface Command {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
-    }
-
-    @Override
-    public List<String> users() {
-      return List.of();
     }
   }
 
@@ -1262,11 +1088,6 @@ public sealed interface Command {
      * again and retry.
      */
     long replaces();
-
-    @Override
-    default List<String> users() {
-      return List.of(owner());
-    }
   }
 
   /** Stores a record. */

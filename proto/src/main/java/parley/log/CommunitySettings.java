@@ -23,16 +23,16 @@ public record CommunitySettings(
       new CommunitySettings(false, Joiners.ANYBODY, "", "", List.of(), "");
 
   /** The longest name, in characters. */
-  public static final int NAME_CHARS_MAX = 200;
+  public static final int NAME_CHARS_MAX = MarkedField.named("SetCommunity", "name").maxLength();
 
   /** The longest text about the community. */
-  public static final int ABOUT_CHARS_MAX = 2_000;
+  public static final int ABOUT_CHARS_MAX = MarkedField.named("SetCommunity", "about").maxLength();
 
   /** The longest rule, and the longest contact. */
-  public static final int LINE_CHARS_MAX = 500;
+  public static final int LINE_CHARS_MAX = MarkedField.named("SetCommunity", "rules").maxLength();
 
   /** The most rules. */
-  public static final int RULES_MAX = 30;
+  public static final int RULES_MAX = MarkedField.named("SetCommunity", "rules").maxCount();
 
   /** Who becomes a member. The order is that of the numbers on the wire, from 0. */
   public enum Joiners {

@@ -1,19 +1,18 @@
 package parley.log;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import parley.proto.store.EditPost;
 import parley.proto.store.Entries;
-import parley.proto.store.Mute;
+import parley.proto.store.Entry.CommandCase;
+import parley.proto.store.Mark;
 import parley.proto.store.Post;
 import parley.proto.store.React;
-import parley.proto.store.Report;
 import parley.proto.store.SetPush;
-import parley.proto.store.TalkMessage;
 
 /**
  * Encodes and decodes entries as the log and the wire hold them ({@code parley/store/log.proto}),
@@ -79,6 +78,12 @@ public final class EntryCodec {
     boolean includes(int position, String user);
   }
 
+  static {
+    // Every replica loads the schema at its start, so that a new primary need not during a
+    // failover.
+    CommandType.of(CommandCase.POST);
+  }
+
   private EntryCodec() {}
 
   /** Decodes all entries of a batch, in order. */
@@ -113,7 +118,7 @@ public final class EntryCodec {
   public static byte[] encode(List<Entry> entries, int format) {
     Entries.Builder message = Entries.newBuilder();
     for (Entry entry : entries) {
-      message.addEntries(message(entry, format));
+      message.addEntries(CommandCodec.encode(entry, format));
     }
     return message.build().toByteArray();
   }
@@ -161,7 +166,17 @@ public final class EntryCodec {
    * @param timeMs since 1970
    */
   public static void writeTimes(byte[] bytes, long timeMs) {
-    CommandTimes.write(bytes, timeMs);
+    // The sender has reserved a field of fixed size, so nothing is encoded again.
+    ByteBuffer batch = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    MarkedField.walk(
+        bytes,
+        0,
+        bytes.length,
+        (field, tagEnd, from, to) -> {
+          if (field.isClusterTime()) {
+            batch.putLong(from, timeMs);
+          }
+        });
   }
 
   /** Decodes only the entry at this position, from 0. */
@@ -212,7 +227,7 @@ public final class EntryCodec {
    * overwritten. Returns the given array if no command is selected.
    */
   public static byte[] withoutTexts(byte[] bytes, TextChoice removed) {
-    return erased(bytes, ErasableText.find(bytes, removed));
+    return ErasableText.erase(bytes, MarkedField::isErasable, removed);
   }
 
   /**
@@ -220,16 +235,8 @@ public final class EntryCodec {
    * the given array if it has none.
    */
   public static byte[] withoutSecrets(byte[] bytes) {
-    return erased(bytes, ErasableText.secrets(bytes));
-  }
-
-  private static byte[] erased(byte[] bytes, List<ErasableText> texts) {
-    if (texts.isEmpty()) {
-      return bytes;
-    }
-    byte[] erased = bytes.clone();
-    texts.forEach(text -> text.erase(erased));
-    return erased;
+    return ErasableText.erase(
+        bytes, field -> field.holds() == Mark.Content.SECRET, (position, user) -> true);
   }
 
   /**
@@ -256,215 +263,7 @@ public final class EntryCodec {
         message.getBy().isEmpty()
             ? Deed.NONE
             : new Deed(message.getBy(), message.getRule(), message.getTimeMs()),
-        command(message));
-  }
-
-  private static Command command(parley.proto.store.Entry message) {
-    return switch (message.getCommandCase()) {
-      case REGISTER ->
-          new Command.Register(
-              message.getRegister().getHost(), message.getRegister().getReplaces());
-      case RAISE_FORMAT -> new Command.RaiseFormat(message.getRaiseFormat().getFormat());
-      case CREATE_USER ->
-          new Command.CreateUser(
-              message.getCreateUser().getName(),
-              new Command.Profile(
-                  message.getCreateUser().getDisplayName(), message.getCreateUser().getAbout()),
-              message.getCreateUser().getPassword(),
-              message.getCreateUser().getLink(),
-              message.getCreateUser().getToldList(),
-              message.getCreateUser().getTimeMs());
-      case FOLLOW ->
-          new Command.Follow(
-              message.getFollow().getFollower(),
-              message.getFollow().getFollowee(),
-              message.getFollow().getTimeMs());
-      case UNFOLLOW ->
-          new Command.Unfollow(
-              message.getUnfollow().getFollower(), message.getUnfollow().getFollowee());
-      case POST ->
-          message.getPost().hasRemovedText()
-              ? new Command.RemovedPost(
-                  message.getPost().getAuthor(),
-                  key(message.getPost()),
-                  message.getPost().getParent())
-              : post(message.getPost());
-      case REMOVE_POST ->
-          new Command.RemovePost(
-              message.getRemovePost().getAuthor(),
-              message.getRemovePost().getIndex(),
-              message.getRemovePost().getKeepPictures(),
-              message.getRemovePost().getParent());
-      case REMOVE_USER -> new Command.RemoveUser(message.getRemoveUser().getName());
-      case SET_PROFILE ->
-          new Command.SetProfile(
-              message.getSetProfile().getName(),
-              new Command.Profile(
-                  message.getSetProfile().getDisplayName(),
-                  message.getSetProfile().getAbout(),
-                  Picture.decode(message.getSetProfile().getPicture())));
-      case SET_PASSWORD ->
-          new Command.SetPassword(
-              message.getSetPassword().getName(),
-              message.getSetPassword().getPassword(),
-              message.getSetPassword().getLink(),
-              message.getSetPassword().getTimeMs());
-      case ADD_TOKEN ->
-          new Command.AddToken(
-              message.getAddToken().getName(),
-              new Command.Token(
-                  message.getAddToken().getDigest(),
-                  message.getAddToken().getDevice(),
-                  message.getAddToken().getTimeMs(),
-                  message.getAddToken().getExpiresMs()));
-      case REMOVE_TOKEN ->
-          new Command.RemoveToken(
-              message.getRemoveToken().getName(), message.getRemoveToken().getDigest());
-      case MARK_READ ->
-          new Command.MarkRead(
-              message.getMarkRead().getName(),
-              message.getMarkRead().getIndex(),
-              message.getMarkRead().getNotificationsIndex(),
-              message.getMarkRead().getClearedIndex(),
-              message.getMarkRead().getTalk(),
-              message.getMarkRead().getTalkIndex(),
-              message.getMarkRead().getAnnouncement());
-      case REACT -> react(message.getReact());
-      case ADD_PICTURE ->
-          new Command.AddPicture(
-              message.getAddPicture().getName(),
-              Picture.of(message.getAddPicture().getPicture())
-                  .withAbout(message.getAddPicture().getAbout()),
-              message.getAddPicture().getAgain(),
-              message.getAddPicture().hasRemovedAbout(),
-              message.getAddPicture().getTimeMs());
-      case REMOVE_PICTURE ->
-          new Command.RemovePicture(
-              message.getRemovePicture().getName(), message.getRemovePicture().getIndex());
-      case MUTE -> muteOrBlock(message.getMute());
-      case SET_COMMUNITY ->
-          new Command.SetCommunity(
-              CommunitySettings.of(message.getSetCommunity()),
-              message.getSetCommunity().getReplaces());
-      case SET_STANDING ->
-          new Command.SetStanding(
-              message.getSetStanding().getName(),
-              Standing.of(message.getSetStanding().getStandingValue()));
-      case ADD_LINKS ->
-          new Command.AddLinks(
-              message.getAddLinks().getDigestsList(),
-              message.getAddLinks().getFor(),
-              message.getAddLinks().getPeople(),
-              message.getAddLinks().getUntilMs(),
-              message.getAddLinks().getCluster());
-      case REMOVE_LINKS -> new Command.RemoveLinks(message.getRemoveLinks().getIndex());
-      case REPORT -> report(message.getReport());
-      case CLOSE_REPORT -> new Command.CloseReport(message.getCloseReport().getIndex());
-      case EDIT_POST -> edit(message.getEditPost());
-      case MESSAGE -> talkMessage(message.getMessage());
-      case REMOVE_MESSAGE ->
-          new Command.RemoveMessage(
-              message.getRemoveMessage().getAuthor(),
-              message.getRemoveMessage().getIndex(),
-              message.getRemoveMessage().getTalk(),
-              message.getRemoveMessage().getOthersList());
-      case LEAVE_TALK ->
-          new Command.LeaveTalk(
-              message.getLeaveTalk().getName(),
-              message.getLeaveTalk().getTalk(),
-              message.getLeaveTalk().getOthersList(),
-              message.getLeaveTalk().getTimeMs());
-      case SET_PUSH -> setPush(message.getSetPush());
-      case MARK_PUSHED -> new Command.MarkPushed(message.getMarkPushed().getIndex());
-      case SET_PUSH_KEY ->
-          new Command.SetPushKey(
-              message.getSetPushKey().getPrivateKey(), message.getSetPushKey().getPublicKey());
-      case SET_JOIN_REASON ->
-          new Command.SetJoinReason(
-              message.getSetJoinReason().getName(), message.getSetJoinReason().getText());
-      case USE_LINK ->
-          new Command.UseLink(
-              message.getUseLink().getName(),
-              message.getUseLink().getLink(),
-              message.getUseLink().getTimeMs());
-      case PUT ->
-          new Command.Put(
-              message.getPut().getOwner(),
-              message.getPut().getKind(),
-              message.getPut().getKey(),
-              message.getPut().getValue(),
-              message.getPut().getSecretValue(),
-              message.getPut().getLimit(),
-              message.getPut().getReplaces());
-      case DROP ->
-          new Command.Drop(
-              message.getDrop().getOwner(),
-              message.getDrop().getKind(),
-              message.getDrop().getKey(),
-              message.getDrop().getReplaces());
-      case COMMAND_NOT_SET ->
-          throw new MalformedEntries(
-              "entry "
-                  + message.getSequence()
-                  + " of producer "
-                  + Long.toHexString(message.getProducerId())
-                  + " holds no command that this release knows");
-    };
-  }
-
-  private static Command muteOrBlock(Mute message) {
-    return message.getBlock()
-        ? new Command.Block(message.getName(), message.getMuted(), message.getOff())
-        : new Command.Mute(
-            message.getName(), message.getMuted(), message.getOff(), message.getUntilMs());
-  }
-
-  private static Command report(Report message) {
-    return new Command.Report(
-        message.getName(),
-        message.getAbout(),
-        message.getPostsList(),
-        message.getText(),
-        message.getCopy(),
-        message.getToldList(),
-        message.getTimeMs());
-  }
-
-  /** A crash may have left the text erased, and its additions not yet. */
-  private static Command edit(EditPost edit) {
-    boolean removed = edit.hasRemovedText();
-    return new Command.EditPost(
-        edit.getAuthor(),
-        edit.getIndex(),
-        edit.getText(),
-        removed ? ByteString.EMPTY : edit.getMore(),
-        removed,
-        edit.getTimeMs(),
-        edit.getReadIndex());
-  }
-
-  private static Command talkMessage(TalkMessage message) {
-    boolean removed = message.hasRemovedText();
-    return new Command.TalkMessage(
-        message.getAuthor(),
-        message.getTalk(),
-        message.getOthersList(),
-        message.getText(),
-        removed ? ByteString.EMPTY : message.getMore(),
-        new Command.PostKey(message.getWriter(), message.getSequence()),
-        removed,
-        message.getTimeMs());
-  }
-
-  /** Converts a message to a push subscription. */
-  public static Command.SetPush setPush(SetPush message) {
-    return new Command.SetPush(
-        message.getName(),
-        message.getToken(),
-        message.getSubscription(),
-        message.getAccessToken(),
-        message.getReplaces(),
-        message.getTimeMs());
+        CommandCodec.decode(message));
   }
 
   /** Converts a message to a reaction. */
@@ -496,7 +295,7 @@ public final class EntryCodec {
         message.getParent());
   }
 
-  private static Command.PostKey key(Post message) {
+  static Command.PostKey key(Post message) {
     return message.getWriter() == 0 && message.getSequence() == 0
         ? Command.PostKey.NONE
         : new Command.PostKey(message.getWriter(), message.getSequence());
@@ -528,14 +327,7 @@ public final class EntryCodec {
 
   /** Converts a push subscription to a message. */
   public static SetPush message(Command.SetPush set) {
-    return SetPush.newBuilder()
-        .setName(set.name())
-        .setToken(set.token())
-        .setSubscription(set.subscription())
-        .setAccessToken(set.accessToken())
-        .setReplaces(set.replaces())
-        .setTimeMs(set.timeMs())
-        .build();
+    return message(new Entry(0, 0, set)).getSetPush();
   }
 
   /** Converts a reaction to a message. */
@@ -557,10 +349,6 @@ public final class EntryCodec {
    * @throws MalformedEntries if this release does not know the command
    */
   public static parley.proto.store.Entry message(Entry entry) {
-    return message(entry, Integer.MAX_VALUE);
-  }
-
-  private static parley.proto.store.Entry message(Entry entry, int format) {
-    return entry.command().passTo(new EntryMessage(entry, format)).build();
+    return CommandCodec.encode(entry, Integer.MAX_VALUE);
   }
 }

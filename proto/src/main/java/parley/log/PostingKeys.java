@@ -28,10 +28,7 @@ public final class PostingKeys {
    *     for any other name
    */
   public static long[] of(long index, Entry entry, ToIntFunction<String> ids) {
-    long[] keys =
-        entry.command() instanceof Command.InTalk inTalk
-            ? ofTalk(index, inTalk, ids)
-            : of(entry.command(), ids);
+    long[] keys = of(index, entry.command(), ids);
     if (entry.deed().isNone()) {
       return keys;
     }
@@ -44,41 +41,73 @@ public final class PostingKeys {
     return LongStream.concat(Arrays.stream(keys), ofDeed).toArray();
   }
 
-  private static long[] of(Command command, ToIntFunction<String> ids) {
-    if (command instanceof Command.Post post) {
-      return ofPost(post, ids);
-    }
-    if (command instanceof Command.RemovedPost post) {
-      long posts = PostingKind.POSTS.key(ids.applyAsInt(post.author()));
-      return post.parent() == 0
-          ? new long[] {posts}
-          : new long[] {posts, PostingKind.DELETED_REPLIES.key(post.parent())};
-    }
-    if (command instanceof Command.RemovePost remove && remove.parent() != 0) {
-      return LongStream.of(remove.parent(), remove.index())
-          .map(PostingKind.REPLY_REMOVALS::key)
-          .distinct()
-          .toArray();
-    }
-    if (command instanceof Command.MarkRead read && read.announcement() != 0) {
-      return new long[] {
-        PostingKind.DISMISSALS.mine(ids.applyAsInt(read.name()), read.announcement())
-      };
-    }
-    if (command instanceof Command.EditPost edit) {
-      return ofEdit(edit, ids);
-    }
-    if (command instanceof React react) {
-      return ofReaction(react, ids);
-    }
-    if (command instanceof Command.AddPicture add) {
-      return new long[] {
-        PostingKind.picture(add.picture().file()),
-        PostingKind.UPLOADS.key(ids.applyAsInt(add.name())),
-        PostingKind.UPLOADS.key(PostingKind.EVERYBODY)
-      };
-    }
-    return LongStream.concat(picturesOf(command), noticesOf(command, ids)).distinct().toArray();
+  private static long[] of(long index, Command command, ToIntFunction<String> ids) {
+    return switch (command.commandCase()) {
+      case POST ->
+          command instanceof Command.Post post
+              ? ofPost(post, ids)
+              : ofErasedPost((Command.RemovedPost) command, ids);
+      case REMOVE_POST -> ofRemoval((Command.RemovePost) command);
+      case MARK_READ -> ofDismissal((Command.MarkRead) command, ids);
+      case EDIT_POST -> ofEdit((Command.EditPost) command, ids);
+      case REACT -> ofReaction((React) command, ids);
+      case MESSAGE, REMOVE_MESSAGE, LEAVE_TALK -> ofTalk(index, (Command.InTalk) command, ids);
+      case ADD_PICTURE ->
+          new long[] {
+            PostingKind.picture(((Command.AddPicture) command).picture().file()),
+            PostingKind.UPLOADS.key(ids.applyAsInt(command.user())),
+            PostingKind.UPLOADS.key(PostingKind.EVERYBODY)
+          };
+      case CREATE_USER, FOLLOW, SET_PROFILE, REPORT ->
+          LongStream.concat(picturesOf(command), noticesOf(command, ids)).distinct().toArray();
+      case REGISTER,
+          UNFOLLOW,
+          REMOVE_USER,
+          SET_PASSWORD,
+          ADD_TOKEN,
+          REMOVE_TOKEN,
+          RAISE_FORMAT,
+          MUTE,
+          REMOVE_PICTURE,
+          SET_COMMUNITY,
+          SET_STANDING,
+          ADD_LINKS,
+          REMOVE_LINKS,
+          CLOSE_REPORT,
+          SET_PUSH,
+          MARK_PUSHED,
+          SET_PUSH_KEY,
+          SET_JOIN_REASON,
+          USE_LINK,
+          PUT,
+          DROP,
+          COMMAND_NOT_SET ->
+          NONE;
+    };
+  }
+
+  private static long[] ofErasedPost(Command.RemovedPost post, ToIntFunction<String> ids) {
+    long posts = PostingKind.POSTS.key(ids.applyAsInt(post.author()));
+    return post.parent() == 0
+        ? new long[] {posts}
+        : new long[] {posts, PostingKind.DELETED_REPLIES.key(post.parent())};
+  }
+
+  private static long[] ofRemoval(Command.RemovePost remove) {
+    return remove.parent() == 0
+        ? NONE
+        : LongStream.of(remove.parent(), remove.index())
+            .map(PostingKind.REPLY_REMOVALS::key)
+            .distinct()
+            .toArray();
+  }
+
+  private static long[] ofDismissal(Command.MarkRead read, ToIntFunction<String> ids) {
+    return read.announcement() == 0
+        ? NONE
+        : new long[] {
+          PostingKind.DISMISSALS.mine(ids.applyAsInt(read.name()), read.announcement())
+        };
   }
 
   /** No list that others read has a message: none of tags, replies or notifications. */

@@ -38,9 +38,6 @@ public enum RecordKind {
     HOSTS
   }
 
-  /** The longest value of any kind that the log accepts. */
-  static final int VALUE_BYTES_MAX = 32_768;
-
   private final int number;
   private final int limit;
   private final int valueBytesMax;

@@ -27,25 +27,19 @@ public record Scope(Kind kind, long id) {
     return new Scope(Kind.TALK, talk);
   }
 
-  /** Returns the scope of the entry at an index. A command that names no readers has none. */
+  /**
+   * Returns the scope of the entry at an index. A command without {@code read_by} in {@code
+   * log.proto} is unreadable.
+   */
   public static Scope of(long index, Entry entry) {
-    Command command = entry.command();
-    if (entry.isAdministration()
-        || command instanceof Command.Report
-        || command instanceof Command.CreateUser) {
+    if (entry.isAdministration()) {
       return ADMINISTRATORS;
     }
-    if (command instanceof Command.InTalk inTalk) {
-      return talk(inTalk.talkAt(index));
-    }
-    return entry.isPost()
-            || command instanceof Command.React
-            || command instanceof Command.Follow
-            || command instanceof Command.AddPicture
-            || command instanceof Command.SetProfile
-            || command instanceof Command.RemovePost
-            || command instanceof Command.MarkRead
-        ? PUBLIC
-        : NOBODY;
+    return switch (CommandType.of(entry.command()).readers) {
+      case PUBLIC -> PUBLIC;
+      case TALK -> talk(((Command.InTalk) entry.command()).talkAt(index));
+      case ADMINISTRATORS -> ADMINISTRATORS;
+      case NOBODY, UNRECOGNIZED -> NOBODY;
+    };
   }
 }

@@ -100,49 +100,63 @@ public final class EventDecoder {
     Arrays.setAll(ids, any -> users.next());
     int user = ids.length > 0 ? ids[0] : TimelineEvent.NOBODY;
     int other = ids.length > 1 ? ids[1] : TimelineEvent.NOBODY;
-    if (command instanceof Command.Post post) {
-      return new TimelineEvent.Posted(user, post.timeMs(), posts.encode(post), more(post, other));
-    } else if (command instanceof Command.React react) {
-      return reaction(react, user, other);
-    } else if (command instanceof Command.EditPost edit) {
-      return edited(edit, user);
-    } else if (command instanceof Command.InTalk inTalk) {
-      return messaged(index, inTalk, ids);
-    } else if (command instanceof Command.Mute mute) {
-      return new TimelineEvent.Muted(user, other, mute.off(), mute.untilMs());
-    } else if (command instanceof Command.Block block) {
-      return new TimelineEvent.Blocked(user, other, block.off());
-    } else if (command instanceof Command.Follow) {
-      return new TimelineEvent.Followed(user, other);
-    } else if (command instanceof Command.Unfollow) {
-      return new TimelineEvent.Unfollowed(user, other);
-    } else if (command instanceof Command.RemovePost remove) {
-      return new TimelineEvent.Removed(
-          user, remove.author(), remove.index(), watches.removal(remove.author(), remove.index()));
-    } else if (command instanceof Command.RemoveUser remove) {
-      return new TimelineEvent.Removed(user, remove.name(), 0, watches.removal(remove.name(), 0));
-    } else if (command instanceof Command.SetPassword set) {
-      return new TimelineEvent.AccountChanged(set.name(), !set.password().isEmpty());
-    } else if (command instanceof Command.AddToken add) {
-      // The new token may have replaced an older one.
-      return new TimelineEvent.AccountChanged(add.name(), false);
-    } else if (command instanceof Command.RemoveToken remove) {
-      return new TimelineEvent.AccountChanged(remove.name(), false);
-    } else if (command instanceof Command.SetStanding set) {
-      return new TimelineEvent.StandingChanged(set.name(), set.standing());
-    } else if (command instanceof Command.UseLink use) {
-      return new TimelineEvent.StandingChanged(use.name(), Standing.MEMBER);
-    } else if (command instanceof Command.SetCommunity set) {
-      return new TimelineEvent.SettingsChanged(set.settings());
-    } else if (command instanceof Command.RecordWrite write) {
-      return RecordKind.of(write.kind())
-          .<TimelineEvent>map(
-              kind -> new TimelineEvent.RecordChanged(user, write.owner(), kind, write.key()))
-          .orElseGet(TimelineEvent.Other::new);
-    } else if (command instanceof Command.CloseReport close) {
-      return new TimelineEvent.ReportClosed(close.index());
-    }
-    return new TimelineEvent.Other();
+    return switch (command.commandCase()) {
+      case POST ->
+          command instanceof Command.Post post
+              ? new TimelineEvent.Posted(user, post.timeMs(), posts.encode(post), more(post, other))
+              : new TimelineEvent.Other();
+      case REACT -> reaction((Command.React) command, user, other);
+      case EDIT_POST -> edited((Command.EditPost) command, user);
+      case MESSAGE, REMOVE_MESSAGE, LEAVE_TALK -> messaged(index, (Command.InTalk) command, ids);
+      case MUTE ->
+          command instanceof Command.Mute mute
+              ? new TimelineEvent.Muted(user, other, mute.off(), mute.untilMs())
+              : new TimelineEvent.Blocked(user, other, ((Command.Block) command).off());
+      case FOLLOW -> new TimelineEvent.Followed(user, other);
+      case UNFOLLOW -> new TimelineEvent.Unfollowed(user, other);
+      case REMOVE_POST -> removed(user, command.user(), ((Command.RemovePost) command).index());
+      case REMOVE_USER -> removed(user, command.user(), 0);
+      case SET_PASSWORD ->
+          new TimelineEvent.AccountChanged(
+              command.user(), !((Command.SetPassword) command).password().isEmpty());
+      // A new token may have replaced an older one.
+      case ADD_TOKEN, REMOVE_TOKEN -> new TimelineEvent.AccountChanged(command.user(), false);
+      case SET_STANDING ->
+          new TimelineEvent.StandingChanged(
+              command.user(), ((Command.SetStanding) command).standing());
+      case USE_LINK -> new TimelineEvent.StandingChanged(command.user(), Standing.MEMBER);
+      case SET_COMMUNITY ->
+          new TimelineEvent.SettingsChanged(((Command.SetCommunity) command).settings());
+      case CLOSE_REPORT -> new TimelineEvent.ReportClosed(((Command.CloseReport) command).index());
+      case PUT, DROP -> recordChanged((Command.RecordWrite) command, user);
+      case REGISTER,
+          CREATE_USER,
+          SET_PROFILE,
+          MARK_READ,
+          RAISE_FORMAT,
+          ADD_PICTURE,
+          REMOVE_PICTURE,
+          ADD_LINKS,
+          REMOVE_LINKS,
+          REPORT,
+          SET_PUSH,
+          MARK_PUSHED,
+          SET_PUSH_KEY,
+          SET_JOIN_REASON,
+          COMMAND_NOT_SET ->
+          new TimelineEvent.Other();
+    };
+  }
+
+  private TimelineEvent removed(int author, String name, long post) {
+    return new TimelineEvent.Removed(author, name, post, watches.removal(name, post));
+  }
+
+  private static TimelineEvent recordChanged(Command.RecordWrite write, int owner) {
+    return RecordKind.of(write.kind())
+        .<TimelineEvent>map(
+            kind -> new TimelineEvent.RecordChanged(owner, write.owner(), kind, write.key()))
+        .orElseGet(TimelineEvent.Other::new);
   }
 
   private TimelineEvent edited(Command.EditPost edit, int author) {

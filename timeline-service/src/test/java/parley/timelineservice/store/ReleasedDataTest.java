@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
@@ -24,6 +27,7 @@ import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Result;
+import parley.timelineservice.state.SocialGraph;
 
 /**
  * Data of a released version opens whole: the data folders of three hosts, and a backup, as that
@@ -80,6 +84,44 @@ public class ReleasedDataTest {
         .filteredOn(kind -> kind.endsWith(" 0"))
         .as("commands that need a line in released/entries.txt")
         .isEmpty();
+  }
+
+  /** Marking a text as erasable is not enough: something must also erase it. */
+  @Test
+  void noCommandKeepsAnErasableTextAfterAllUsersAreRemoved() throws Exception {
+    ReleasedData.writeLog(folder);
+    try (TestReplica replica = new TestReplica(timeline(1), 25)) {
+      SocialGraph graph = replica.timeline.graph();
+      Command[] removals =
+          IntStream.range(0, graph.users())
+              .mapToObj(id -> new Command.RemoveUser(graph.name(id)))
+              .toArray(Command[]::new);
+      // Only users who remove themselves take their reports along, and suspended users cannot.
+      replica.commitProven(removals);
+      replica.commit(new Deed(Deed.host(1), 0), removals);
+      replica.store();
+      TestReplica.eventually()
+          .untilAsserted(
+              () ->
+                  assertThat(unerased(replica))
+                      .as(
+                          "commands that need a TextRemoved in CommandChanges, or a list in"
+                              + " Eraser.WRITTEN")
+                      .isEmpty());
+    }
+  }
+
+  private static List<Command> unerased(TestReplica replica) {
+    return LongStream.rangeClosed(1, replica.timeline.appliedSlot())
+        .mapToObj(slot -> replica.storage.committed(slot, 1).get(0).batch().bytes())
+        .flatMap(
+            batch -> {
+              List<Entry> erased =
+                  EntryCodec.decode(EntryCodec.withoutTexts(batch, (at, user) -> true));
+              return EntryCodec.decode(batch).stream().filter(entry -> !erased.contains(entry));
+            })
+        .map(Entry::command)
+        .toList();
   }
 
   private static ReleasedLog replay(List<AcceptedBatch> rows) throws ReflectiveOperationException {

@@ -1,0 +1,297 @@
+package parley.log;
+
+import com.google.protobuf.ByteString;
+import parley.proto.store.AddPicture;
+import parley.proto.store.AddToken;
+import parley.proto.store.CreateUser;
+import parley.proto.store.EditPost;
+import parley.proto.store.Entry;
+import parley.proto.store.Follow;
+import parley.proto.store.Mute;
+import parley.proto.store.Post;
+import parley.proto.store.SetPassword;
+import parley.proto.store.SetProfile;
+import parley.proto.store.SetStanding;
+import parley.proto.store.TalkMessage;
+
+/**
+ * Converts between commands and their messages. Only frequent commands, and records that differ
+ * from their messages, need code here. {@link CommandType} copies all others by name.
+ */
+final class CommandCodec {
+  private final Entry.Builder message;
+  private final int format;
+
+  private CommandCodec(parley.log.Entry entry, int format) {
+    this.format = format;
+    message =
+        Entry.newBuilder()
+            .setProducerId(entry.producerId())
+            .setSequence(entry.sequence())
+            .setAuthenticated(entry.authenticated());
+    Deed deed = entry.deed();
+    if (!deed.isNone()) {
+      message.setBy(deed.by()).setRule(deed.rule()).setTimeMs(deed.timeMs());
+    }
+  }
+
+  static Command decode(Entry message) {
+    return switch (message.getCommandCase()) {
+      case CREATE_USER ->
+          new Command.CreateUser(
+              message.getCreateUser().getName(),
+              new Command.Profile(
+                  message.getCreateUser().getDisplayName(), message.getCreateUser().getAbout()),
+              message.getCreateUser().getPassword(),
+              message.getCreateUser().getLink(),
+              message.getCreateUser().getToldList(),
+              message.getCreateUser().getTimeMs());
+      case FOLLOW ->
+          new Command.Follow(
+              message.getFollow().getFollower(),
+              message.getFollow().getFollowee(),
+              message.getFollow().getTimeMs());
+      case POST ->
+          message.getPost().hasRemovedText()
+              ? new Command.RemovedPost(
+                  message.getPost().getAuthor(),
+                  EntryCodec.key(message.getPost()),
+                  message.getPost().getParent())
+              : EntryCodec.post(message.getPost());
+      case SET_PROFILE ->
+          new Command.SetProfile(
+              message.getSetProfile().getName(),
+              new Command.Profile(
+                  message.getSetProfile().getDisplayName(),
+                  message.getSetProfile().getAbout(),
+                  Picture.decode(message.getSetProfile().getPicture())));
+      case ADD_TOKEN ->
+          new Command.AddToken(
+              message.getAddToken().getName(),
+              new Command.Token(
+                  message.getAddToken().getDigest(),
+                  message.getAddToken().getDevice(),
+                  message.getAddToken().getTimeMs(),
+                  message.getAddToken().getExpiresMs()));
+      case REACT -> EntryCodec.react(message.getReact());
+      case ADD_PICTURE ->
+          new Command.AddPicture(
+              message.getAddPicture().getName(),
+              Picture.of(message.getAddPicture().getPicture())
+                  .withAbout(message.getAddPicture().getAbout()),
+              message.getAddPicture().getAgain(),
+              message.getAddPicture().hasRemovedAbout(),
+              message.getAddPicture().getTimeMs());
+      case MUTE -> muteOrBlock(message.getMute());
+      case SET_COMMUNITY ->
+          new Command.SetCommunity(
+              CommunitySettings.of(message.getSetCommunity()),
+              message.getSetCommunity().getReplaces());
+      case SET_STANDING ->
+          new Command.SetStanding(
+              message.getSetStanding().getName(),
+              Standing.of(message.getSetStanding().getStandingValue()));
+      case EDIT_POST -> edit(message.getEditPost());
+      case MESSAGE -> talkMessage(message.getMessage());
+      case COMMAND_NOT_SET ->
+          throw new MalformedEntries(
+              "entry "
+                  + message.getSequence()
+                  + " of producer "
+                  + Long.toHexString(message.getProducerId())
+                  + " holds no command that this release knows");
+      default -> CommandType.of(message.getCommandCase()).decode(message);
+    };
+  }
+
+  private static Command muteOrBlock(Mute message) {
+    return message.getBlock()
+        ? new Command.Block(message.getName(), message.getMuted(), message.getOff())
+        : new Command.Mute(
+            message.getName(), message.getMuted(), message.getOff(), message.getUntilMs());
+  }
+
+  /** A crash may have left the text erased, and its additions not yet. */
+  private static Command edit(EditPost edit) {
+    boolean removed = edit.hasRemovedText();
+    return new Command.EditPost(
+        edit.getAuthor(),
+        edit.getIndex(),
+        edit.getText(),
+        removed ? ByteString.EMPTY : edit.getMore(),
+        removed,
+        edit.getTimeMs(),
+        edit.getReadIndex());
+  }
+
+  private static Command talkMessage(TalkMessage message) {
+    boolean removed = message.hasRemovedText();
+    return new Command.TalkMessage(
+        message.getAuthor(),
+        message.getTalk(),
+        message.getOthersList(),
+        message.getText(),
+        removed ? ByteString.EMPTY : message.getMore(),
+        new Command.PostKey(message.getWriter(), message.getSequence()),
+        removed,
+        message.getTimeMs());
+  }
+
+  /** Converts an entry to a message in a format of the log. */
+  static Entry encode(parley.log.Entry entry, int format) {
+    return new CommandCodec(entry, format).with(entry.command()).build();
+  }
+
+  private Entry.Builder with(Command command) {
+    return switch (command.commandCase()) {
+      case POST ->
+          command instanceof Command.Post post
+              ? message.setPost(EntryCodec.message(post, format))
+              : of((Command.RemovedPost) command);
+      case REACT -> message.setReact(EntryCodec.message((Command.React) command));
+      case MUTE -> command instanceof Command.Mute mute ? of(mute) : of((Command.Block) command);
+      case CREATE_USER -> of((Command.CreateUser) command);
+      case FOLLOW -> of((Command.Follow) command);
+      case SET_PROFILE -> of((Command.SetProfile) command);
+      case SET_PASSWORD -> of((Command.SetPassword) command);
+      case ADD_TOKEN -> of((Command.AddToken) command);
+      case ADD_PICTURE -> of((Command.AddPicture) command);
+      case SET_COMMUNITY -> of((Command.SetCommunity) command);
+      case SET_STANDING -> of((Command.SetStanding) command);
+      case EDIT_POST -> of((Command.EditPost) command);
+      case MESSAGE -> of((Command.TalkMessage) command);
+      default -> CommandType.of(command).encode(command, message);
+    };
+  }
+
+  private Entry.Builder of(Command.CreateUser create) {
+    return message.setCreateUser(
+        CreateUser.newBuilder()
+            .setName(create.name())
+            .setDisplayName(create.profile().displayName())
+            .setAbout(create.profile().about())
+            .setPassword(create.password())
+            .setLink(create.link())
+            .addAllTold(create.told())
+            .setTimeMs(create.timeMs()));
+  }
+
+  private Entry.Builder of(Command.Follow follow) {
+    Follow.Builder followed =
+        Follow.newBuilder().setFollower(follow.follower()).setFollowee(follow.followee());
+    if (format >= EntryCodec.CONVERSATION_FORMAT) {
+      followed.setTimeMs(follow.timeMs());
+    }
+    return message.setFollow(followed);
+  }
+
+  private Entry.Builder of(Command.RemovedPost post) {
+    return message.setPost(
+        Post.newBuilder()
+            .setAuthor(post.author())
+            .setWriter(post.key().writer())
+            .setSequence(post.key().sequence())
+            .setParent(post.parent())
+            .setRemovedText(ByteString.EMPTY));
+  }
+
+  private Entry.Builder of(Command.SetProfile set) {
+    return message.setSetProfile(
+        SetProfile.newBuilder()
+            .setName(set.name())
+            .setDisplayName(set.profile().displayName())
+            .setAbout(set.profile().about())
+            .setPicture(set.profile().picture().encode()));
+  }
+
+  private Entry.Builder of(Command.SetPassword set) {
+    SetPassword.Builder password =
+        SetPassword.newBuilder().setName(set.name()).setPassword(set.password());
+    if (set.hasLink()) {
+      password.setLink(set.link()).setTimeMs(set.timeMs());
+    }
+    return message.setSetPassword(password);
+  }
+
+  private Entry.Builder of(Command.AddToken add) {
+    return message.setAddToken(
+        AddToken.newBuilder()
+            .setName(add.name())
+            .setDigest(add.token().digest())
+            .setDevice(add.token().device())
+            .setTimeMs(add.token().createdMs())
+            .setExpiresMs(add.token().expiresMs()));
+  }
+
+  private Entry.Builder of(Command.Mute mute) {
+    return message.setMute(
+        Mute.newBuilder()
+            .setName(mute.name())
+            .setMuted(mute.muted())
+            .setOff(mute.off())
+            .setUntilMs(mute.untilMs()));
+  }
+
+  private Entry.Builder of(Command.Block block) {
+    return message.setMute(
+        Mute.newBuilder()
+            .setName(block.name())
+            .setMuted(block.blocked())
+            .setOff(block.off())
+            .setBlock(true));
+  }
+
+  private Entry.Builder of(Command.AddPicture add) {
+    Picture picture = add.picture().withAbout("");
+    AddPicture.Builder added =
+        AddPicture.newBuilder()
+            .setName(add.name())
+            .setPicture(
+                (format < EntryCodec.AUDIENCE_FORMAT ? picture.reduced() : picture).message())
+            .setAgain(add.again())
+            .setTimeMs(add.timeMs());
+    return message.setAddPicture(
+        add.removed()
+            ? added.setRemovedAbout(ByteString.EMPTY)
+            : added.setAbout(add.picture().about()));
+  }
+
+  private Entry.Builder of(Command.SetCommunity set) {
+    return message.setSetCommunity(set.settings().message(set.replaces()));
+  }
+
+  private Entry.Builder of(Command.SetStanding set) {
+    return message.setSetStanding(
+        SetStanding.newBuilder().setName(set.name()).setStanding(set.standing().message()));
+  }
+
+  private Entry.Builder of(Command.EditPost edit) {
+    EditPost.Builder edited =
+        EditPost.newBuilder()
+            .setAuthor(edit.author())
+            .setIndex(edit.index())
+            .setReadIndex(edit.readIndex())
+            .setTimeMs(edit.timeMs());
+    if (!edit.more().isEmpty()) {
+      edited.setMore(edit.more());
+    }
+    return message.setEditPost(
+        edit.removed() ? edited.setRemovedText(ByteString.EMPTY) : edited.setText(edit.text()));
+  }
+
+  private Entry.Builder of(Command.TalkMessage sent) {
+    TalkMessage.Builder written =
+        TalkMessage.newBuilder()
+            .setAuthor(sent.author())
+            .setTalk(sent.talk())
+            .addAllOthers(sent.others())
+            .setWriter(sent.key().writer())
+            .setSequence(sent.key().sequence())
+            .setTimeMs(sent.timeMs());
+    if (!sent.more().isEmpty()) {
+      written.setMore(sent.more());
+    }
+    return message.setMessage(
+        sent.removed() ? written.setRemovedText(ByteString.EMPTY) : written.setText(sent.text()));
+  }
+}

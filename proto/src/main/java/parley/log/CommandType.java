@@ -1,0 +1,163 @@
+package parley.log;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import parley.proto.store.Entry.CommandCase;
+import parley.proto.store.LogOptions;
+import parley.proto.store.Mark;
+
+/**
+ * Joins a record of {@link Command} with the message of the same name in {@code log.proto}. A
+ * component belongs to the field with its JSON name. Immutable.
+ */
+final class CommandType {
+  /** The records that share the message of another one. */
+  private static final Map<Class<?>, Class<?>> VARIANTS =
+      Map.of(
+          Command.RemovedPost.class, Command.Post.class, Command.Block.class, Command.Mute.class);
+
+  private static final Map<Class<?>, CommandType> BY_RECORD = new HashMap<>();
+  private static final Map<CommandCase, CommandType> BY_CASE = new EnumMap<>(CommandCase.class);
+
+  static {
+    register(Command.class);
+  }
+
+  final CommandCase commandCase;
+  final Mark.Readers readers;
+
+  /** The field of {@code Entry} that holds the command. */
+  final FieldDescriptor field;
+
+  /** The fields whose options set a limit. */
+  final List<MarkedField> limited;
+
+  private final Map<String, MarkedField> fields = new LinkedHashMap<>();
+  private final Map<String, Method> accessors = new LinkedHashMap<>();
+  private final Constructor<?> constructor;
+
+  private CommandType(Class<?> type) {
+    String name = VARIANTS.getOrDefault(type, type).getSimpleName();
+    field =
+        parley.proto.store.Entry.getDescriptor().getRealOneofs().get(0).getFields().stream()
+            .filter(one -> one.getMessageType().getName().equals(name))
+            .findFirst()
+            .orElseThrow(
+                () -> new IllegalStateException("Entry in log.proto has no command " + name));
+    commandCase = CommandCase.forNumber(field.getNumber());
+    readers = field.getMessageType().getOptions().getExtension(LogOptions.readBy);
+    for (MarkedField marked :
+        MarkedField.ENTRIES.fields().get(field.getNumber()).fields().values()) {
+      fields.put(marked.descriptor().getJsonName(), marked);
+    }
+    limited =
+        fields.values().stream()
+            .filter(
+                one ->
+                    one.maxLength() > 0 || one.maxCount() > 0 || one.holds() == Mark.Content.DIGEST)
+            .toList();
+    for (RecordComponent component : type.getRecordComponents()) {
+      accessors.put(component.getName(), component.getAccessor());
+    }
+    try {
+      constructor =
+          type.getConstructor(
+              accessors.values().stream().map(Method::getReturnType).toArray(Class<?>[]::new));
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(name + " has no canonical constructor", e);
+    }
+  }
+
+  private static void register(Class<?> type) {
+    if (type.isSealed()) {
+      List.of(type.getPermittedSubclasses()).forEach(CommandType::register);
+      return;
+    }
+    CommandType joined = new CommandType(type);
+    BY_RECORD.put(type, joined);
+    if (!VARIANTS.containsKey(type)) {
+      BY_CASE.put(joined.commandCase, joined);
+    }
+  }
+
+  static CommandType of(Command command) {
+    return BY_RECORD.get(command.getClass());
+  }
+
+  static CommandType of(CommandCase commandCase) {
+    return Objects.requireNonNull(
+        BY_CASE.get(commandCase), () -> "Command has no record for " + commandCase);
+  }
+
+  /** Copies the fields of an entry's command into a record. */
+  Command decode(parley.proto.store.Entry entry) {
+    requireSameNames();
+    Message message = (Message) entry.getField(field);
+    return create(name -> message.getField(fields.get(name).descriptor()));
+  }
+
+  /** Copies the components of a record into an entry. */
+  parley.proto.store.Entry.Builder encode(Command command, parley.proto.store.Entry.Builder entry) {
+    requireSameNames();
+    Message.Builder message = entry.newBuilderForField(field);
+    fields.forEach((name, marked) -> message.setField(marked.descriptor(), get(command, name)));
+    return entry.setField(field, message.build());
+  }
+
+  private void requireSameNames() {
+    if (!fields.keySet().equals(accessors.keySet())) {
+      throw new IllegalStateException(
+          "%s has the fields %s, but its record has %s; align them, or convert it in CommandCodec"
+              .formatted(commandCase, fields.keySet(), accessors.keySet()));
+    }
+  }
+
+  List<String> users(Command command) {
+    List<String> users = new ArrayList<>(2);
+    fields.forEach(
+        (name, marked) -> {
+          if (marked.holds() == Mark.Content.USER) {
+            Object value = get(command, name);
+            (value instanceof List<?> many ? many : List.of(value))
+                .forEach(user -> users.add((String) user));
+          }
+        });
+    return List.copyOf(users);
+  }
+
+  Command withTime(Command command, long timeMs) {
+    return create(
+        name ->
+            fields.containsKey(name) && fields.get(name).isClusterTime()
+                ? timeMs
+                : get(command, name));
+  }
+
+  private Object get(Command command, String component) {
+    try {
+      return accessors.get(component).invoke(command);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot read " + component + " of " + commandCase, e);
+    }
+  }
+
+  private Command create(Function<String, Object> components) {
+    try {
+      return (Command)
+          constructor.newInstance(accessors.keySet().stream().map(components).toArray());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot create the record of " + commandCase, e);
+    }
+  }
+}
