@@ -14,6 +14,8 @@ import java.util.function.LongUnaryOperator;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.roaringbitmap.RoaringBitmap;
 import parley.frontend.delivery.Subscription.BacklogRead;
+import parley.log.ListRule;
+import parley.log.TimelineSettings;
 
 /**
  * Delivers posts to open subscriptions. Each subscription gets the posts of the users whom it
@@ -67,6 +69,9 @@ public final class Fanout {
 
     final int id;
 
+    /** As of the newest index. */
+    final TimelineSettings settings;
+
     /** The first subscription accounts for the memory that all of them share. */
     final List<Subscription> subscriptions = new ArrayList<>(1);
 
@@ -75,6 +80,7 @@ public final class Fanout {
 
     SubscribedUser(int id) {
       this.id = id;
+      this.settings = new TimelineSettings(id);
     }
 
     void addBlocks(List<Integer> users) {
@@ -86,7 +92,15 @@ public final class Fanout {
     }
 
     void holdShared() {
-      subscriptions.get(0).hold(BYTES * followees.getCardinality());
+      subscriptions.get(0).hold(BYTES * followees.getCardinality() + settings.bytes());
+    }
+
+    void changeSettings(Runnable change) {
+      long before = settings.bytes();
+      change.run();
+      if (!subscriptions.isEmpty()) {
+        subscriptions.get(0).hold(settings.bytes() - before);
+      }
     }
   }
 
@@ -152,17 +166,22 @@ public final class Fanout {
       for (int author : followees.asOf(recent.lastIndex())) {
         follow(subscribedUser, author);
       }
+      for (TimelineSettings.Update update : followees.settings()) {
+        update(subscribedUser, update, followees::followedSince);
+      }
       for (TimelineEvent event : changes(followees, recent.lastIndex())) {
         change(subscribedUser, event);
       }
     }
     subscribedUser.addBlocks(followees.blocked());
     subscribedUser.addBlocks(followees.blockers());
-    if (selection.withOwn()) {
+    if (selection.needsOwn()) {
       follow(subscribedUser, user);
     }
+    TimelineSettings settings =
+        selection.isPersonal() ? subscribedUser.settings : new TimelineSettings(user);
     // Each subscription also has its own, as of its position.
-    Subscription subscription = new Subscription(index, followees, selection, subscriber);
+    Subscription subscription = new Subscription(index, followees, selection, settings, subscriber);
     changes(followees, index).forEach(subscription::change);
     subscribedUser.subscriptions.add(subscription);
     if (subscribedUser.subscriptions.size() == 1) {
@@ -306,6 +325,7 @@ public final class Fanout {
   private void onRecordChanged(TimelineEvent.RecordChanged changed) {
     SubscribedUser owner = readersByUser.get(changed.owner());
     if (owner != null) {
+      change(owner, changed);
       // A subscriber may close its subscription in response.
       List.copyOf(owner.subscriptions)
           .forEach(open -> open.subscriber.onRecordChanged(changed.kind(), changed.key()));
@@ -404,12 +424,20 @@ public final class Fanout {
     }
   }
 
-  /** Applies an event that may change whom a user follows, mutes or blocks. */
+  /**
+   * Applies an event that may change whom a user follows, mutes or blocks, or the user's settings.
+   */
   private void change(SubscribedUser subscribedUser, TimelineEvent event) {
     if (event instanceof TimelineEvent.Followed follow) {
       follow(subscribedUser, follow.followee());
     } else if (event instanceof TimelineEvent.Unfollowed unfollow) {
       unfollow(subscribedUser, unfollow.followee());
+    } else if (event instanceof TimelineEvent.RecordChanged changed) {
+      changed
+          .update()
+          .ifPresent(
+              update ->
+                  update(subscribedUser, update, index -> subscribedUser.followees::contains));
     } else if (event instanceof TimelineEvent.Removed removed && removed.withAuthor()) {
       unfollow(subscribedUser, removed.author());
     } else if (event instanceof TimelineEvent.Blocked block && !block.off()) {
@@ -426,6 +454,11 @@ public final class Fanout {
     }
   }
 
+  private void update(
+      SubscribedUser owner, TimelineSettings.Update update, ListRule.Follows follows) {
+    owner.changeSettings(() -> owner.settings.apply(update, follows));
+  }
+
   private void follow(SubscribedUser subscribedUser, int author) {
     if (subscribedUser.followees.checkedAdd(author)) {
       SubscribedUser[] before = byAuthor.get(author);
@@ -438,6 +471,7 @@ public final class Fanout {
 
   private void unfollow(SubscribedUser subscribedUser, int author) {
     if (subscribedUser.followees.checkedRemove(author)) {
+      subscribedUser.changeSettings(() -> subscribedUser.settings.onUnfollowed(author));
       forget(subscribedUser, author);
     }
   }

@@ -2,7 +2,9 @@ package parley.frontend.delivery;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import org.roaringbitmap.RoaringBitmap;
+import parley.log.TimelineSettings;
 
 /**
  * The ids of the users whom one user follows, in the order of following.
@@ -13,6 +15,7 @@ import org.roaringbitmap.RoaringBitmap;
  *     at which each mute ends; 0 for never
  * @param blocked the users whom this user blocks
  * @param blockers the users who block this user
+ * @param settings the records that shape the user's timelines
  */
 public record Followees(
     int user,
@@ -21,7 +24,8 @@ public record Followees(
     long[] since,
     Map<Integer, Long> mutedUntilMs,
     List<Integer> blocked,
-    List<Integer> blockers) {
+    List<Integer> blockers,
+    List<TimelineSettings.Update> settings) {
 
   /** Returns the users who were followed at this index already. */
   RoaringBitmap asOf(long upTo) {
@@ -32,5 +36,10 @@ public record Followees(
       }
     }
     return followed;
+  }
+
+  /** See {@link parley.log.ListRule.Follows}. */
+  public IntPredicate followedSince(long upTo) {
+    return asOf(upTo)::contains;
   }
 }

@@ -1,6 +1,7 @@
 package parley.frontend.delivery;
 
 import org.roaringbitmap.RoaringBitmap;
+import parley.log.TimelineSettings;
 
 /**
  * A ring with the newest events of the timeline, for subscriptions that are a little behind. Its
@@ -152,6 +153,8 @@ final class RecentEvents {
       encoded = post.bytes();
     } else if (event instanceof TimelineEvent.Notice notice) {
       encoded = notice.notice().length;
+    } else if (event instanceof TimelineEvent.RecordChanged changed) {
+      encoded = changed.update().map(TimelineSettings.Update::bytes).orElse(0);
     } else if (event instanceof TimelineEvent.Messaged message) {
       encoded =
           message.encoded().length

@@ -18,14 +18,15 @@ public interface Subscriber {
    *
    * @param index the index of the post
    */
-  void deliver(long index, TimelineEvent.Posted post);
+  void deliver(long index, TimelineEvent.Posted post, Destinations to);
 
   /**
    * Takes a post that a user has boosted. Only subscriptions with boosts get one.
    *
    * @param index the index of the boost
    */
-  void deliverBoost(long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post);
+  void deliverBoost(
+      long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post, Destinations to);
 
   /**
    * Takes the notice that posts or a boost were removed, or that a post was edited. Ignores it if

@@ -1,10 +1,13 @@
 package parley.frontend.delivery;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.collections.Long2LongHashMap;
 import org.roaringbitmap.RoaringBitmap;
+import parley.log.ListRule;
 import parley.log.ReadRule;
+import parley.log.TimelineSettings;
 
 /**
  * The state of one subscription. Belongs to {@link Fanout}.
@@ -55,6 +58,12 @@ public final class Subscription {
   /** A ring with the last delivered posts; empty if the selection has no boosts. */
   private final long[] delivered;
 
+  /** Where each of them went. */
+  private final Destinations[] deliveredTo;
+
+  /** As of the newest index, even while the subscription is behind. */
+  private final TimelineSettings settings;
+
   private int oldest;
 
   /** Undefined while the subscription is live. */
@@ -66,7 +75,13 @@ public final class Subscription {
   boolean queued;
   BacklogRead backlogRead;
 
-  Subscription(long startIndex, Followees followees, Selection selection, Subscriber subscriber) {
+  Subscription(
+      long startIndex,
+      Followees followees,
+      Selection selection,
+      TimelineSettings settings,
+      Subscriber subscriber) {
+    this.settings = settings;
     this.user = followees.user();
     this.selection = selection;
     this.subscriber = subscriber;
@@ -74,7 +89,7 @@ public final class Subscription {
     this.position = startIndex;
     // Later follows are added when the subscription comes to their events.
     this.follows = followees.asOf(startIndex);
-    if (selection.withOwn()) {
+    if (selection.needsOwn()) {
       follows.add(user);
     }
     followees.mutedUntilMs().forEach(this::mute);
@@ -82,6 +97,7 @@ public final class Subscription {
     followees.blockers().forEach(blockers::add);
     this.blocksIndex = followees.index();
     this.delivered = new long[selection.withBoosts() ? REMEMBERED : 0];
+    this.deliveredTo = new Destinations[delivered.length];
     hold(
         follows.getLongSizeInBytes()
             + MUTE_BYTES * mutedUntilMs.size()
@@ -125,15 +141,15 @@ public final class Subscription {
    * followers if another subscription of theirs includes own posts.
    */
   boolean admits(int author, TimelineEvent event) {
-    if (author == user && !selection.withOwn()) {
+    if (author == user && !selection.needsOwn()) {
       return false;
     } else if (event instanceof TimelineEvent.Posted post) {
-      return !isMuted(author, post.timeMs()) && (!selection.fewerReplies() || isForReader(post));
+      return !isMuted(author, post.timeMs()) && !destinations(post).isEmpty();
     } else if (event instanceof TimelineEvent.Boosted boost) {
       return selection.withBoosts()
           && !isMuted(author, boost.timeMs())
           && !isMuted(boost.author(), boost.timeMs())
-          && !hasLately(boost.post());
+          && !destinations(boost).isEmpty();
     }
     return selection.withBoosts() || event instanceof TimelineEvent.Notice;
   }
@@ -184,23 +200,48 @@ public final class Subscription {
         || follows.contains(answered);
   }
 
-  private boolean hasLately(long post) {
-    for (long one : delivered) {
-      if (one == post) {
-        return true;
+  private Destinations destinations(TimelineEvent.Posted post) {
+    int author = post.author();
+    int answered = post.more().answered();
+    boolean isWanted = !selection.fewerReplies() || isForReader(post);
+    return Destinations.of(
+        isWanted && mayBeHome(author),
+        lists(
+            list ->
+                list.has(author)
+                    && (answered == TimelineEvent.NOBODY
+                        || list.showsReply(author, answered, follows.contains(answered)))));
+  }
+
+  private Destinations destinations(TimelineEvent.Boosted boost) {
+    Destinations to =
+        Destinations.of(mayBeHome(boost.user()), lists(list -> list.has(boost.user())));
+    for (int i = 0; i < delivered.length; i++) {
+      if (delivered[i] == boost.post()) {
+        to = to.without(deliveredTo[i]);
       }
     }
-    return false;
+    return to;
+  }
+
+  private boolean mayBeHome(int author) {
+    return author == user ? selection.withOwn() : !settings.hidesFromHome(author);
+  }
+
+  private List<Long> lists(Predicate<ListRule> test) {
+    return selection.withLists() ? settings.listsMatching(test) : List.of();
   }
 
   void deliver(long index, TimelineEvent.Posted post) {
-    remember(index);
-    subscriber.deliver(index, post);
+    Destinations to = destinations(post);
+    remember(index, to);
+    subscriber.deliver(index, post, to);
   }
 
   void deliver(long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post) {
-    remember(boost.post());
-    subscriber.deliverBoost(index, boost, post);
+    Destinations to = destinations(boost);
+    remember(boost.post(), to);
+    subscriber.deliverBoost(index, boost, post, to);
   }
 
   /** Names only people whom the user may see, and nobody once the user leaves. */
@@ -214,9 +255,10 @@ public final class Subscription {
     subscriber.deliverMessage(index, message, others);
   }
 
-  private void remember(long post) {
+  private void remember(long post, Destinations to) {
     if (delivered.length > 0) {
       delivered[oldest] = post;
+      deliveredTo[oldest] = to;
       oldest = (oldest + 1) % REMEMBERED;
     }
   }

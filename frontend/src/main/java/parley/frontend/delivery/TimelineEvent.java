@@ -8,6 +8,7 @@ import parley.log.CommunitySettings;
 import parley.log.RecordKind;
 import parley.log.Scope;
 import parley.log.Standing;
+import parley.log.TimelineSettings;
 
 /**
  * The effect at one index of the timeline, as delivery needs it. Users appear by id, which is the
@@ -55,8 +56,14 @@ public sealed interface TimelineEvent {
   record StandingChanged(String user, Standing standing) implements TimelineEvent {}
 
   /** A record of a user was stored, replaced or dropped. */
-  record RecordChanged(int owner, String name, RecordKind kind, long key)
-      implements TimelineEvent {}
+  record RecordChanged(
+      int owner, String name, RecordKind kind, long key, Optional<TimelineSettings.Update> update)
+      implements TimelineEvent {
+    @Override
+    public int subject() {
+      return alone(owner);
+    }
+  }
 
   /** The community has new settings. */
   record SettingsChanged(CommunitySettings settings) implements TimelineEvent {}

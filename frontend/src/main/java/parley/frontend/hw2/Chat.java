@@ -10,6 +10,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
+import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.Followees;
 import parley.frontend.delivery.Subscriber;
 import parley.frontend.delivery.Subscription;
@@ -145,12 +146,13 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
   }
 
   @Override
-  public void deliver(long index, TimelineEvent.Posted post) {
+  public void deliver(long index, TimelineEvent.Posted post, Destinations to) {
     client.send(post.message());
   }
 
   @Override
-  public void deliverBoost(long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post) {
+  public void deliverBoost(
+      long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post, Destinations to) {
     throw new IllegalStateException("a boost has come, and this interface has none");
   }
 

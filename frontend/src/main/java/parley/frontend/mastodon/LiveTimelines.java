@@ -6,10 +6,12 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +28,7 @@ import parley.proto.v1.Range;
 import parley.proto.v1.Talk;
 import parley.proto.v1.TalkMessage;
 import parley.proto.v1.User;
+import parley.proto.v1.UserListRequest;
 import parley.proto.v1.WatchHomeTimelineRequest;
 import parley.proto.v1.WatchHomeTimelineResponse;
 
@@ -45,6 +48,7 @@ import parley.proto.v1.WatchHomeTimelineResponse;
 final class LiveTimelines {
   private static final String HOME = "user";
   private static final String TALKS = "direct";
+  private static final String LIST = "list";
   private static final List<String> NOTIFICATIONS = List.of(HOME, "user:notification");
 
   /** These streams stay silent, because Parley lacks them. */
@@ -52,6 +56,9 @@ final class LiveTimelines {
 
   /** Apps show a stream in each column, and have not more columns. */
   private static final int PUBLIC_STREAMS_MAX = 20;
+
+  /** Leaves room for lists that were deleted without an unsubscribe. */
+  private static final int LIST_STREAMS_MAX = 100;
 
   /** Apps load further ones themselves when the user looks. */
   private static final int NOTIFICATIONS_AT_ONCE = 5;
@@ -67,6 +74,9 @@ final class LiveTimelines {
 
   /** The public streams to which the app has subscribed, by {@link #name}. */
   private final Map<List<String>, PublicStream> publicStreams = new LinkedHashMap<>();
+
+  /** The ids of the lists to which the app has subscribed. */
+  private final Set<String> lists = new LinkedHashSet<>();
 
   /** Null until the answer has begun. */
   private Response.Outlet client;
@@ -95,20 +105,26 @@ final class LiveTimelines {
       AppRequest request, SharedStatuses statuses, String stream) {
     LiveTimelines live = new LiveTimelines(request, statuses);
     request.self();
-    if (!stream.isEmpty()) {
+    if (stream.equals(LIST)) {
+      return live.subscribeToList(request.value(LIST)).thenCompose(list -> live.start());
+    } else if (!stream.isEmpty()) {
       live.subscribe(stream, request.value("tag"));
     } else if (!request.http().opensSocket()) {
       live.subscribe(HOME, "");
     }
+    return live.start();
+  }
+
+  private CompletionStage<Response> start() {
     // Read the newest notification before the answer begins, so that the app gets all later ones.
     return NotificationEndpoints.readWithoutMessagesAsync(request, Range.getDefaultInstance(), 1)
         .thenCompose(
             newest -> {
-              newest.getNotificationsList().forEach(live::begin);
-              return live.announcements.open();
+              newest.getNotificationsList().forEach(this::begin);
+              return announcements.open();
             })
-        .thenCompose(done -> MessageEndpoints.withThemIfAllowed(live::watch))
-        .thenApply(events -> Response.live(TYPE, client -> live.begin(events, client)));
+        .thenCompose(done -> MessageEndpoints.withThemIfAllowed(this::watch))
+        .thenApply(events -> Response.live(TYPE, client -> begin(events, client)));
   }
 
   private CompletionStage<Response> watch(boolean withMessages) {
@@ -119,6 +135,7 @@ final class LiveTimelines {
             .setWithBoosts(true)
             .setFewerReplies(true)
             .setWithOwn(true)
+            .setWithLists(true)
             .setWithInbox(true)
             .setWithAnnouncements(true)
             .setWithMessages(withMessages)
@@ -156,8 +173,44 @@ final class LiveTimelines {
       streams.add(stream);
     } else {
       throw AppErrors.impossible(
-          "there is no live stream '%s', only '%s', '%s', 'public' and 'hashtag'"
+          "there is no live stream '%s', only '%s', '%s', 'list', 'public' and 'hashtag'"
               .formatted(stream, HOME, TALKS));
+    }
+  }
+
+  /**
+   * Subscribes at once, so that no post is missed, and takes that back unless the list is found.
+   */
+  private CompletionStage<?> subscribeToList(String id) {
+    if (lists.size() == LIST_STREAMS_MAX) {
+      return CompletableFuture.failedStage(
+          AppErrors.impossible(
+              "this connection has %d list streams already".formatted(LIST_STREAMS_MAX)));
+    }
+    if (!lists.add(id)) {
+      return CompletableFuture.completedStage(null);
+    }
+    return request
+        .callAsync(
+            ParleyGrpc.getGetUserListMethod(),
+            UserListRequest.newBuilder().setUser(request.self()).setId(id).build())
+        .whenComplete(
+            (list, why) -> {
+              if (why != null) {
+                lists.remove(id);
+              }
+            });
+  }
+
+  private void tellIfRefused(Throwable why) {
+    if (why != null) {
+      client.add(
+          Json.object(
+                  "error",
+                  Status.fromThrowable(why).getDescription(),
+                  "status",
+                  Response.refusal(why).status())
+              .toString());
     }
   }
 
@@ -180,6 +233,10 @@ final class LiveTimelines {
     String tag = text(wish, "tag");
     switch (text(wish, "type")) {
       case "subscribe" -> {
+        if (stream.equals(LIST)) {
+          subscribeToList(text(wish, LIST)).whenComplete((list, why) -> tellIfRefused(why));
+          return "";
+        }
         try {
           subscribe(stream, tag);
         } catch (StatusRuntimeException e) {
@@ -190,6 +247,9 @@ final class LiveTimelines {
       }
       case "unsubscribe" -> {
         streams.remove(stream);
+        if (stream.equals(LIST)) {
+          lists.remove(text(wish, LIST));
+        }
         publicStreams.remove(name(stream, tag));
         return "";
       }
@@ -232,17 +292,36 @@ final class LiveTimelines {
     long removed = event.getRemoved().getIndex();
     if (removed != 0 && client != null) {
       publicStreams.keySet().forEach(name -> tell("delete", new JsonPrimitive(removed), name));
-    }
-    if (!streams.contains(HOME)) {
-      return CompletableFuture.completedStage("");
+      lists.forEach(id -> tell("delete", new JsonPrimitive(removed), name(LIST, id)));
     }
     if (event.hasPost()) {
-      return statuses
-          .json(request, event.getPost())
-          .thenApply(status -> status.map(json -> text("update", json, List.of(HOME))).orElse(""));
+      return tellPost(event);
     }
     return CompletableFuture.completedStage(
-        removed == 0 ? "" : text("delete", Long.toString(removed), List.of(HOME)));
+        removed == 0 || !streams.contains(HOME)
+            ? ""
+            : text("delete", Long.toString(removed), List.of(HOME)));
+  }
+
+  /** Sends a post to its lists, and returns the event for the home timeline, if any. */
+  private CompletionStage<String> tellPost(WatchHomeTimelineResponse event) {
+    boolean isHome = streams.contains(HOME) && !event.getOnlyInLists();
+    if (!isHome && Collections.disjoint(lists, event.getListsList())) {
+      return CompletableFuture.completedStage("");
+    }
+    return statuses
+        .json(request, event.getPost())
+        .thenApply(
+            status -> {
+              for (String id : event.getListsList()) {
+                if (status.isPresent() && lists.contains(id)) {
+                  client.add(text("update", status.get(), name(LIST, id)));
+                }
+              }
+              return isHome && status.isPresent()
+                  ? text("update", status.get(), List.of(HOME))
+                  : "";
+            });
   }
 
   /**
@@ -271,7 +350,7 @@ final class LiveTimelines {
 
   /** Reads an edited post, and sends it to the streams that may have brought it. */
   private CompletionStage<?> tellEdit(WatchHomeTimelineResponse.Removal edited) {
-    if (!streams.contains(HOME) && publicStreams.isEmpty()) {
+    if (!streams.contains(HOME) && publicStreams.isEmpty() && lists.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
     return request
@@ -318,8 +397,12 @@ final class LiveTimelines {
         !post.getUnlisted()
             || author.getFollowedByViewer()
             || Entities.names(List.of(post)).anyMatch(self::equals);
+    Stream<List<String>> own =
+        Stream.concat(
+            Stream.of(HOME).filter(streams::contains).map(List::of),
+            lists.stream().map(id -> name(LIST, id)));
     return Stream.concat(
-        mayBeHome && streams.contains(HOME) ? Stream.of(List.of(HOME)) : Stream.empty(),
+        mayBeHome ? own : Stream.empty(),
         publicStreams.keySet().stream().filter(name -> publicStreams.get(name).brings(post)));
   }
 

@@ -30,6 +30,7 @@ public final class MastodonApi {
           "public/remote",
           "hashtag",
           "hashtag/local",
+          "list",
           "direct");
 
   private final Routes routes;
@@ -111,6 +112,17 @@ public final class MastodonApi {
     add("POST /api/v1/accounts/{id}/unblock", RelationshipEndpoints::unblock);
     addOwnList("GET /api/v1/blocks", RelationshipEndpoints::blocked);
     add("POST /api/v1/reports", ReportEndpoints::create);
+
+    addOwnList("GET /api/v1/lists", ListEndpoints::all);
+    add("POST /api/v1/lists", ListEndpoints::create);
+    add("GET /api/v1/lists/{id}", ListEndpoints::one);
+    add("PUT /api/v1/lists/{id}", ListEndpoints::update);
+    add("DELETE /api/v1/lists/{id}", ListEndpoints::remove);
+    add("GET /api/v1/lists/{id}/accounts", ListEndpoints::members);
+    add("POST /api/v1/lists/{id}/accounts", ListEndpoints::addMembers);
+    add("DELETE /api/v1/lists/{id}/accounts", ListEndpoints::removeMembers);
+    addOwnList("GET /api/v1/accounts/{id}/lists", ListEndpoints::withAccount);
+    routes.addAsync("GET /api/v1/timelines/list/{id}", TimelineEndpoints::list);
 
     routes.addAsync("GET /api/v1/timelines/home", TimelineEndpoints::home);
     routes.addAsync("GET /api/v1/timelines/public", TimelineEndpoints::publicTimeline);

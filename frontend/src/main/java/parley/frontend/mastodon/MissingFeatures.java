@@ -25,7 +25,6 @@ final class MissingFeatures {
           "/api/v1/instance/activity",
           "/api/v1/instance/domain_blocks",
           "/api/v1/instance/peers",
-          "/api/v1/lists",
           "/api/v1/notifications/requests",
           "/api/v1/scheduled_statuses",
           "/api/v1/suggestions",
@@ -40,8 +39,7 @@ final class MissingFeatures {
       List.of(
           "/api/v1/accounts/{id}/endorsements",
           "/api/v1/accounts/{id}/featured_tags",
-          "/api/v1/accounts/{id}/identity_proofs",
-          "/api/v1/accounts/{id}/lists");
+          "/api/v1/accounts/{id}/identity_proofs");
 
   /**
    * The first version of this path stays unanswered. If it succeeds, the official Android app
@@ -75,7 +73,6 @@ final class MissingFeatures {
           Map.entry("/api/v1/featured_tags", "Profiles can't feature hashtags here."),
           Map.entry("/api/v1/filters", "Posts can't be filtered here. You can mute people."),
           Map.entry("/api/v2/filters", "Posts can't be filtered here. You can mute people."),
-          Map.entry("/api/v1/lists", "Parley has no lists of people."),
           Map.entry(
               "/api/v1/statuses/{id}/mute",
               "Conversations can't be muted here. You can mute people."),

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import parley.frontend.web.Response;
@@ -129,6 +130,19 @@ record PageLinks(AppRequest request, int limit) {
     return linked(
         Response.json(elements),
         page.next().isEmpty() ? newer : link(OLDER, number(page.next()), "next") + ", " + newer);
+  }
+
+  /** Answers with the wanted page of a complete list, whose ids descend. */
+  <T> Response slice(List<T> all, ToLongFunction<T> id, Function<List<T>, JsonArray> render) {
+    long before = has(OLDER) ? id(OLDER) : Long.MAX_VALUE;
+    long after = first();
+    List<T> within =
+        all.stream()
+            .filter(item -> id.applyAsLong(item) > after && id.applyAsLong(item) < before)
+            .toList();
+    int excess = Math.max(0, within.size() - limit);
+    List<T> page = within.stream().skip(has(NEWER) ? excess : 0).limit(limit).toList();
+    return answer(page.stream().map(id::applyAsLong).toList(), render.apply(page), excess > 0);
   }
 
   private static Response linked(Response answer, String links) {

@@ -36,11 +36,20 @@ final class TimelineEndpoints {
 
   /** Lists the home timeline of the app's user. */
   static CompletionStage<Response> home(AppRequest request) {
+    return own(request, "");
+  }
+
+  static CompletionStage<Response> list(AppRequest request) {
+    return own(request, request.http().part("id"));
+  }
+
+  private static CompletionStage<Response> own(AppRequest request, String list) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
     return request
         .callAsync(
             ParleyGrpc.getListHomeTimelineMethod(),
             ListHomeTimelineRequest.newBuilder()
+                .setList(list)
                 .setUser(request.self())
                 .setPageSize(pageLinks.limit())
                 .setRange(pageLinks.range())

@@ -16,6 +16,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.log.TimelineSettings;
 import parley.proto.store.Applied;
 
 /**
@@ -155,7 +156,9 @@ public final class EventDecoder {
   private static TimelineEvent recordChanged(Command.RecordWrite write, int owner) {
     return RecordKind.of(write.kind())
         .<TimelineEvent>map(
-            kind -> new TimelineEvent.RecordChanged(owner, write.owner(), kind, write.key()))
+            kind ->
+                new TimelineEvent.RecordChanged(
+                    owner, write.owner(), kind, write.key(), TimelineSettings.Update.of(write)))
         .orElseGet(TimelineEvent.Other::new);
   }
 

@@ -75,8 +75,14 @@ public record PostQuery(
    *
    * @param sinceFollow only posts since the reader followed their author
    * @param asOfIndex only authors whom the reader followed by this index
+   * @param list only the members of the reader's list with this key; 0 for the home timeline
    */
-  public record Followees(String reader, boolean sinceFollow, long asOfIndex) implements Whose {}
+  public record Followees(String reader, boolean sinceFollow, long asOfIndex, long list)
+      implements Whose {
+    public Followees(String reader, boolean sinceFollow, long asOfIndex) {
+      this(reader, sinceFollow, asOfIndex, 0);
+    }
+  }
 
   /** Creates a query for the newest posts up to an index. */
   public static PostQuery newest(Whose whose, long upToIndex) {
@@ -116,6 +122,7 @@ public record PostQuery(
     } else if (whose instanceof Followees followees) {
       request
           .setReader(followees.reader())
+          .setList(followees.list())
           .setSinceFollow(followees.sinceFollow())
           .setFollowedByIndex(followees.asOfIndex());
     } else {

@@ -16,6 +16,7 @@ import parley.log.EntryCodec;
 import parley.log.Picture;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.log.TimelineSettings;
 import parley.proto.store.CommunityReply;
 import parley.proto.store.CommunityRequest;
 import parley.proto.store.FolloweesReply;
@@ -382,7 +383,13 @@ public final class ReaderQuestions {
                           .toArray(),
                       mutedUntilMs(before.get(0)),
                       before.get(0).getBlockedList(),
-                      before.get(0).getBlockedByList()));
+                      before.get(0).getBlockedByList(),
+                      before.get(0).getSettingsList().stream()
+                          .map(
+                              it ->
+                                  new TimelineSettings.Update(
+                                      it.getKind(), it.getKey(), it.getValue()))
+                          .toList()));
         });
   }
 

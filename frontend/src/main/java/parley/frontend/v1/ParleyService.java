@@ -50,6 +50,7 @@ import parley.frontend.v1.timelines.Inboxes;
 import parley.frontend.v1.timelines.OpenWatches;
 import parley.frontend.v1.timelines.SearchMethods;
 import parley.frontend.v1.timelines.TimelineMethods;
+import parley.frontend.v1.timelines.UserListMethods;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.User;
 
@@ -92,6 +93,7 @@ public final class ParleyService implements AutoCloseable {
                           s.inboxes,
                           s.talks,
                           call)),
+          new Feature<>(UserListMethods.CALLS, s -> new UserListMethods()),
           new Feature<>(SearchMethods.CALLS, s -> new SearchMethods(s.services, s.pages)),
           new Feature<>(NotificationMethods.CALLS, s -> s.notifications),
           new Feature<>(AnnouncementsMethod.CALLS, s -> new AnnouncementsMethod(s.pages)),

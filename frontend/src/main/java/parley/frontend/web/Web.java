@@ -41,6 +41,8 @@ public final class Web implements AutoCloseable {
           "/settings",
           "/cluster",
           "/people",
+          "/lists",
+          "/lists/{id}",
           "/notifications",
           "/messages",
           "/messages/{talk}",

@@ -18,6 +18,7 @@ import { recall } from './storage.js';
 import { messagesView } from './talks.js';
 import { threadView } from './thread.js';
 import { peopleView, publicView, reactorsView, searchView, tagView, userView } from './timelines.js';
+import { listsView, listView } from './user-lists/views.js';
 
 const KEPT_VIEWS = 8;
 const LEARNING_MS = 5 * 60_000;
@@ -49,6 +50,7 @@ function viewOf(url, place) {
   const [, name, index] = url.pathname.match(/^\/@([^/]+)(?:\/(\d+))?$/) ?? [];
   const [, tag] = url.pathname.match(/^\/tags\/([^/]+)$/) ?? [];
   const [messages, part] = url.pathname.match(/^\/messages(?:\/(new|\d+))?$/) ?? [];
+  const [, list] = url.pathname.match(/^\/lists\/([^/]+)$/) ?? [];
   if (index) {
     const view = parameters.show ? reactorsView : threadView;
     return view({ ...parameters, name: decodeURIComponent(name), index });
@@ -56,6 +58,8 @@ function viewOf(url, place) {
     return userView({ ...parameters, name: decodeURIComponent(name), place });
   } else if (tag) {
     return tagView({ tag: decodeURIComponent(tag) });
+  } else if (list) {
+    return me() ? listView({ ...parameters, id: decodeURIComponent(list), place }) : loginView({ go });
   } else if (code) {
     return inviteView({ code, go });
   } else if (messages) {
@@ -66,6 +70,8 @@ function viewOf(url, place) {
       return me() ? homeView({ place, onwaiting: drawWaiting }) : publicView({ place });
     case '/notifications':
       return me() ? notificationsView(parameters) : loginView({ go });
+    case '/lists':
+      return me() ? listsView() : loginView({ go });
     case '/public':
       return publicView({ place });
     case '/search':

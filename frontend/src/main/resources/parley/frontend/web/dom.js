@@ -93,7 +93,7 @@ export async function sure(question, explanation, action) {
  * Asks before an action, and runs it. The dialog has a {@link form} with these fields, so it stays open after an error.
  * Returns whether the action has succeeded.
  */
-export async function ask(question, fields, button, action) {
+export async function ask(question, fields, button, action, look = 'danger') {
   const heading = h('h2', {}, question);
   let outcome = false;
   const element = form([heading, ...fields], button, async values => {
@@ -106,7 +106,7 @@ export async function ask(question, fields, button, action) {
     dialog.close();
   });
   const submit = element.lastChild.firstChild;
-  submit.className = 'danger';
+  submit.className = look;
   submit.dataset.action = 'confirm';
   submit.before(h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'));
   const { dialog, closed } = openDialog(heading.textContent, element);

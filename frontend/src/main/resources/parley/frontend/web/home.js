@@ -146,6 +146,11 @@ export function homeView({ place, onwaiting }) {
       'div',
       {},
       h('h1', { tabindex: '-1', class: 'unseen' }, 'Home'),
+      h(
+        'nav',
+        { class: 'views timelines', 'aria-label': 'Your timelines' },
+        h('a', { href: '/lists' }, 'Lists'),
+      ),
       composer(),
       announcements.element,
       notice,

@@ -123,6 +123,9 @@ async function refusal(response) {
  * says that an earlier attempt may have succeeded. Throws another error if no host has answered for `patience`
  * milliseconds.
  *
+ * @param {string} method
+ * @param {string} path
+ * @param {{body?: object, key?: string, patience?: number, proving?: boolean, limited?: boolean, isWanted?: Function}} [options]
  * @param limited whether the cluster limits how many of such things there are. Status 429 is then a refusal, and does
  *     not mean that a host is busy
  * @param isWanted asked before each attempt. If it returns false, the call ends with an error

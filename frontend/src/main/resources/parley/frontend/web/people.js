@@ -261,11 +261,11 @@ async function seen(users) {
 }
 
 /** Creates a {@link Feed} of people, from a call with pages. */
-export function peopleFeed(label, address, nothing, parameters) {
+export function peopleFeed(label, address, nothing, parameters, render = personRow) {
   const feed = new Feed({
     label,
     nothing,
-    render: personRow,
+    render,
     key: user => user.name,
     load: async ({ token }) => {
       const page = query({ ...parameters, pageSize: 50, pageToken: token });

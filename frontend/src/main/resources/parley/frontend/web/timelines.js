@@ -11,11 +11,12 @@ import { avatar, blockButton, followButton, meet, muteButton, peopleFeed, person
 import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post.js';
 import { bus, me, tell } from './session.js';
 import { count, dayOf } from './text.js';
+import { listsButton } from './user-lists/dialogs.js';
 
 const POLL_MS = 10_000;
 
 /** Creates a feed of posts that polls for new ones while it is on the screen. */
-function pollingFeed(address, label, nothing, more = {}) {
+export function pollingFeed(address, label, nothing, more = {}) {
   const source = postsFrom(address, { viewer: me(), ...more });
   let newest; // the feed has all posts up to here; the reader's own may be newer, with others in between
   const load = async gap => {
@@ -165,6 +166,7 @@ function personActions(user) {
   return h(
     'span',
     { class: 'actions' },
+    listsButton(user),
     muteButton(user),
     blockButton(user, changed),
     h('button', { class: 'link if-administered', 'data-report': name, onclick: () => report(name) }, 'Report'),

@@ -292,7 +292,7 @@ class FanoutTest {
             .subscribeFrom(
                 random.nextInt(log.size() + 1),
                 followees(user, log.size(), log.size()),
-                new Selection(false, false, false, false, true),
+                new Selection(false, false, false, false, true, false),
                 session);
     timeline.fanout().start(session.subscription);
     return session;
@@ -338,7 +338,7 @@ class FanoutTest {
     apply(new TimelineEvent.Posted(AUTHOR, 0, bytes("first")));
     IntStream.range(0, RING).forEach(i -> apply(new TimelineEvent.Other()));
     apply(new TimelineEvent.Followed(READER, AUTHOR));
-    Selection boosts = new Selection(false, false, true, false, false);
+    Selection boosts = new Selection(false, false, true, false, false, false);
     Session session =
         open((user, one) -> timeline.fanout().subscribeFrom(log.size(), user, boosts, one));
     apply(new TimelineEvent.Boosted(AUTHOR, "", AUTHOR, 1, 0));
@@ -416,7 +416,8 @@ class FanoutTest {
   void whatSessionsOfOneUserShareIsHeldOnce() {
     timeline.start(0, 0);
     int[] ids = IntStream.rangeClosed(1, 100_001).toArray();
-    Followees many = new Followees(0, 0, ids, new long[ids.length], Map.of(), List.of(), List.of());
+    Followees many =
+        new Followees(0, 0, ids, new long[ids.length], Map.of(), List.of(), List.of(), List.of());
     List<Session> sessions = new ArrayList<>();
     for (int i = 0; i < 32; i++) {
       Session session = new Session(0, new Random(i));
@@ -455,7 +456,8 @@ class FanoutTest {
                 random.nextBoolean(),
                 random.nextBoolean(),
                 random.nextBoolean(),
-                random.nextBoolean());
+                random.nextBoolean(),
+                false);
     follows.stream().filter(f -> f.get(0) == user).forEach(f -> session.follows.add(f.get(1)));
     change(session.follows, user, session.selection.withOwn());
     mutes.stream().filter(m -> m.get(0) == user).forEach(m -> session.muted.add(m.get(1)));
@@ -536,8 +538,8 @@ class FanoutTest {
     timeline.start(0, 0);
     Session stuck = new Session(READER, new Random(1));
     timeline.fanout().subscribe(followees(READER, stuck.random), stuck);
-    apply(new TimelineEvent.RecordChanged(AUTHOR, "author", RecordKind.LIST, 1));
-    apply(new TimelineEvent.RecordChanged(READER, "reader", RecordKind.LIST, 2));
+    apply(new TimelineEvent.RecordChanged(AUTHOR, "author", RecordKind.LIST, 1, Optional.empty()));
+    apply(new TimelineEvent.RecordChanged(READER, "reader", RecordKind.LIST, 2, Optional.empty()));
     assertThat(stuck.received).containsExactly("LIST 2");
   }
 
@@ -584,7 +586,8 @@ class FanoutTest {
         since.values().stream().mapToLong(i -> i).toArray(),
         muted.stream().collect(Collectors.toMap(id -> id, id -> 0L)),
         List.copyOf(blocked),
-        List.copyOf(blockers));
+        List.copyOf(blockers),
+        List.of());
   }
 
   private static void change(Set<Integer> ids, int id, boolean on) {
@@ -682,7 +685,7 @@ class FanoutTest {
     }
 
     @Override
-    public void deliver(long index, TimelineEvent.Posted post) {
+    public void deliver(long index, TimelineEvent.Posted post, Destinations to) {
       assertThat(log.get((int) index - 1)).as("what stands at index %d", index).isSameAs(post);
       assertThat(isClosed).as("delivered after the end").isFalse();
       assertThat(capacity--).as("delivered although not ready").isPositive();
@@ -690,7 +693,8 @@ class FanoutTest {
     }
 
     @Override
-    public void deliverBoost(long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post) {
+    public void deliverBoost(
+        long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post, Destinations to) {
       assertThat(log.get((int) index - 1)).as("what stands at index %d", index).isSameAs(boost);
       assertThat(capacity--).as("delivered although not ready").isPositive();
       received.add(new String(post.message(), UTF_8) + " by " + boost.user());

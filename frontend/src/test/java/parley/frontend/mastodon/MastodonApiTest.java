@@ -488,8 +488,8 @@ class MastodonApiTest extends MastodonTest {
     assertThat(socket.subprotocol()).isEqualTo(alice);
     String subscribe = "{\"type\":\"subscribe\",\"stream\":\"%s\"}";
     socket.send(
-        subscribe.formatted("list").substring(0, 9), subscribe.formatted("list").substring(9));
-    assertThat(socket.next()).contains("\"error\":\"there is no live stream 'list'");
+        subscribe.formatted("poll").substring(0, 9), subscribe.formatted("poll").substring(9));
+    assertThat(socket.next()).contains("\"error\":\"there is no live stream 'poll'");
     socket.send(subscribe.formatted("hashtag"));
     assertThat(socket.next()).contains("\"error\":\"name the hashtag");
     for (String nonsense : List.of("x", "[]", "{\"type\":{}}", "{\"type\":null}")) {
@@ -548,7 +548,7 @@ class MastodonApiTest extends MastodonTest {
           POST /api/v1/statuses/1/pin                          | 422 | Posts can't be pinned here.
           POST /api/v1/statuses/1/cheer                        | 404 | no POST /api/v1/statuses/1/cheer
           POST /api/v1/tags/tea/follow                         | 422 | Hashtags can't be followed here, only people.
-          POST /api/v1/lists?title=friends                     | 422 | Parley has no lists of people.
+          POST /api/v1/lists?title=                            | 422 | The title is empty.
           POST /api/v1/accounts/1/block                        | 422 | This is your own account.
           POST /api/v1/accounts/2/mute?duration=soon           | 422 | Duration must be a number, not soon
           POST /api/v1/accounts/2/mute?notifications=false     | 422 | A muted person sends no

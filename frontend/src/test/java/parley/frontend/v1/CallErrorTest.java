@@ -88,6 +88,23 @@ class CallErrorTest {
       SetPassword        | name                 | old_password: '12345678' new_password: '12345678'
       SetPassword        | old_password         | name: 'ann' new_password: '12345678'
       SetPassword        | new_password         | name: 'ann' old_password: '12345678' new_password: 'x{73}'
+      ListUserLists      | user                 | user: ''
+      GetUserList        | user                 | user: ''
+      CreateUserList     | user                 | user: ''
+      UpdateUserList     | user                 | user: ''
+      DeleteUserList     | user                 | user: ''
+      GetUserList        | id                   | user: 'ann' id: '1{65}'
+      UpdateUserList     | id                   | user: 'ann' id: '1{65}'
+      DeleteUserList     | id                   | user: 'ann' id: '1{65}'
+      CreateUserList     | request_id           | user: 'ann' title: 'x'
+      CreateUserList     | title                | user: 'ann' request_id: 'a' title: 'x{101}'
+      CreateUserList     | replies_policy       | user: 'ann' request_id: 'a' title: 'x' replies_policy: 9
+      CreateUserList     | add_member_ids       | user: 'ann' request_id: 'a' title: 'x' (add_member_ids: 1 ){501}
+      UpdateUserList     | title                | user: 'ann' title: ''
+      UpdateUserList     | replies_policy       | user: 'ann' replies_policy: 9
+      UpdateUserList     | add_member_ids       | user: 'ann' (add_member_ids: 1 ){501}
+      UpdateUserList     | remove_member_ids    | user: 'ann' (remove_member_ids: 1 ){501}
+      ListHomeTimeline   | list                 | user: 'ann' list: '1{65}'
       MarkRead           | user                 | index: 1
       MarkRead           | index                | user: 'ann'
       MarkRead           | notifications_index  | user: 'ann' index: 1 notifications_index: -1

@@ -117,6 +117,11 @@ class GateTest {
       401 401 403 200 200 GET /v1/users/{user}/home
       401 401 403 200 200 PUT /v1/users/{user}/home/read {"index":1}
       401 401 403 200 200 GET /v1/users/{user}/home/events
+      401 401 403 200 200 GET /v1/users/{user}/lists
+      401 401 403 200 200 POST /v1/users/{user}/lists {"title":"x","requestId":"1"}
+      401 401 403 404 404 GET /v1/users/{user}/lists/{id}
+      401 401 403 404 404 PATCH /v1/users/{user}/lists/{id}
+      401 401 403 404 404 DELETE /v1/users/{user}/lists/{id}
       401 401 403 200 200 GET /v1/users/{user}/talks
       401 401 403 404 404 GET /v1/users/{user}/talks/{talk}
       401 401 403 404 404 DELETE /v1/users/{user}/talks/{talk}
@@ -147,6 +152,8 @@ class GateTest {
       200 200 200 200 200 GET /settings
       200 200 200 200 200 GET /cluster
       200 200 200 200 200 GET /people
+      200 200 200 200 200 GET /lists
+      200 200 200 200 200 GET /lists/{id}
       200 200 200 200 200 GET /notifications
       200 200 200 200 200 GET /messages
       200 200 200 200 200 GET /messages/{talk}
@@ -212,7 +219,15 @@ class GateTest {
       200 200 200 200 200 GET /api/v1/notifications/requests
       200 200 200 200 200 GET /api/v1/suggestions
       200 200 200 200 200 GET /api/v1/trends
-      200 200 200 200 200 GET /api/v1/lists
+      200 401 403 200 200 GET /api/v1/lists
+      401 401 403 404 404 GET /api/v1/lists/{id}
+      401 401 403 404 404 PUT /api/v1/lists/{id}
+      401 401 403 404 404 DELETE /api/v1/lists/{id}
+      401 401 403 404 404 GET /api/v1/lists/{id}/accounts
+      401 401 403 404 404 POST /api/v1/lists/{id}/accounts
+      401 401 403 404 404 DELETE /api/v1/lists/{id}/accounts
+      401 401 403 404 404 GET /api/v1/timelines/list/{id}
+      401 401 403 404 404 GET /api/v1/streaming/list ?list=1
       200 200 200 200 200 GET /api/v1/scheduled_statuses
       200 200 200 200 200 GET /api/v1/trends/links
       200 200 200 200 200 GET /api/v1/trends/statuses
@@ -244,7 +259,7 @@ class GateTest {
       401 401 401 401 401 POST /api/v1/accounts {"username":"NAME","password":"12345678","agreement":true}
       422 422 422 422 422 POST /api/v1/emails/confirmations
       422 422 422 422 422 POST /api/v1/accounts/{id}/note
-      422 422 422 422 422 POST /api/v1/lists
+      401 401 403 200 200 POST /api/v1/lists {"title":"x"}
       422 422 422 422 422 POST /api/v1/tags/{tag}/feature
       200 200 200 200 200 POST /api/v1/tags/{tag}/unfollow
       401 401 403 200 200 POST /api/v1/accounts/{id}/unblock
@@ -348,6 +363,7 @@ class GateTest {
           SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
           SendMessage ListTalks ListMessages LeaveTalk DeleteMessage
+          ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList
           ListBlocked AddReport DeletePicture\
           """,
           Caller.ADMINISTRATOR,

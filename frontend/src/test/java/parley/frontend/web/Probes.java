@@ -37,7 +37,7 @@ record Probes(List<String> names, long index, String word, String picture) {
   private static final Pattern EMPTY =
       Pattern.compile(
           "\\w*(password|token|token_id|_tags)|cursor|invitation|language|tag"
-              + "|endpoint|p256dh|auth|policy|origin");
+              + "|endpoint|p256dh|auth|policy|origin|list");
 
   private static final Set<String> WORDS = Set.of("text", "query", "warning", "description");
 

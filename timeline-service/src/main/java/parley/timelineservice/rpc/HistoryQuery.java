@@ -2,14 +2,19 @@ package parley.timelineservice.rpc;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import parley.log.Command;
 import parley.log.More;
+import parley.log.RecordKind;
 import parley.log.SearchQuery;
+import parley.log.TimelineSettings;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
+import parley.timelineservice.state.Records;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.IndexedPost;
@@ -35,6 +40,9 @@ final class HistoryQuery {
   /** The author or the reader; {@link SocialGraph#UNKNOWN} if everybody's posts are wanted. */
   private final int user;
 
+  /** Empty unless the reader asks for a timeline of their own. */
+  private final TimelineSettings settings;
+
   HistoryQuery(
       HistoryRequest request,
       TimelineReads reads,
@@ -50,6 +58,7 @@ final class HistoryQuery {
             ? Optional.empty()
             : Optional.of(SearchQuery.parse(request.getWords(), request.getOperators()));
     user = graph.id(request.hasReader() ? request.getReader() : request.getAuthor());
+    settings = new TimelineSettings(user);
   }
 
   HistoryReply.Builder answer() {
@@ -103,7 +112,10 @@ final class HistoryQuery {
         request.hasReader()
             ? graph.followees(user, 0, Integer.MAX_VALUE)
             : new SocialGraph.Followees(new int[0], new long[0]);
-    boolean withUser = !request.hasReader() || request.getWithOwn();
+    if (request.hasReader() && request.getReader().equals(request.getViewer())) {
+      readSettings(followees);
+    }
+    boolean withUser = !request.hasReader() || request.getWithOwn() || request.getList() != 0;
     int[] ids = new int[followees.ids().length + 1];
     long[] since = new long[ids.length];
     int count = 0;
@@ -112,12 +124,39 @@ final class HistoryQuery {
       long follow = i < 0 ? 0 : followees.since()[i];
       boolean isInTime =
           request.getFollowedByIndex() == 0 || follow <= request.getFollowedByIndex();
-      if (isInTime && visibility.shows(id)) {
+      if (isInTime && isSelected(id) && visibility.shows(id)) {
         ids[count] = id;
         since[count++] = Math.max(request.getSinceFollow() ? follow : 0, request.getBehindIndex());
       }
     }
     return new SocialGraph.Followees(Arrays.copyOf(ids, count), Arrays.copyOf(since, count));
+  }
+
+  private void readSettings(SocialGraph.Followees followees) {
+    for (RecordKind kind : TimelineSettings.KINDS) {
+      if (visibility.mayRead(kind)) {
+        for (Records.Stored stored :
+            graph.community().records().of(request.getReader(), kind.number())) {
+          TimelineSettings.Update.of(stored.put())
+              .ifPresent(
+                  update -> settings.apply(update, index -> followedSince(followees, index)));
+        }
+      }
+    }
+  }
+
+  private static IntPredicate followedSince(SocialGraph.Followees followees, long index) {
+    BitSet followed = new BitSet();
+    for (int i = 0; i < followees.ids().length; i++) {
+      followed.set(followees.ids()[i], followees.since()[i] <= index);
+    }
+    return followed::get;
+  }
+
+  private boolean isSelected(int author) {
+    return request.getList() == 0
+        ? !settings.hidesFromHome(author)
+        : settings.listMatches(request.getList(), list -> list.has(author));
   }
 
   private Optional<Predicate<IndexedPost>> filter(Optional<SocialGraph.Followees> authors) {
@@ -134,7 +173,9 @@ final class HistoryQuery {
     if (request.getListed()) {
       filters.add(post -> isListed(post.post()));
     }
-    if (request.getFewerReplies()) {
+    if (request.getList() != 0) {
+      filters.add(post -> post.boost().isPresent() || isForList(post.post()));
+    } else if (request.getFewerReplies()) {
       filters.add(post -> post.boost().isPresent() || isForReader(post.post()));
     }
     // Muted users are not among the authors, but an author may have boosted their posts. Among
@@ -170,5 +211,14 @@ final class HistoryQuery {
     return request.hasReader()
         && to != SocialGraph.UNKNOWN
         && (to == user || graph.followsSince(user, to) != 0);
+  }
+
+  private boolean isForList(Command.Post post) {
+    String answered = More.decode(post.more()).replyToAuthor();
+    int to = graph.id(answered);
+    boolean isFollowed = to != SocialGraph.UNKNOWN && graph.followsSince(user, to) != 0;
+    return answered.isEmpty()
+        || settings.listMatches(
+            request.getList(), list -> list.showsReply(graph.id(post.author()), to, isFollowed));
   }
 }

@@ -15,6 +15,7 @@ import parley.log.EntryCodec;
 import parley.log.LinkDigest;
 import parley.log.SearchQuery;
 import parley.log.Standing;
+import parley.log.TimelineSettings;
 import parley.log.TokenDigest;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
@@ -290,6 +291,9 @@ final class TimelineQueries {
       if (visibility.isOwn(request.getUser())) {
         reply.addAllBlocked(ids(graph.community().blockedBy(request.getUser())));
         reply.addAllBlockedBy(ids(graph.community().blockersOf(request.getUser())));
+        if (!request.getWithNames()) {
+          reply.addAllSettings(timelineSettings(request).getRecordsList());
+        }
       }
     }
     return reply
@@ -297,6 +301,13 @@ final class TimelineQueries {
         .setMore(count < found.ids().length)
         .setHasPassword(graph.account(user).hasPassword())
         .build();
+  }
+
+  private RecordsReply timelineSettings(FolloweesRequest request) {
+    RecordsRequest.Builder which =
+        RecordsRequest.newBuilder().setCaller(request.getCaller()).setOwner(request.getUser());
+    TimelineSettings.KINDS.forEach(kind -> which.addKinds(kind.number()));
+    return records(which.build());
   }
 
   private List<Integer> ids(List<String> users) {

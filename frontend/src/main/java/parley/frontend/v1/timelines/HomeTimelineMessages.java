@@ -6,6 +6,7 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.util.List;
+import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.replicas.EventDecoder;
 import parley.frontend.v1.notifications.UnreadCount;
@@ -80,6 +81,17 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
             .setCursor(ResumeToken.CURSOR.of(cluster, index))
             .build();
     return Bytes.concat(message, own.toByteArray());
+  }
+
+  /** Adds the lists that get a post or a boost to its message. */
+  static byte[] addressed(byte[] message, Destinations to) {
+    if (to.lists().isEmpty()) {
+      return message;
+    }
+    WatchHomeTimelineResponse.Builder own =
+        WatchHomeTimelineResponse.newBuilder().setOnlyInLists(!to.home());
+    to.lists().forEach(key -> own.addLists(Long.toString(key)));
+    return Bytes.concat(message, own.build().toByteArray());
   }
 
   static byte[] inbox(UnreadCount.Unread unread, int unreadTalks) {

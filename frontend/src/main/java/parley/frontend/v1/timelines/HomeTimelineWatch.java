@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 import parley.frontend.call.EncodedMarshaller;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.StreamCall;
+import parley.frontend.delivery.Destinations;
 import parley.frontend.delivery.Followees;
 import parley.frontend.delivery.Selection;
 import parley.frontend.delivery.Subscriber;
@@ -93,7 +94,8 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             request.getFewerReplies(),
             request.getWithBoosts(),
             request.getWithOwn(),
-            request.getWithMessages());
+            request.getWithMessages(),
+            request.getWithLists());
     withInbox = request.getWithInbox();
     withAnnouncements = request.getWithAnnouncements();
     if (request.getCursor().isEmpty()) {
@@ -138,14 +140,21 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   @Override
-  public void deliver(long index, TimelineEvent.Posted post) {
-    client().send(HomeTimelineMessages.post(services.timeline().cluster(), index, post));
+  public void deliver(long index, TimelineEvent.Posted post, Destinations to) {
+    client()
+        .send(
+            HomeTimelineMessages.addressed(
+                HomeTimelineMessages.post(services.timeline().cluster(), index, post), to));
     sentLately = true;
   }
 
   @Override
-  public void deliverBoost(long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post) {
-    client().send(HomeTimelineMessages.boost(services.timeline().cluster(), index, boost, post));
+  public void deliverBoost(
+      long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post, Destinations to) {
+    client()
+        .send(
+            HomeTimelineMessages.addressed(
+                HomeTimelineMessages.boost(services.timeline().cluster(), index, boost, post), to));
     sentLately = true;
   }
 

@@ -6,9 +6,11 @@ import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
+import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.UserRecord;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.ResumeToken;
@@ -24,6 +26,7 @@ import parley.frontend.v1.talks.TalkReader;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
+import parley.log.RecordKind;
 import parley.proto.v1.ListHomeTimelineRequest;
 import parley.proto.v1.ListHomeTimelineResponse;
 import parley.proto.v1.ListPostsRequest;
@@ -103,13 +106,20 @@ public record TimelineMethods(
       UnaryCall<?, ListHomeTimelineResponse> call, ListHomeTimelineRequest request) {
     NamedUser user = NamedUser.checked(services.rules(), "user", request.getUser());
     int size = PageSize.of(request.getPageSize());
+    long list = UserListMethods.key("list", request.getList());
     pages.whenHere(
         call,
         ResumeToken.HOME_TIMELINE,
         request.getPageToken(),
         request.getRange(),
         stretch -> {
-          IntConsumer read = id -> readHome(call, request, user, stretch, size, id);
+          IntConsumer read =
+              id ->
+                  ifListExists(
+                      call,
+                      request,
+                      list,
+                      () -> readHome(call, request, user, stretch, size, id, list));
           services
               .access()
               .provenId(call.caller(), user.name())
@@ -119,13 +129,40 @@ public record TimelineMethods(
         });
   }
 
+  private void ifListExists(
+      PendingCall call, ListHomeTimelineRequest request, long list, Runnable then) {
+    String id = request.getList();
+    if (id.isEmpty()) {
+      then.run();
+      return;
+    }
+    Consumer<List<UserRecord>> check =
+        found -> {
+          if (found.isEmpty()) {
+            call.fail(UserListMethods.noList("list", id));
+          } else {
+            then.run();
+          }
+        };
+    services
+        .replicas()
+        .as(call.readerAs(request.getUser()))
+        .records(
+            request.getUser(),
+            List.of(RecordKind.LIST),
+            List.of(list),
+            services.timeline().appliedIndex(),
+            call.callback(check));
+  }
+
   private void readHome(
       UnaryCall<?, ListHomeTimelineResponse> call,
       ListHomeTimelineRequest request,
       NamedUser user,
       Stretch stretch,
       int size,
-      int userId) {
+      int userId,
+      long list) {
     PostQuery.Filter filter =
         PostQuery.Filter.of(
             request.getWithBoosts(), request.getWithOwn(), request.getFewerReplies());
@@ -137,7 +174,7 @@ public record TimelineMethods(
         user,
         new Viewer(user.name(), userId, true),
         call.reader().withoutMutedBy(user.name()),
-        stretch.query(new PostQuery.Followees(user.name(), false, stretch.asOf()), filter),
+        stretch.query(new PostQuery.Followees(user.name(), false, stretch.asOf(), list), filter),
         size,
         request.getWithUsers(),
         found -> {

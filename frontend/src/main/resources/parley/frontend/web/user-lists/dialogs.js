@@ -1,0 +1,106 @@
+/** Creates and changes the reader's lists of people. */
+import { ask, choice, field, h, openDialog, say } from '../dom.js';
+import { call, path } from '../net.js';
+import { me, tell } from '../session.js';
+
+/** @typedef {{id: string, title: string, repliesPolicy: string, exclusive?: boolean, memberIds?: string[]}} UserList */
+
+const REPLIES = {
+  LIST: 'Show replies to members of the list',
+  FOLLOWED: 'Show replies to anyone I follow',
+  NONE: 'Hide replies to other people',
+};
+
+/** @param {string} id */
+export const listAddress = id => path`/v1/users/${me()}/lists/${id}`;
+
+/** @returns {Promise<UserList[]>} */
+export const loadLists = async () => (await call('GET', path`/v1/users/${me()}/lists`)).lists ?? [];
+
+/**
+ * Asks for the settings of a list, and saves them. Resolves with whether it did.
+ *
+ * @param {UserList} [list] absent for a new list
+ * @param {string[]} [addMemberIds]
+ */
+export function editList(list, addMemberIds) {
+  const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  const options = Object.entries(REPLIES).map(([value, label]) =>
+    h('option', { value, selected: value === list?.repliesPolicy }, label),
+  );
+  const fields = [
+    field('Title', h('input', { name: 'title', value: list?.title, maxlength: '100', dir: 'auto' })),
+    field('Replies', h('select', { name: 'repliesPolicy' }, options)),
+    choice({ type: 'checkbox', name: 'exclusive', checked: list?.exclusive }, 'Hide these people’s posts in Home'),
+  ];
+  /** @param {Record<string, string>} values */
+  async function save(values) {
+    const body = { ...values, exclusive: Boolean(values.exclusive), addMemberIds };
+    await (list
+      ? call('PATCH', listAddress(list.id), { body })
+      : call('POST', path`/v1/users/${me()}/lists`, { body: { ...body, requestId }, limited: true }));
+    tell('outdated');
+  }
+  return ask(list ? 'Edit list' : 'New list', fields, 'Save', save, 'primary');
+}
+
+/**
+ * Creates a checkbox that adds a person to a list, or removes them. It saves each change in order.
+ *
+ * @param {UserList} list
+ * @param {string} userId
+ * @param {Node | string} label
+ */
+export function memberChoice(list, userId, label) {
+  let saved = Boolean(list.memberIds?.includes(userId));
+  let saving = Promise.resolve();
+  /** @param {{target: HTMLInputElement}} event */
+  function onchange({ target }) {
+    const { checked } = target;
+    const body = { [checked ? 'addMemberIds' : 'removeMemberIds']: [userId] };
+    saving = saving
+      .then(async () => {
+        list.memberIds = (await call('PATCH', listAddress(list.id), { body, limited: true })).memberIds;
+        saved = checked;
+        tell('outdated');
+        say(checked ? 'You added this person to the list.' : 'You removed this person from the list.', true);
+      })
+      .catch(error => {
+        target.checked = saved;
+        say(error.message);
+      });
+  }
+  return choice({ type: 'checkbox', 'data-member': userId, checked: saved, onchange }, label);
+}
+
+/** @param {{id: string, name: string}} user */
+async function chooseLists(user) {
+  const lists = await loadLists();
+  const title = `Add ${user.name} to lists`;
+  const { closed } = openDialog(
+    title,
+    h('h2', {}, title),
+    lists.length
+      ? lists.map(list => memberChoice(list, user.id, h('bdi', {}, list.title)))
+      : h('p', {}, 'You have no lists yet.'),
+    h(
+      'form',
+      { method: 'dialog', class: 'buttons' },
+      h('button', { value: 'new' }, 'New list'),
+      h('button', { class: 'primary' }, 'Done'),
+    ),
+  );
+  if ((await closed) === 'new' && (await editList(undefined, [user.id]))) {
+    await chooseLists(user);
+  }
+}
+
+/**
+ * Creates the button for a profile. The style sheet shows it only while the reader follows the person.
+ *
+ * @param {{id: string, name: string}} user
+ */
+export function listsButton(user) {
+  const onclick = () => chooseLists(user).catch(error => say(error.message));
+  return h('button', { class: 'link', 'data-action': 'lists', onclick }, 'Lists');
+}

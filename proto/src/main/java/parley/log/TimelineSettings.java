@@ -1,0 +1,98 @@
+package parley.log;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import parley.proto.records.StoredList;
+
+/**
+ * The records that shape one user's timelines. A replica decodes them for a page. A frontend keeps
+ * them up to date while the user has a stream. For one thread.
+ */
+public final class TimelineSettings {
+  /** The kinds of these records. */
+  public static final List<RecordKind> KINDS = List.of(RecordKind.LIST);
+
+  private static final long ENTRY_BYTES = 112;
+
+  private final int owner;
+  private final Map<Long, ListRule> lists = new TreeMap<>();
+
+  /**
+   * The new value of a record.
+   *
+   * @param kind the number of one of {@link #KINDS}
+   * @param value empty if the record is dropped
+   */
+  public record Update(int kind, long key, ByteString value) {
+    /**
+     * Returns the effect of a command. An erased value has none, because a later command replaces
+     * it.
+     */
+    public static Optional<Update> of(Command.RecordWrite write) {
+      if (RecordKind.of(write.kind()).filter(KINDS::contains).isEmpty()) {
+        return Optional.empty();
+      }
+      ByteString value = write instanceof Command.Put put ? put.content() : ByteString.EMPTY;
+      return value.isEmpty() && write instanceof Command.Put
+          ? Optional.empty()
+          : Optional.of(new Update(write.kind(), write.key(), value));
+    }
+
+    public int bytes() {
+      return value.size();
+    }
+  }
+
+  /** Creates empty settings for the user with this id. */
+  public TimelineSettings(int owner) {
+    this.owner = owner;
+  }
+
+  /** Applies an update. A value that a crash left half erased counts as dropped. */
+  public void apply(Update update, ListRule.Follows follows) {
+    try {
+      if (update.value.isEmpty()) {
+        lists.remove(update.key);
+      } else {
+        lists.put(update.key, ListRule.of(owner, StoredList.parseFrom(update.value), follows));
+      }
+    } catch (InvalidProtocolBufferException halfErased) {
+      apply(new Update(update.kind, update.key, ByteString.EMPTY), follows);
+    }
+  }
+
+  /** Removes a user from all lists. */
+  public void onUnfollowed(int user) {
+    lists.replaceAll((key, list) -> list.without(user));
+  }
+
+  /** Returns whether there is a list with this key, and it passes a test. */
+  public boolean listMatches(long key, Predicate<ListRule> test) {
+    ListRule list = lists.get(key);
+    return list != null && test.test(list);
+  }
+
+  /** Returns the keys of the lists that pass a test. */
+  public List<Long> listsMatching(Predicate<ListRule> test) {
+    return lists.isEmpty()
+        ? List.of()
+        : lists.keySet().stream().filter(key -> listMatches(key, test)).toList();
+  }
+
+  /** Returns whether an exclusive list keeps a user's posts and boosts out of the home timeline. */
+  public boolean hidesFromHome(int user) {
+    return !lists.isEmpty() && lists.values().stream().anyMatch(list -> list.hidesFromHome(user));
+  }
+
+  /** Estimates the memory of these settings. */
+  public long bytes() {
+    return lists.values().stream()
+        .mapToLong(list -> ENTRY_BYTES + Integer.BYTES * list.members().count())
+        .sum();
+  }
+}
