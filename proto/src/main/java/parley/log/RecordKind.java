@@ -17,8 +17,8 @@ public enum RecordKind {
   LIST(1, 50, 8_192, Readers.OWNER),
   /** A filter with its keywords, by its id. */
   FILTER(2, 100, 8_192, Readers.OWNER),
-  /** A followed hashtag, by its hash. */
-  FOLLOWED_TAG(3, 200, 512, Readers.OWNER),
+  /** All followed hashtags, under key 0. */
+  FOLLOWED_TAGS(3, 1, 20_480, Readers.OWNER),
   /** A muted thread, by the index of its first post. */
   MUTED_THREAD(4, 1_000, 16, Readers.OWNER),
   /** The defaults for new posts, under key 0. */

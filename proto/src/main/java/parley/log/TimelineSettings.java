@@ -5,9 +5,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import parley.proto.records.StoredList;
+import parley.proto.records.StoredTags;
 
 /**
  * The records that shape one user's timelines. A replica decodes them for a page. A frontend keeps
@@ -15,12 +18,15 @@ import parley.proto.records.StoredList;
  */
 public final class TimelineSettings {
   /** The kinds of these records. */
-  public static final List<RecordKind> KINDS = List.of(RecordKind.LIST);
+  public static final List<RecordKind> KINDS = List.of(RecordKind.LIST, RecordKind.FOLLOWED_TAGS);
 
   private static final long ENTRY_BYTES = 112;
 
   private final int owner;
   private final Map<Long, ListRule> lists = new TreeMap<>();
+
+  /** For each followed tag, the index after which the follow counts. */
+  private Map<String, Long> tags = Map.of();
 
   /**
    * The new value of a record.
@@ -38,7 +44,7 @@ public final class TimelineSettings {
         return Optional.empty();
       }
       ByteString value = write instanceof Command.Put put ? put.content() : ByteString.EMPTY;
-      return value.isEmpty() && write instanceof Command.Put
+      return value.isEmpty() && write instanceof Command.Put erased && erased.bytes() > 0
           ? Optional.empty()
           : Optional.of(new Update(write.kind(), write.key(), value));
     }
@@ -56,7 +62,15 @@ public final class TimelineSettings {
   /** Applies an update. A value that a crash left half erased counts as dropped. */
   public void apply(Update update, ListRule.Follows follows) {
     try {
-      if (update.value.isEmpty()) {
+      if (update.kind == RecordKind.FOLLOWED_TAGS.number()) {
+        tags =
+            StoredTags.parseFrom(update.value).getTagsList().stream()
+                .collect(
+                    Collectors.toUnmodifiableMap(
+                        StoredTags.FollowedTag::getName,
+                        StoredTags.FollowedTag::getSinceIndex,
+                        Math::min));
+      } else if (update.value.isEmpty()) {
         lists.remove(update.key);
       } else {
         lists.put(update.key, ListRule.of(owner, StoredList.parseFrom(update.value), follows));
@@ -89,10 +103,31 @@ public final class TimelineSettings {
     return !lists.isEmpty() && lists.values().stream().anyMatch(list -> list.hidesFromHome(user));
   }
 
+  /** Returns the followed tags. */
+  public Set<String> tags() {
+    return tags.keySet();
+  }
+
+  public boolean hasTags() {
+    return !tags.isEmpty();
+  }
+
+  /** Returns whether the owner began to follow one of these tags before an index. */
+  public boolean followsAny(List<String> some, long index) {
+    return hasTags() && some.stream().anyMatch(tag -> tags.getOrDefault(tag, index) < index);
+  }
+
+  /** Returns the tags whose followers get a post. An unlisted post has none. */
+  public static List<String> tagsOf(Command.Post post) {
+    List<String> written = TextLinks.tags(post.text());
+    return written.isEmpty() || More.decode(post.more()).unlisted() ? List.of() : written;
+  }
+
   /** Estimates the memory of these settings. */
   public long bytes() {
     return lists.values().stream()
-        .mapToLong(list -> ENTRY_BYTES + Integer.BYTES * list.members().count())
-        .sum();
+            .mapToLong(list -> ENTRY_BYTES + Integer.BYTES * list.members().count())
+            .sum()
+        + 2 * ENTRY_BYTES * tags.size();
   }
 }

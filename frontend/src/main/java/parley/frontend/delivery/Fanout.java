@@ -1,5 +1,8 @@
 package parley.frontend.delivery;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,6 +60,9 @@ public final class Fanout {
   /** For each author, the followers who have subscriptions, as of the newest index. */
   private final Int2ObjectHashMap<SubscribedUser[]> byAuthor = new Int2ObjectHashMap<>();
 
+  /** The same for each tag. */
+  private final SetMultimap<String, SubscribedUser> byTag = LinkedHashMultimap.create();
+
   private final Map<Integer, SubscribedUser> readersByUser = new HashMap<>();
 
   /** A user who has subscriptions. */
@@ -109,6 +115,9 @@ public final class Fanout {
    * boosted it.
    */
   private final Set<Subscription> withBoosts = new LinkedHashSet<>();
+
+  /** The other subscriptions that learn of them, because they follow tags. */
+  private final Set<Subscription> withTags = new LinkedHashSet<>();
 
   /** For each user, the subscription that the next {@link #subscribe} replaces. */
   private final Map<Integer, Subscription> receivers = new HashMap<>();
@@ -190,6 +199,7 @@ public final class Fanout {
     if (selection.withBoosts()) {
       withBoosts.add(subscription);
     }
+    trackTags(subscription);
     return subscription;
   }
 
@@ -249,11 +259,13 @@ public final class Fanout {
     subscription.release();
     receivers.remove(subscription.user, subscription);
     withBoosts.remove(subscription);
+    withTags.remove(subscription);
     SubscribedUser subscribedUser = readersByUser.get(subscription.user);
     boolean first = subscribedUser.subscriptions.get(0) == subscription;
     subscribedUser.subscriptions.remove(subscription);
     if (subscribedUser.subscriptions.isEmpty()) {
       readersByUser.remove(subscription.user);
+      subscribedUser.settings.tags().forEach(tag -> byTag.remove(tag, subscribedUser));
       subscribedUser.followees.forEach((int author) -> forget(subscribedUser, author));
     } else if (first) {
       subscribedUser.holdShared();
@@ -302,8 +314,25 @@ public final class Fanout {
         boosted.prepare(boost.post());
       }
       deliver(event.subject(), event);
+      if (!byTag.isEmpty() && event instanceof TimelineEvent.Posted post) {
+        deliverByTags(post);
+      }
     } else if (event.subject() != TimelineEvent.NOBODY) {
       change(TimelineEvent.alone(event.subject()), event);
+    }
+  }
+
+  /** Delivers a post to those who follow one of its tags, but not its author. */
+  private void deliverByTags(TimelineEvent.Posted post) {
+    Set<SubscribedUser> readers = new LinkedHashSet<>();
+    post.more().tags().forEach(tag -> readers.addAll(byTag.get(tag)));
+    readers.removeIf(reader -> reader.followees.contains(post.author()));
+    for (SubscribedUser reader : readers) {
+      for (Subscription subscription : List.copyOf(reader.subscriptions)) {
+        if (subscription.live && subscription.wants(post)) {
+          deliver(subscription, post);
+        }
+      }
     }
   }
 
@@ -334,7 +363,7 @@ public final class Fanout {
 
   private void onNotice(TimelineEvent.Notice notice) {
     deliver(notice.author(), notice);
-    for (Subscription subscription : withBoosts) {
+    for (Subscription subscription : Iterables.concat(withBoosts, withTags)) {
       if (subscription.live && !subscription.follows.contains(notice.author())) {
         deliver(subscription, notice);
       }
@@ -456,7 +485,18 @@ public final class Fanout {
 
   private void update(
       SubscribedUser owner, TimelineSettings.Update update, ListRule.Follows follows) {
+    owner.settings.tags().forEach(tag -> byTag.remove(tag, owner));
     owner.changeSettings(() -> owner.settings.apply(update, follows));
+    owner.settings.tags().forEach(tag -> byTag.put(tag, owner));
+    owner.subscriptions.forEach(this::trackTags);
+  }
+
+  private void trackTags(Subscription subscription) {
+    if (subscription.followsTags() && !subscription.selection.withBoosts()) {
+      withTags.add(subscription);
+    } else {
+      withTags.remove(subscription);
+    }
   }
 
   private void follow(SubscribedUser subscribedUser, int author) {
@@ -501,7 +541,11 @@ public final class Fanout {
         deliver(
             subscription,
             last,
-            index -> recent.nextFor(subscription.user, subscription.follows, index, last),
+            // A subject names no tags, so their followers look at each event.
+            index ->
+                subscription.followsTags()
+                    ? index
+                    : recent.nextFor(subscription.user, subscription.follows, index, last),
             recent::event);
     subscription.live = subscription.position == recent.lastIndex();
     return slice != Slice.STALLED && !subscription.live;

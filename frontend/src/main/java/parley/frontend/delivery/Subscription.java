@@ -131,14 +131,14 @@ public final class Subscription {
     }
     int subject = event.subject();
     return subject >= 0
-        ? follows.contains(subject) && admits(subject, event)
+        ? (follows.contains(subject) || hasFollowedTag(event)) && admits(subject, event)
         : event instanceof TimelineEvent.Notice notice
-            && (selection.withBoosts() || follows.contains(notice.author()));
+            && (wantsAllNotices() || follows.contains(notice.author()));
   }
 
   /**
-   * Does the same for an event of an author whom the user follows. Authors count as their own
-   * followers if another subscription of theirs includes own posts.
+   * Does the same for an event of an author whom the user follows, or for a post with a followed
+   * tag. Authors count as their own followers if another subscription of theirs includes own posts.
    */
   boolean admits(int author, TimelineEvent event) {
     if (author == user && !selection.needsOwn()) {
@@ -203,7 +203,7 @@ public final class Subscription {
   private Destinations destinations(TimelineEvent.Posted post) {
     int author = post.author();
     int answered = post.more().answered();
-    boolean isWanted = !selection.fewerReplies() || isForReader(post);
+    boolean isWanted = !selection.fewerReplies() || isForReader(post) || hasFollowedTag(post);
     return Destinations.of(
         isWanted && mayBeHome(author),
         lists(
@@ -222,6 +222,21 @@ public final class Subscription {
       }
     }
     return to;
+  }
+
+  boolean followsTags() {
+    return settings.hasTags();
+  }
+
+  /** A boost or a tag may have brought the post of any author. */
+  private boolean wantsAllNotices() {
+    return selection.withBoosts() || followsTags();
+  }
+
+  /** Tests the event at the next position. */
+  private boolean hasFollowedTag(TimelineEvent event) {
+    return event instanceof TimelineEvent.Posted post
+        && settings.followsAny(post.more().tags(), live ? Long.MAX_VALUE : position + 1);
   }
 
   private boolean mayBeHome(int author) {

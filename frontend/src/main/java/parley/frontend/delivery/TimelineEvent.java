@@ -219,6 +219,8 @@ public sealed interface TimelineEvent {
    * @param more the parts of the post beside its text
    */
   record Posted(int author, long timeMs, byte[] message, More more) implements Content {
+    private static final int TAG_BYTES = 48;
+
     /** Creates a post that has only a text. */
     public Posted(int author, long timeMs, byte[] message) {
       this(author, timeMs, message, More.NONE);
@@ -235,7 +237,11 @@ public sealed interface TimelineEvent {
     }
 
     int bytes() {
-      return message.length + more.message.length;
+      int bytes = message.length + more.message.length;
+      for (String tag : more.tags) {
+        bytes += TAG_BYTES + 2 * tag.length();
+      }
+      return bytes;
     }
   }
 
@@ -286,9 +292,15 @@ public sealed interface TimelineEvent {
    *
    * @param answered the author of the answered post; {@link #NOBODY} if the post is no reply
    * @param message these parts, encoded for followers whose interface has them
+   * @param tags see {@link TimelineSettings#tagsOf}
    */
-  record More(int answered, byte[] message) {
+  record More(int answered, byte[] message, List<String> tags) {
     /** For a post that has only a text. */
     public static final More NONE = new More(NOBODY, new byte[0]);
+
+    /** Creates the parts of a post that no tag delivers. */
+    public More(int answered, byte[] message) {
+      this(answered, message, List.of());
+    }
   }
 }

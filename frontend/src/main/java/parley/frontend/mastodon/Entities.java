@@ -562,7 +562,9 @@ record Entities(String origin, Map<String, User> users) {
         "reactions", List.of());
   }
 
-  /** Converts a hashtag into a Tag. */
+  /**
+   * Converts a hashtag into a Tag that is the same for all readers, and so lacks {@code following}.
+   */
   JsonObject tag(String name) {
     return object(
         "name",
@@ -570,9 +572,7 @@ record Entities(String origin, Map<String, User> users) {
         "url",
         origin + "/tags/" + URLEncoder.encode(name, StandardCharsets.UTF_8),
         "history",
-        List.of(),
-        "following",
-        false);
+        List.of());
   }
 
   /** Converts a report into Mastodon's. Its category and its rules are part of its text. */

@@ -147,7 +147,10 @@ public final class MastodonApi {
     add("GET /api/v1/statuses/{id}/reblogged_by", r -> ReactionEndpoints.users(r, Reaction.BOOST));
     add("GET /api/v1/favourites", request -> ReactionEndpoints.posts(request, Reaction.LIKE));
     add("GET /api/v1/bookmarks", request -> ReactionEndpoints.posts(request, Reaction.BOOKMARK));
-    routes.addImmediate("GET /api/v1/tags/{tag}", TagEndpoints::one);
+    add("GET /api/v1/tags/{tag}", TagEndpoints::one);
+    add("POST /api/v1/tags/{tag}/follow", TagEndpoints::follow);
+    add("POST /api/v1/tags/{tag}/unfollow", TagEndpoints::unfollow);
+    addOwnList("GET /api/v1/followed_tags", TagEndpoints::followed);
 
     addOwnList("GET /api/v1/conversations", TalkEndpoints::list);
     // Mastodon.py ends this path with a slash.

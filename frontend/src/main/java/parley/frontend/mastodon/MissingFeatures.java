@@ -21,7 +21,6 @@ final class MissingFeatures {
           "/api/v1/featured_tags/suggestions",
           "/api/v1/filters",
           "/api/v1/follow_requests",
-          "/api/v1/followed_tags",
           "/api/v1/instance/activity",
           "/api/v1/instance/domain_blocks",
           "/api/v1/instance/peers",
@@ -78,8 +77,7 @@ final class MissingFeatures {
               "Conversations can't be muted here. You can mute people."),
           Map.entry("/api/v1/statuses/{id}/pin", "Posts can't be pinned here."),
           Map.entry("/api/v1/statuses/{id}/translate", "Parley can't translate posts."),
-          Map.entry("/api/v1/tags/{tag}/feature", "Profiles can't feature hashtags here."),
-          Map.entry("/api/v1/tags/{tag}/follow", "Hashtags can't be followed here, only people."));
+          Map.entry("/api/v1/tags/{tag}/feature", "Profiles can't feature hashtags here."));
 
   private static final Map<String, Routes.Handler> OPPOSITES =
       Map.of(
@@ -87,8 +85,7 @@ final class MissingFeatures {
           "/api/v1/accounts/{id}/unpin", RelationshipEndpoints::relationship,
           "/api/v1/statuses/{id}/unmute", StatusEndpoints::one,
           "/api/v1/statuses/{id}/unpin", StatusEndpoints::one,
-          "/api/v1/tags/{tag}/unfeature", TagEndpoints::one,
-          "/api/v1/tags/{tag}/unfollow", TagEndpoints::one);
+          "/api/v1/tags/{tag}/unfeature", TagEndpoints::one);
 
   /** Settings that nobody can switch on. */
   private static final Map<String, String> ALWAYS_OFF =

@@ -1,6 +1,9 @@
 package parley.frontend.mastodon;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,10 +13,14 @@ import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.log.TextFolding;
 import parley.log.TextLinks;
+import parley.proto.v1.ListFollowedTagsRequest;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.SearchPostsRequest;
+import parley.proto.v1.Tag;
+import parley.proto.v1.TagRequest;
 
-/** Describes and finds hashtags. */
+/** Describes, finds and follows hashtags. */
 final class TagEndpoints {
   /** How many posts are searched for tags. */
   private static final int POSTS = 200;
@@ -21,13 +28,74 @@ final class TagEndpoints {
   /** Apps ask after each keystroke, so this search gives up sooner than one for posts. */
   private static final int PAGES_MAX = 10;
 
+  private static final int FOLLOWED_PAGE_MAX = 200;
+
   private TagEndpoints() {}
 
   static Response one(AppRequest request) {
+    String name = inPath(request);
+    return Response.json(entity(request, name, followedNames(request).contains(name)));
+  }
+
+  static Response follow(AppRequest request) {
+    return call(request, ParleyGrpc.getFollowTagMethod());
+  }
+
+  static Response unfollow(AppRequest request) {
+    return call(request, ParleyGrpc.getUnfollowTagMethod());
+  }
+
+  static Response followed(AppRequest request) {
+    return PageLinks.of(request, FOLLOWED_PAGE_MAX)
+        .slice(
+            readFollowed(request),
+            Tag::getSinceIndex,
+            page ->
+                Json.array(
+                    page.stream().map(tag -> entity(request, tag.getName(), true)).toList()));
+  }
+
+  private static List<Tag> readFollowed(AppRequest request) {
+    return request
+        .call(
+            ParleyGrpc.getListFollowedTagsMethod(),
+            ListFollowedTagsRequest.newBuilder().setUser(request.self()).build())
+        .getTagsList();
+  }
+
+  /** Anybody may look at a tag. A caller without a working token follows none. */
+  private static List<String> followedNames(AppRequest request) {
+    if (request.viewer().isEmpty()) {
+      return List.of();
+    }
+    try {
+      return readFollowed(request).stream().map(Tag::getName).toList();
+    } catch (StatusRuntimeException e) {
+      return switch (e.getStatus().getCode()) {
+        case UNAUTHENTICATED, PERMISSION_DENIED, NOT_FOUND -> List.of();
+        default -> throw e;
+      };
+    }
+  }
+
+  private static Response call(AppRequest request, MethodDescriptor<TagRequest, Tag> method) {
+    Tag tag =
+        request.call(
+            method,
+            TagRequest.newBuilder().setUser(request.self()).setTag(inPath(request)).build());
+    return Response.json(entity(request, tag.getName(), tag.getFollowing()));
+  }
+
+  private static String inPath(AppRequest request) {
     String written = request.http().part("tag");
     return TextLinks.asTag(written.strip())
-        .map(tag -> Response.json(request.entities().tag(tag)))
         .orElseThrow(() -> AppErrors.notFound("%s cannot be a hashtag".formatted(written)));
+  }
+
+  private static JsonObject entity(AppRequest request, String name, boolean following) {
+    JsonObject tag = request.entities().tag(name);
+    tag.addProperty("following", following);
+    return tag;
   }
 
   /**
@@ -47,7 +115,9 @@ final class TagEndpoints {
         posts(request, SearchPostsRequest.newBuilder().setQuery("#" + beginning), POSTS);
     List<String> tags =
         pageLinks.results((size, token) -> new ForwardPage<>(found(beginning, exact, newest), ""));
-    return Json.array(tags.stream().map(request.entities()::tag).toList());
+    List<String> followed = followedNames(request);
+    return Json.array(
+        tags.stream().map(tag -> entity(request, tag, followed.contains(tag))).toList());
   }
 
   private static boolean isUsed(AppRequest request, String tag) {

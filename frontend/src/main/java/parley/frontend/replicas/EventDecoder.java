@@ -163,14 +163,16 @@ public final class EventDecoder {
   }
 
   private TimelineEvent edited(Command.EditPost edit, int author) {
-    byte[] more = watches.more(new Command.Post(edit.author(), "", 0, 0, false).after(edit));
+    Command.Post after = new Command.Post(edit.author(), "", 0, 0, false).after(edit);
+    byte[] more = watches.more(after);
+    List<String> tags = TimelineSettings.tagsOf(after);
     UnaryOperator<TimelineEvent.Posted> correction =
         before ->
             new TimelineEvent.Posted(
                 before.author(),
                 before.timeMs(),
                 posts.withText(before.message(), edit.text()),
-                new TimelineEvent.More(before.more().answered(), more));
+                new TimelineEvent.More(before.more().answered(), more, tags));
     return new TimelineEvent.Edited(
         author,
         edit.author(),
@@ -212,7 +214,7 @@ public final class EventDecoder {
   private TimelineEvent.More more(Command.Post post, int answered) {
     byte[] encoded = watches.more(post);
     return answered != TimelineEvent.NOBODY || encoded.length > 0
-        ? new TimelineEvent.More(answered, encoded)
+        ? new TimelineEvent.More(answered, encoded, TimelineSettings.tagsOf(post))
         : TimelineEvent.More.NONE;
   }
 }

@@ -49,6 +49,7 @@ import parley.frontend.v1.timelines.HomeTimelineWatch;
 import parley.frontend.v1.timelines.Inboxes;
 import parley.frontend.v1.timelines.OpenWatches;
 import parley.frontend.v1.timelines.SearchMethods;
+import parley.frontend.v1.timelines.TagMethods;
 import parley.frontend.v1.timelines.TimelineMethods;
 import parley.frontend.v1.timelines.UserListMethods;
 import parley.proto.v1.ParleyGrpc;
@@ -94,6 +95,7 @@ public final class ParleyService implements AutoCloseable {
                           s.talks,
                           call)),
           new Feature<>(UserListMethods.CALLS, s -> new UserListMethods()),
+          new Feature<>(TagMethods.CALLS, s -> new TagMethods()),
           new Feature<>(SearchMethods.CALLS, s -> new SearchMethods(s.services, s.pages)),
           new Feature<>(NotificationMethods.CALLS, s -> s.notifications),
           new Feature<>(AnnouncementsMethod.CALLS, s -> new AnnouncementsMethod(s.pages)),

@@ -46,6 +46,7 @@ public final class Web implements AutoCloseable {
           "/notifications",
           "/messages",
           "/messages/{talk}",
+          "/tags",
           "/tags/{name}",
           "/community",
           "/invite/{code}",

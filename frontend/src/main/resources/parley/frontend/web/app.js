@@ -7,6 +7,7 @@ import { write } from './composer.js';
 import { h, openDialog, soon } from './dom.js';
 import { drawEdits } from './edits.js';
 import { expired, inviteView, loginView, signupView, waitingView } from './entrance.js';
+import { followedTagsView } from './followed-tags/views.js';
 import { homeView } from './home.js';
 import { inbox, listen } from './inbox.js';
 import { cluster, connection } from './net.js';
@@ -72,6 +73,8 @@ function viewOf(url, place) {
       return me() ? notificationsView(parameters) : loginView({ go });
     case '/lists':
       return me() ? listsView() : loginView({ go });
+    case '/tags':
+      return me() ? followedTagsView() : loginView({ go });
     case '/public':
       return publicView({ place });
     case '/search':

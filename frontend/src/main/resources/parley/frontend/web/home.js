@@ -150,6 +150,7 @@ export function homeView({ place, onwaiting }) {
         'nav',
         { class: 'views timelines', 'aria-label': 'Your timelines' },
         h('a', { href: '/lists' }, 'Lists'),
+        h('a', { href: '/tags' }, 'Followed hashtags'),
       ),
       composer(),
       announcements.element,

@@ -1,6 +1,7 @@
 /** The views that need no sign-in: all posts, posts of a person or with a tag, a search, and lists of people. */
 import { h, icon } from './dom.js';
 import { Feed, placeOf } from './feed.js';
+import { tagHeading } from './followed-tags/views.js';
 import { highlight } from './full-text/highlight.js';
 import { parseQuery } from './full-text/query.js';
 import { searchTips } from './full-text/tips.js';
@@ -113,7 +114,7 @@ export function tagView({ tag }) {
   return {
     title: `#${tag}`,
     feed,
-    element: h('div', {}, h('h1', { tabindex: '-1' }, h('bdi', {}, `#${tag}`)), feed.element),
+    element: h('div', {}, tagHeading(tag), feed.element),
   };
 }
 

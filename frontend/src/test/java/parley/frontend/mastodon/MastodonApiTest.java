@@ -547,7 +547,7 @@ class MastodonApiTest extends MastodonTest {
           POST /api/v1/statuses/1/reblog?visibility=private    | 422 | cannot be private
           POST /api/v1/statuses/1/pin                          | 422 | Posts can't be pinned here.
           POST /api/v1/statuses/1/cheer                        | 404 | no POST /api/v1/statuses/1/cheer
-          POST /api/v1/tags/tea/follow                         | 422 | Hashtags can't be followed here, only people.
+          POST /api/v1/tags/tea/feature                        | 422 | Profiles can't feature hashtags here.
           POST /api/v1/lists?title=                            | 422 | The title is empty.
           POST /api/v1/accounts/1/block                        | 422 | This is your own account.
           POST /api/v1/accounts/2/mute?duration=soon           | 422 | Duration must be a number, not soon

@@ -105,6 +105,13 @@ class CallErrorTest {
       UpdateUserList     | add_member_ids       | user: 'ann' (add_member_ids: 1 ){501}
       UpdateUserList     | remove_member_ids    | user: 'ann' (remove_member_ids: 1 ){501}
       ListHomeTimeline   | list                 | user: 'ann' list: '1{65}'
+      ListFollowedTags   | user                 | user: ''
+      GetTag             | user                 | tag: 'tea'
+      GetTag             | tag                  | user: 'ann' tag: 'a b'
+      FollowTag          | user                 | tag: 'tea'
+      FollowTag          | tag                  | user: 'ann' tag: 'a b'
+      UnfollowTag        | user                 | tag: 'tea'
+      UnfollowTag        | tag                  | user: 'ann' tag: 'a b'
       MarkRead           | user                 | index: 1
       MarkRead           | index                | user: 'ann'
       MarkRead           | notifications_index  | user: 'ann' index: 1 notifications_index: -1

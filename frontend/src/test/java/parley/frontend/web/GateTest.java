@@ -122,6 +122,10 @@ class GateTest {
       401 401 403 404 404 GET /v1/users/{user}/lists/{id}
       401 401 403 404 404 PATCH /v1/users/{user}/lists/{id}
       401 401 403 404 404 DELETE /v1/users/{user}/lists/{id}
+      401 401 403 200 200 GET /v1/users/{user}/tags
+      401 401 403 200 200 GET /v1/users/{user}/tags/{tag}
+      401 401 403 200 200 PUT /v1/users/{user}/tags/{tag}
+      401 401 403 200 200 DELETE /v1/users/{user}/tags/{tag}
       401 401 403 200 200 GET /v1/users/{user}/talks
       401 401 403 404 404 GET /v1/users/{user}/talks/{talk}
       401 401 403 404 404 DELETE /v1/users/{user}/talks/{talk}
@@ -154,6 +158,7 @@ class GateTest {
       200 200 200 200 200 GET /people
       200 200 200 200 200 GET /lists
       200 200 200 200 200 GET /lists/{id}
+      200 200 200 200 200 GET /tags
       200 200 200 200 200 GET /notifications
       200 200 200 200 200 GET /messages
       200 200 200 200 200 GET /messages/{talk}
@@ -208,7 +213,7 @@ class GateTest {
       200 200 200 200 200 GET /api/v1/featured_tags/suggestions
       200 200 200 200 200 GET /api/v1/filters
       200 200 200 200 200 GET /api/v1/follow_requests
-      200 200 200 200 200 GET /api/v1/followed_tags
+      200 401 403 200 200 GET /api/v1/followed_tags
       200 200 200 200 200 GET /api/v1/instance/peers
       200 200 200 200 200 GET /api/v1/instance/rules
       200 200 200 200 200 GET /api/v1/instance/activity
@@ -253,7 +258,7 @@ class GateTest {
       401 401 403 200 200 POST /api/v1/accounts/{id}/remove_from_followers
       422 422 422 422 422 POST /api/v1/filters
       422 422 422 422 422 POST /api/v2/filters
-      422 422 422 422 422 POST /api/v1/tags/{tag}/follow
+      401 401 403 200 200 POST /api/v1/tags/{tag}/follow
       422 422 422 422 422 POST /api/v1/statuses/{id}/mute
       401 401 403 200 200 POST /api/v1/accounts/{id}/block
       401 401 401 401 401 POST /api/v1/accounts {"username":"NAME","password":"12345678","agreement":true}
@@ -261,7 +266,7 @@ class GateTest {
       422 422 422 422 422 POST /api/v1/accounts/{id}/note
       401 401 403 200 200 POST /api/v1/lists {"title":"x"}
       422 422 422 422 422 POST /api/v1/tags/{tag}/feature
-      200 200 200 200 200 POST /api/v1/tags/{tag}/unfollow
+      401 401 403 200 200 POST /api/v1/tags/{tag}/unfollow
       401 401 403 200 200 POST /api/v1/accounts/{id}/unblock
       200 401 403 200 200 POST /api/v1/statuses/{id}/unpin
       401 401 403 200 200 POST /api/v1/accounts/{id}/unpin
@@ -364,6 +369,7 @@ class GateTest {
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
           SendMessage ListTalks ListMessages LeaveTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList
+          ListFollowedTags GetTag FollowTag UnfollowTag
           ListBlocked AddReport DeletePicture\
           """,
           Caller.ADMINISTRATOR,

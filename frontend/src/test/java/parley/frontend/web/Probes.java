@@ -176,6 +176,8 @@ record Probes(List<String> names, long index, String word, String picture) {
     if (field.getFullName().equals("parley.v1.SignInRequest.password")) {
       // After wrong ones, the answer would name a time to wait.
       return Optional.of(FakeStore.PASSWORD);
+    } else if (field.getFullName().equals("parley.v1.TagRequest.tag")) {
+      return Optional.of(word);
     } else if (EMPTY.matcher(field.getName()).matches()) {
       return Optional.empty();
     } else if (WORDS.contains(field.getName())) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import parley.log.Command;
@@ -98,7 +99,8 @@ final class HistoryQuery {
             request.getOldest(),
             request.getWithBoosts(),
             filter(authors),
-            search);
+            search,
+            request.getList() == 0 ? settings.tags() : Set.of());
     TimelineReads.Found found = reads.posts(wanted);
     return page.flatMap(details -> details.answer(found))
         .orElseGet(() -> StoreCodec.toProto(found, request.getOldest(), BYTES_MAX));
@@ -175,6 +177,10 @@ final class HistoryQuery {
     }
     if (request.getList() != 0) {
       filters.add(post -> post.boost().isPresent() || isForList(post.post()));
+    } else if (settings.hasTags()) {
+      BitSet followed = new BitSet();
+      Arrays.stream(authors.orElseThrow().ids()).forEach(followed::set);
+      filters.add(post -> post.boost().isPresent() || isForHome(post.post(), followed));
     } else if (request.getFewerReplies()) {
       filters.add(post -> post.boost().isPresent() || isForReader(post.post()));
     }
@@ -220,5 +226,18 @@ final class HistoryQuery {
     return answered.isEmpty()
         || settings.listMatches(
             request.getList(), list -> list.showsReply(graph.id(post.author()), to, isFollowed));
+  }
+
+  /** Returns whether a post belongs in the home timeline, by its author or by a followed tag. */
+  private boolean isForHome(Command.Post post, BitSet authors) {
+    int author = graph.idEver(post.author());
+    if (authors.get(author) && (!request.getFewerReplies() || isForReader(post))) {
+      return true;
+    }
+    long asOf = request.getFollowedByIndex() == 0 ? Long.MAX_VALUE : request.getFollowedByIndex();
+    return author != user
+        && isSelected(author)
+        && visibility.shows(author)
+        && settings.followsAny(TimelineSettings.tagsOf(post), asOf);
   }
 }

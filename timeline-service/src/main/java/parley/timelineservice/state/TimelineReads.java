@@ -2,6 +2,7 @@ package parley.timelineservice.state;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import parley.log.Command;
@@ -63,6 +64,7 @@ public interface TimelineReads {
    * @param withBoosts whether to add posts that these authors have boosted
    * @param filter only posts that pass; empty for all
    * @param search a query that the filter implies, so that the search index can propose candidates
+   * @param tags with authors: also the posts of anybody in the posting lists of these tags
    */
   record Selection(
       Optional<SocialGraph.Followees> authors,
@@ -72,7 +74,21 @@ public interface TimelineReads {
       boolean oldest,
       boolean withBoosts,
       Optional<Predicate<IndexedPost>> filter,
-      Optional<SearchQuery> search) {
+      Optional<SearchQuery> search,
+      Set<String> tags) {
+    /** Chooses posts without regard to tags. */
+    public Selection(
+        Optional<SocialGraph.Followees> authors,
+        long behindIndex,
+        long upToIndex,
+        int limit,
+        boolean oldest,
+        boolean withBoosts,
+        Optional<Predicate<IndexedPost>> filter,
+        Optional<SearchQuery> search) {
+      this(authors, behindIndex, upToIndex, limit, oldest, withBoosts, filter, search, Set.of());
+    }
+
     /** Chooses posts without the search index. */
     public Selection(
         Optional<SocialGraph.Followees> authors,

@@ -36,6 +36,10 @@ public final class TopIndexes {
     return new TopIndexes(limit, true, hidden);
   }
 
+  public int limit() {
+    return limit;
+  }
+
   /** Returns whether the lowest ones are wanted. */
   public boolean isLowest() {
     return lowest;

@@ -113,7 +113,8 @@ final class PostSearch {
 
   /** Checks more and more candidates, until enough of them are wanted. */
   private Found among(Candidates candidates, long behindIndex, long upToIndex) {
-    boolean mayLeaveOut = wanted.withBoosts() || wanted.filter().isPresent();
+    boolean mayLeaveOut =
+        wanted.withBoosts() || wanted.filter().isPresent() || !wanted.tags().isEmpty();
     int left = mayLeaveOut ? POSTS_MAX : wanted.limit();
     // Filters mostly drop few posts, so a third more than wanted is mostly enough.
     int next = (int) Math.min(left, wanted.limit() * 4L / 3 + 1);

@@ -232,6 +232,11 @@ public final class StoredTimeline implements TimelineReads {
       behind[i] = Math.max(behindIndex, authors.since()[i % count]);
     }
     postings.parts().search(keys, behind, upToIndex, position -> into);
+    if (!wanted.tags().isEmpty()) {
+      long[] tags = wanted.tags().stream().mapToLong(PostingKind::tag).toArray();
+      lists(new Lists(tags, behindIndex, upToIndex, into.limit(), wanted.oldest()))
+          .forEach(list -> list.forEach(into::offer));
+    }
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -21,6 +22,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.PostingKeys;
 import parley.log.PostingKind;
+import parley.log.TimelineSettings;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.state.LastingCommands;
@@ -230,7 +232,9 @@ public final class MemoryTimeline {
         goOnAt = wanted.oldest() ? index - 1 : index;
         break;
       }
-      if (since.isEmpty() || since.get().getOrDefault(actor(index), index) < index) {
+      if (since.isEmpty()
+          || since.get().getOrDefault(actor(index), index) < index
+          || hasTag(index, wanted.tags())) {
         post(index, wanted.withBoosts())
             .filter(wanted.filter().orElse(any -> true))
             .ifPresent(found::add);
@@ -248,6 +252,12 @@ public final class MemoryTimeline {
       since.put(state.graph().name(authors.ids()[i]), authors.since()[i]);
     }
     return since;
+  }
+
+  private boolean hasTag(long index, Set<String> tags) {
+    return !tags.isEmpty()
+        && entry(index).command() instanceof Command.Post post
+        && !Collections.disjoint(tags, TimelineSettings.tagsOf(post));
   }
 
   private String actor(long index) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -130,6 +131,20 @@ class EditedPostsTest {
   private void comparePages(TimelineReads model, Random random) {
     ShownTexts.assertEqual(replica.reads, model);
     int last = (int) model.appliedIndex();
+    for (boolean oldest : List.of(false, true)) {
+      Selection home =
+          new Selection(
+              Optional.of(Followees.only(0)),
+              0,
+              last,
+              12,
+              oldest,
+              false,
+              Optional.empty(),
+              Optional.empty(),
+              Set.of("tag0", "tag1"));
+      assertThat(replica.reads.posts(home).posts()).isEqualTo(model.posts(home).posts());
+    }
     for (long key : RandomTexts.keys().toArray()) {
       long behind = random.nextInt(last / 2);
       long upTo = last - random.nextInt(last / 2);

@@ -1,0 +1,86 @@
+/** The hashtags that the reader follows. */
+import { field, form, h, say, wrong } from '../dom.js';
+import { call, path } from '../net.js';
+import { me, tell } from '../session.js';
+
+/** @param {string} tag */
+const tagAddress = tag => path`/v1/users/${me()}/tags/${tag}`;
+
+/** @param {string} tag @param {boolean} following */
+async function setFollowing(tag, following) {
+  const { name } = await call(following ? 'PUT' : 'DELETE', tagAddress(tag), { limited: true });
+  tell('outdated');
+  say(following ? `Posts with #${name} now appear in Home.` : `You unfollowed #${name}.`);
+}
+
+/** @param {string} tag @param {boolean} following */
+function followButton(tag, following) {
+  function draw() {
+    button.className = following ? 'follow' : 'follow primary';
+    button.textContent = following ? 'Unfollow' : 'Follow';
+    button.setAttribute('aria-label', following ? `Unfollow #${tag}` : `Follow #${tag}`);
+  }
+  function onclick() {
+    const wanted = !following;
+    setFollowing(tag, wanted).then(
+      () => {
+        following = wanted;
+        draw();
+      },
+      error => say(error.message),
+    );
+  }
+  const button = h('button', { 'data-follow-tag': tag, onclick });
+  draw();
+  return button;
+}
+
+/**
+ * Creates the heading of a tag's view. A signed-in reader also gets a button, as soon as its state is known.
+ *
+ * @param {string} tag
+ */
+export function tagHeading(tag) {
+  const bar = h('div', { class: 'title-bar' }, h('h1', { tabindex: '-1' }, h('bdi', {}, `#${tag}`)));
+  if (me()) {
+    call('GET', tagAddress(tag)).then(
+      ({ name, following = false }) => bar.append(followButton(name, following)),
+      error => say(error.message),
+    );
+  }
+  return bar;
+}
+
+/** @param {{name: string}} tag */
+const tagRow = ({ name }) =>
+  h(
+    'article',
+    { class: 'person', 'data-opens': path`/tags/${name}`, tabindex: '-1' },
+    h('div', { class: 'who' }, h('a', { href: path`/tags/${name}` }, h('bdi', {}, `#${name}`))),
+    followButton(name, true),
+  );
+
+/** The view of all followed tags. */
+export async function followedTagsView() {
+  const { tags = [] } = await call('GET', path`/v1/users/${me()}/tags`);
+  const input = h('input', { name: 'tag', autocomplete: 'off', autocapitalize: 'none', dir: 'auto' });
+  /** @param {{tag: string}} values */
+  async function follow({ tag }) {
+    if (!tag.trim()) {
+      throw wrong('tag', 'Enter a hashtag.');
+    }
+    await setFollowing(tag.trim(), true);
+    tell('redraw');
+  }
+  const hint = 'Public posts with this hashtag appear in Home. Only you see which hashtags you follow.';
+  return {
+    title: 'Followed hashtags',
+    element: h(
+      'div',
+      {},
+      h('h1', { tabindex: '-1' }, 'Followed hashtags'),
+      h('div', { class: 'notice' }, form([field('Hashtag', input, hint)], 'Follow', follow)),
+      tags.length > 0 && h('div', { class: 'list' }, tags.map(tagRow)),
+    ),
+  };
+}
