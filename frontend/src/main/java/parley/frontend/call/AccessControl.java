@@ -250,17 +250,17 @@ public final class AccessControl implements AccessListener {
     return ownNamesOnly || isClosed();
   }
 
-  /**
-   * Finds the principal behind a call.
-   *
-   * @param authorization the header of this name; null if there is none
-   */
-  void identify(String authorization, BooleanSupplier isWanted, Consumer<Principal> then) {
+  /** Finds the principal behind a call. */
+  void identify(Credentials credentials, BooleanSupplier isWanted, Consumer<Principal> then) {
+    String authorization = credentials.authorization();
     Optional<AccessToken> token = AccessToken.in(authorization);
     if (authorization == null) {
       then.accept(Principal.ANYBODY);
     } else if (token.isPresent()) {
-      identify(token.get(), isWanted, then);
+      identify(
+          token.get(),
+          isWanted,
+          found -> then.accept(credentials.asksForGroups() ? found.withGroups() : found));
     } else if (authorization.regionMatches(true, 0, OPERATOR, 0, OPERATOR.length())) {
       byte[] key =
           authorization.substring(OPERATOR.length()).strip().getBytes(StandardCharsets.UTF_8);

@@ -1,5 +1,6 @@
 package parley.frontend.call;
 
+import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.function.Function;
 
@@ -16,5 +17,11 @@ record Door(Turn turn, Function<Object, Audience> audience, boolean hasSignIn) {
     return hasSignIn || refusal.getCode() != Status.Code.UNAUTHENTICATED
         ? refusal
         : Status.PERMISSION_DENIED.withDescription(refusal.getDescription());
+  }
+
+  /** Reads a call's headers. The clients of {@code hw2} cannot ask for groups. */
+  Credentials credentials(Metadata headers) {
+    Credentials sent = Credentials.of(headers);
+    return hasSignIn ? sent : new Credentials(sent.authorization(), false);
   }
 }

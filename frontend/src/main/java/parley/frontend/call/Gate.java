@@ -127,19 +127,18 @@ public final class Gate implements AccessListener {
    * Lets a call in, or refuses it. A refusal includes everything that was committed before the
    * call. So a user who was approved a moment ago gets in at every frontend.
    *
-   * @param authorization the header of this name; null if there is none
    * @param turn programs that watch the cluster do not wait until the gate {@link #isReady}
    */
-  void admit(String authorization, Audience audience, Turn turn, Entrant call) {
+  void admit(Credentials credentials, Audience audience, Turn turn, Entrant call) {
     if (!isReady() && turn != Turn.BESIDE_OTHERS) {
-      early.put(call, () -> admit(authorization, audience, turn, call));
+      early.put(call, () -> admit(credentials, audience, turn, call));
       return;
     }
     BooleanSupplier isWanted = call::isPending;
     Runnable decide =
-        () -> access.identify(authorization, isWanted, found -> decide(found, audience, call));
+        () -> access.identify(credentials, isWanted, found -> decide(found, audience, call));
     access.identify(
-        authorization,
+        credentials,
         isWanted,
         found -> {
           if (refusal(found, audience).isEmpty()) {

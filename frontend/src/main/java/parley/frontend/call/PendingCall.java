@@ -25,7 +25,8 @@ public interface PendingCall {
 
   /** Returns such a reader for a user in whose name the caller acts. */
   default Reader readerAs(String user) {
-    return Reader.of(user, () -> refuse(caller().refusal(user)));
+    Runnable onRefused = () -> refuse(caller().refusal(user));
+    return caller().proves(user) ? caller().reader(onRefused) : Reader.of(user, onRefused);
   }
 
   /** Ends the call because of who its caller is. */

@@ -30,6 +30,16 @@ public sealed interface Principal {
   /** Returns whether the caller is an administrator or an operator. */
   boolean administers();
 
+  /** Returns whether the caller has shown a user's token, and has asked for groups. */
+  default boolean readsGroups() {
+    return false;
+  }
+
+  /** Returns the same caller after asking for groups, which changes only a signed-in user. */
+  default Principal withGroups() {
+    return this;
+  }
+
   /**
    * Returns who reads posts and users with this identity.
    *
@@ -117,15 +127,26 @@ public sealed interface Principal {
    * @param expiresMs when the token ends, in cluster time
    * @param standing never that of a suspended user, who has no tokens
    */
-  record SignedIn(String name, ByteString token, long expiresMs, Standing standing)
+  record SignedIn(
+      String name, ByteString token, long expiresMs, Standing standing, boolean readsGroups)
       implements Principal {
+    /** Creates a user who has not asked for groups. */
+    public SignedIn(String name, ByteString token, long expiresMs, Standing standing) {
+      this(name, token, expiresMs, standing, false);
+    }
+
     /** Creates a plain member. */
     public SignedIn(String name, ByteString token, long expiresMs) {
       this(name, token, expiresMs, Standing.MEMBER);
     }
 
     SignedIn with(Standing other) {
-      return new SignedIn(name, token, expiresMs, other);
+      return new SignedIn(name, token, expiresMs, other, readsGroups);
+    }
+
+    @Override
+    public SignedIn withGroups() {
+      return new SignedIn(name, token, expiresMs, standing, true);
     }
 
     @Override
@@ -150,7 +171,8 @@ public sealed interface Principal {
 
     @Override
     public Reader reader(Runnable onRefused) {
-      return Reader.of(name, onRefused);
+      Reader reader = Reader.of(name, onRefused);
+      return readsGroups ? reader.withGroups() : reader;
     }
 
     @Override

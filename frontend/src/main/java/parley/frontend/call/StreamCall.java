@@ -116,8 +116,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
     StreamCall<Q, R> started = new StreamCall<>(call, loop, services, door, unreadable);
     call.setOnReadyThreshold(UNREAD_BYTES);
     call.sendHeaders(new Metadata());
-    loop.execute(
-        () -> started.begin(headers.get(AccessControl.AUTHORIZATION), services.gate(), opener));
+    loop.execute(() -> started.begin(door.credentials(headers), services.gate(), opener));
     return started;
   }
 
@@ -151,9 +150,10 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
   }
 
   private void begin(
-      String authorization, Gate gate, Function<StreamCall<Q, R>, StreamHandler<Q>> opener) {
+      Credentials credentials, Gate gate, Function<StreamCall<Q, R>, StreamHandler<Q>> opener) {
     // A client that never tries again may wait for a frontend's start as long as it likes.
-    boolean isLimited = authorization != null || gate.isReady() || door.turn() != Turn.IN_THE_END;
+    boolean isLimited =
+        credentials.authorization() != null || gate.isReady() || door.turn() != Turn.IN_THE_END;
     Gate.Entrant atGate =
         new Gate.Entrant() {
           @Override
@@ -177,7 +177,7 @@ public final class StreamCall<Q, R> extends ServerCall.Listener<Q> implements Op
             refuse(why);
           }
         };
-    gate.admit(authorization, door.audience().apply(null), door.turn(), atGate);
+    gate.admit(credentials, door.audience().apply(null), door.turn(), atGate);
     if (state == State.IDENTIFYING && isLimited && !openCalls.add(this)) {
       close(OpenCalls.TOO_MANY);
     }

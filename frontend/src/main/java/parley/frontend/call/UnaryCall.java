@@ -33,7 +33,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
   private final Gate gate;
   private final FairRateLimit fairRateLimit;
   private final Door door;
-  private final String authorization;
+  private final Credentials credentials;
   private final Q unreadable;
   private final BiConsumer<UnaryCall<Q, R>, Q> handler;
   private final long connection;
@@ -63,7 +63,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
       Q unreadable,
       BiConsumer<UnaryCall<Q, R>, Q> handler) {
     this.call = call;
-    this.authorization = headers.get(AccessControl.AUTHORIZATION);
+    this.credentials = door.credentials(headers);
     this.loop = loop;
     this.startedNanos = loop.nanoTime();
     this.openCalls = services.openCalls();
@@ -127,7 +127,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
 
   /** Returns the token that the client has sent. Only {@link #caller} tells whether it is valid. */
   public Optional<AccessToken> token() {
-    return AccessToken.in(authorization);
+    return AccessToken.in(credentials.authorization());
   }
 
   /** Returns the id of the call's connection. */
@@ -230,7 +230,7 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
                   "the request can't be read: it must be valid UTF-8, and smaller than 128 KB")
               .status());
     } else {
-      gate.admit(authorization, door.audience().apply(taken), door.turn(), new AtGate(taken));
+      gate.admit(credentials, door.audience().apply(taken), door.turn(), new AtGate(taken));
     }
   }
 

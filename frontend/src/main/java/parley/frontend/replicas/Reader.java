@@ -9,10 +9,12 @@ import parley.log.Deed;
  * @param caller the user who has signed in for this; empty for a stranger
  * @param muting the user whose mutes apply; empty for nobody
  * @param readsMessages whether answers of the posting index include the caller's talks
+ * @param readsGroups whether answers include the entries of the caller's groups
  * @param onRefused runs on the loop in place of the answer if the community is closed, and the
  *     caller is no member. It must end whatever waits for the answer
  */
-public record Reader(String caller, String muting, boolean readsMessages, Runnable onRefused) {
+public record Reader(
+    String caller, String muting, boolean readsMessages, boolean readsGroups, Runnable onRefused) {
   /**
    * This frontend, which sees everything. Only for questions whose answers nobody is shown, such as
    * whether a post exists already. A test of the architecture lists who may use it.
@@ -21,6 +23,7 @@ public record Reader(String caller, String muting, boolean readsMessages, Runnab
       new Reader(
           "(host)",
           "",
+          false,
           false,
           () -> {
             throw new IllegalStateException("a replica has refused a host as no member");
@@ -32,12 +35,12 @@ public record Reader(String caller, String muting, boolean readsMessages, Runnab
    * @param user empty for a stranger. A request may name anything, so a host's name counts as empty
    */
   public static Reader of(String user, Runnable onRefused) {
-    return new Reader(Deed.isHost(user) ? "" : user, "", false, onRefused);
+    return new Reader(Deed.isHost(user) ? "" : user, "", false, false, onRefused);
   }
 
   /** Returns the same reader without what this user has muted; empty for nobody. */
   public Reader withoutMutedBy(String user) {
-    return new Reader(caller, user, readsMessages, onRefused);
+    return new Reader(caller, user, readsMessages, readsGroups, onRefused);
   }
 
   /**
@@ -45,6 +48,19 @@ public record Reader(String caller, String muting, boolean readsMessages, Runnab
    * A test of the architecture lists who may call it.
    */
   public Reader withMessages() {
-    return new Reader(caller, muting, true, onRefused);
+    return new Reader(caller, muting, true, readsGroups, onRefused);
+  }
+
+  /**
+   * Returns the same reader with the entries of the caller's groups; for a host, of all groups. A
+   * test of the architecture lists who may call it.
+   */
+  public Reader withGroups() {
+    return new Reader(caller, muting, readsMessages, true, onRefused);
+  }
+
+  /** Returns the same reader for an answer that people outside a group will see. */
+  public Reader withoutGroups() {
+    return new Reader(caller, muting, readsMessages, false, onRefused);
   }
 }

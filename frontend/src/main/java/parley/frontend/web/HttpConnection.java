@@ -292,7 +292,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     become(State.ANSWERING);
     HttpCaller client = peer.caller(head.headers());
     HttpRequestCalls calls =
-        new HttpRequestCalls(client, Request.authorization(head), context.executor());
+        new HttpRequestCalls(
+            client, Request.authorization(head), Request.features(head), context.executor());
     current = new Request(head, client, body, bodyStream, web.parley(calls));
     var unused = current.ended().thenRun(calls::end);
     web.answer(current).thenAccept(response -> peer.thread().execute(() -> answer(response)));

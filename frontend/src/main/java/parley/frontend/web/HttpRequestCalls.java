@@ -30,6 +30,8 @@ import parley.proto.v1.ErrorReason;
 final class HttpRequestCalls implements ClientInterceptor {
   static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+  static final Metadata.Key<String> FEATURES =
+      Metadata.Key.of("parley-features", Metadata.ASCII_STRING_MARSHALLER);
 
   /** Stays below the minute for which browsers and proxies wait. */
   private static final int DEADLINE_S = 30;
@@ -47,6 +49,7 @@ final class HttpRequestCalls implements ClientInterceptor {
 
   private final HttpCaller httpCaller;
   private final String authorization;
+  private final String features;
   private final ScheduledExecutorService timers;
   private final List<ClientCall<?, ?>> calls = new ArrayList<>();
 
@@ -54,10 +57,15 @@ final class HttpRequestCalls implements ClientInterceptor {
    * @param authorization the header; null if there is none
    * @param timers runs its tasks on the connection's thread
    */
-  HttpRequestCalls(HttpCaller httpCaller, String authorization, ScheduledExecutorService timers) {
+  HttpRequestCalls(
+      HttpCaller httpCaller,
+      String authorization,
+      String features,
+      ScheduledExecutorService timers) {
     this.timers = timers;
     this.httpCaller = httpCaller;
     this.authorization = authorization;
+    this.features = features;
   }
 
   @Override
@@ -77,6 +85,9 @@ final class HttpRequestCalls implements ClientInterceptor {
       @Override
       public void start(Listener<R> listener, Metadata headers) {
         headers.put(InProcessServer.CALLER, httpCaller);
+        if (!features.isEmpty()) {
+          headers.put(FEATURES, features);
+        }
         if (authorization != null && !headers.containsKey(AUTHORIZATION)) {
           headers.put(AUTHORIZATION, authorization);
         }

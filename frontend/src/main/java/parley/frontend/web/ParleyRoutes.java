@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import parley.frontend.v1.ParleyService;
 import parley.proto.v1.AddPictureRequest.Opening;
+import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
@@ -150,6 +151,9 @@ final class ParleyRoutes {
           .header(POST_KEY)
           .ifPresent(key -> JsonMessages.set(question, "requestId", List.of(key)));
     }
+    if (question instanceof CreateGroupPostRequest.Builder inGroup) {
+      request.header(POST_KEY).ifPresent(inGroup.getPostBuilder()::setRequestId);
+    }
     return (Q) question.build();
   }
 
@@ -159,7 +163,7 @@ final class ParleyRoutes {
         .query()
         .forEach(
             (name, values) -> {
-              if (!name.equals(Request.TOKEN)) {
+              if (!name.equals(Request.TOKEN) && !name.equals(Request.FEATURES)) {
                 JsonMessages.set(question, name, values);
               }
             });

@@ -58,6 +58,9 @@ public final class Request {
    */
   static final String TOKEN = "access_token";
 
+  /** The same for the header {@code parley-features}. */
+  static final String FEATURES = "features";
+
   /** Each field in an object repeats the object's name, so a long one would take much memory. */
   private static final int NAME_LENGTH_MAX = 100;
 
@@ -88,7 +91,7 @@ public final class Request {
     if (header != null) {
       return header;
     }
-    String token = head.uri().contains(TOKEN) ? tokenInQuery(head) : null;
+    String token = inQuery(head, TOKEN);
     if (token == null && opensSocket(head)) {
       // In browsers, a script can set no other header here. So apps put the token first into this
       // one.
@@ -98,13 +101,27 @@ public final class Request {
     return token == null ? null : "Bearer " + token;
   }
 
-  private static String tokenInQuery(HttpRequest head) {
+  private static String inQuery(HttpRequest head, String name) {
+    if (!head.uri().contains(name)) {
+      return null;
+    }
     try {
-      List<String> tokens = new QueryStringDecoder(head.uri()).parameters().get(TOKEN);
-      return tokens == null ? null : tokens.get(0);
+      List<String> all = new QueryStringDecoder(head.uri()).parameters().get(name);
+      return all == null ? null : all.get(0);
     } catch (IllegalArgumentException e) {
       return null; // the error appears when the rest of the query is read
     }
+  }
+
+  /** Returns the features that the client asks for. Mastodon's apps always get groups. */
+  static String features(HttpRequest head) {
+    if (head.uri().startsWith("/api/")) {
+      return "groups";
+    }
+    List<String> features =
+        new ArrayList<>(head.headers().getAll(HttpRequestCalls.FEATURES.name()));
+    Optional.ofNullable(inQuery(head, FEATURES)).ifPresent(features::add);
+    return String.join(",", features);
   }
 
   /** Returns the header {@code authorization}, or its substitute. */

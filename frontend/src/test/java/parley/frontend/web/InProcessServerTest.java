@@ -46,7 +46,8 @@ class InProcessServerTest {
         new InProcessServer(List.of(service.bindService()), takesPlaintext)) {
       return ParleyGrpc.newBlockingStub(
               ClientInterceptors.intercept(
-                  server.channel(), new HttpRequestCalls(httpCaller, null, connection.eventLoop())))
+                  server.channel(),
+                  new HttpRequestCalls(httpCaller, null, "", connection.eventLoop())))
           .createUser(request);
     }
   }

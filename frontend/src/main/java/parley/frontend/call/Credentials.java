@@ -1,0 +1,24 @@
+package parley.frontend.call;
+
+import com.google.common.base.Splitter;
+import io.grpc.Metadata;
+
+/**
+ * The headers that decide what a call may see.
+ *
+ * @param authorization the header of this name; null if there is none
+ * @param asksForGroups whether {@code parley-features} lists {@code groups}
+ */
+record Credentials(String authorization, boolean asksForGroups) {
+  private static final Metadata.Key<String> FEATURES =
+      Metadata.Key.of("parley-features", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Splitter COMMAS = Splitter.on(',').trimResults();
+
+  /** Ignores unknown features, which newer clients may send. */
+  static Credentials of(Metadata headers) {
+    Iterable<String> features = headers.getAll(FEATURES);
+    return new Credentials(
+        headers.get(AccessControl.AUTHORIZATION),
+        features != null && COMMAS.splitToList(String.join(",", features)).contains("groups"));
+  }
+}
