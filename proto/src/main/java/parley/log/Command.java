@@ -91,6 +91,12 @@ public sealed interface Command {
     R of(Put put);
 
     R of(Drop drop);
+
+    R of(CreateGroup create);
+
+    R of(SetGroup set);
+
+    R of(SetMembership set);
   }
 
   /** Returns the answer for this kind of command. */
@@ -159,6 +165,9 @@ public sealed interface Command {
   sealed interface Joining extends Command {
     /** Returns the digest of the link; empty for none. */
     ByteString link();
+
+    /** Returns the administrators or managers who get a notification. */
+    List<String> told();
   }
 
   /**
@@ -213,7 +222,16 @@ public sealed interface Command {
    *
    * @param timeMs as in {@link Post}
    */
-  record UseLink(String name, ByteString link, long timeMs) implements Joining {
+  record UseLink(String name, ByteString link, List<String> told, long timeMs) implements Joining {
+    public UseLink {
+      told = List.copyOf(told);
+    }
+
+    /** Uses a link, and notifies nobody. */
+    public UseLink(String name, ByteString link, long timeMs) {
+      this(name, link, List.of(), timeMs);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);
@@ -742,14 +760,31 @@ public sealed interface Command {
    * @param people how many people each link lets in; 0 for any number
    * @param untilMs when the links end, by the cluster's clock since 1970; 0 for never
    * @param cluster the identity of the cluster, which is part of each digest
+   * @param groups the exact names of the groups that the links also admit to
    */
-  record AddLinks(List<ByteString> digests, String forUser, int people, long untilMs, long cluster)
+  record AddLinks(
+      List<ByteString> digests,
+      String forUser,
+      int people,
+      long untilMs,
+      long cluster,
+      List<String> groups)
       implements Command {
     /** The most links of one command. */
     public static final int LINKS_MAX = MarkedField.named("AddLinks", "digests").maxCount();
 
+    /** The most groups of one command. */
+    public static final int GROUPS_MAX = MarkedField.named("AddLinks", "groups").maxCount();
+
     public AddLinks {
       digests = List.copyOf(digests);
+      groups = List.copyOf(groups);
+    }
+
+    /** Adds an invitation without groups. */
+    public AddLinks(
+        List<ByteString> digests, String forUser, int people, long untilMs, long cluster) {
+      this(digests, forUser, people, untilMs, cluster, List.of());
     }
 
     /** Returns the digests as the state keeps them. */
@@ -1121,6 +1156,84 @@ public sealed interface Command {
 
   /** Deletes a record. */
   record Drop(String owner, int kind, long key, long replaces) implements RecordWrite {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /**
+   * Creates a group with {@code name} as its manager. The entry has no {@link Entry#group}. The
+   * group's id is that of the second of {@link #users}.
+   */
+  record CreateGroup(
+      String name, String group, String displayName, String about, boolean closed, long timeMs)
+      implements Command {
+    /** Returns the group's first settings. */
+    public SetGroup settings() {
+      return new SetGroup(name, displayName, about, closed, false, false, 0);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /**
+   * Replaces all settings of the entry's group.
+   *
+   * @param name a manager, who sends no {@link Deed}; empty in the deed of an administrator or a
+   *     host
+   * @param deleted also ends all remaining memberships
+   * @param replaces as in {@link SetCommunity}
+   */
+  record SetGroup(
+      String name,
+      String displayName,
+      String about,
+      boolean closed,
+      boolean managersOnly,
+      boolean deleted,
+      long replaces)
+      implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /**
+   * Gives a user a role in the entry's group. The outcome is {@link Outcome#ALREADY_FOLLOWING} if
+   * nothing changes, and {@link Outcome#NOT_INVITED} if a user joins a closed group without a link.
+   * It is {@link Outcome#INVALID_USER} for a new member who has no password, or is parted from the
+   * sender by a block.
+   *
+   * @param name a manager, who sends no {@link Deed}, or the same as {@code member}. In the deed of
+   *     an administrator or a host it is the same as {@code member}
+   * @param keepsHigher whether a higher role stays. Always so for {@link GroupRole#REQUESTED}
+   * @param link the digest of a link that names the group; empty for none
+   * @param told the managers who get a notification: of a request, a used link, or a deed that adds
+   *     somebody
+   */
+  record SetMembership(
+      String name,
+      String member,
+      GroupRole role,
+      boolean keepsHigher,
+      ByteString link,
+      List<String> told,
+      long timeMs)
+      implements Joining {
+    public SetMembership {
+      told = List.copyOf(told);
+    }
+
+    /** Sets exactly this role, without a link, and notifies nobody. */
+    public SetMembership(String name, String member, GroupRole role) {
+      this(name, member, role, false, ByteString.EMPTY, List.of(), 0);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

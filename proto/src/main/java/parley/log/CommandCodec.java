@@ -9,6 +9,7 @@ import parley.proto.store.Entry;
 import parley.proto.store.Follow;
 import parley.proto.store.Mute;
 import parley.proto.store.Post;
+import parley.proto.store.SetMembership;
 import parley.proto.store.SetPassword;
 import parley.proto.store.SetProfile;
 import parley.proto.store.SetStanding;
@@ -29,6 +30,9 @@ final class CommandCodec {
             .setProducerId(entry.producerId())
             .setSequence(entry.sequence())
             .setAuthenticated(entry.authenticated());
+    if (!entry.group().isNone()) {
+      message.setGroup(entry.group().message());
+    }
     Deed deed = entry.deed();
     if (!deed.isNone()) {
       message.setBy(deed.by()).setRule(deed.rule()).setTimeMs(deed.timeMs());
@@ -91,6 +95,7 @@ final class CommandCodec {
           new Command.SetStanding(
               message.getSetStanding().getName(),
               Standing.of(message.getSetStanding().getStandingValue()));
+      case SET_MEMBERSHIP -> membership(message.getSetMembership());
       case EDIT_POST -> edit(message.getEditPost());
       case MESSAGE -> talkMessage(message.getMessage());
       case COMMAND_NOT_SET ->
@@ -102,6 +107,17 @@ final class CommandCodec {
                   + " holds no command that this release knows");
       default -> CommandType.of(message.getCommandCase()).decode(message);
     };
+  }
+
+  private static Command membership(SetMembership set) {
+    return new Command.SetMembership(
+        set.getName(),
+        set.getMember(),
+        GroupRole.of(set.getRoleValue()),
+        set.getKeepsHigher(),
+        set.getLink(),
+        set.getToldList(),
+        set.getTimeMs());
   }
 
   private static Command muteOrBlock(Mute message) {
@@ -158,6 +174,7 @@ final class CommandCodec {
       case ADD_PICTURE -> of((Command.AddPicture) command);
       case SET_COMMUNITY -> of((Command.SetCommunity) command);
       case SET_STANDING -> of((Command.SetStanding) command);
+      case SET_MEMBERSHIP -> of((Command.SetMembership) command);
       case EDIT_POST -> of((Command.EditPost) command);
       case MESSAGE -> of((Command.TalkMessage) command);
       default -> CommandType.of(command).encode(command, message);
@@ -293,5 +310,17 @@ final class CommandCodec {
     }
     return message.setMessage(
         sent.removed() ? written.setRemovedText(ByteString.EMPTY) : written.setText(sent.text()));
+  }
+
+  private Entry.Builder of(Command.SetMembership set) {
+    return message.setSetMembership(
+        SetMembership.newBuilder()
+            .setName(set.name())
+            .setMember(set.member())
+            .setRole(set.role().message())
+            .setKeepsHigher(set.keepsHigher())
+            .setLink(set.link())
+            .addAllTold(set.told())
+            .setTimeMs(set.timeMs()));
   }
 }

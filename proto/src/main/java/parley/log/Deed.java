@@ -43,6 +43,8 @@ public record Deed(String by, int rule, long timeMs) {
         || command instanceof Command.RemoveMessage
         || command instanceof Command.RemovePicture
         || command instanceof Command.RemoveUser
+        || command instanceof Command.SetGroup
+        || command instanceof Command.SetMembership
         || command instanceof Command.SetProfile;
   }
 

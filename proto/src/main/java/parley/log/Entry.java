@@ -8,9 +8,21 @@ package parley.log;
  *     Register} or {@code RaiseFormat}
  * @param authenticated whether the caller has proved with a password or a token to be the acting
  *     user, or the sender of the deed. An operator's key proves this for any name
+ * @param group the group in which the command acts. Edits, reactions and deletions repeat that of
+ *     their post
  */
 public record Entry(
-    long producerId, long sequence, boolean authenticated, Deed deed, Command command) {
+    long producerId,
+    long sequence,
+    boolean authenticated,
+    Deed deed,
+    GroupRef group,
+    Command command) {
+  /** Creates an entry outside groups. */
+  public Entry(long producerId, long sequence, boolean authenticated, Deed deed, Command command) {
+    this(producerId, sequence, authenticated, deed, GroupRef.NONE, command);
+  }
+
   /** Creates an entry that is no deed. */
   public Entry(long producerId, long sequence, boolean authenticated, Command command) {
     this(producerId, sequence, authenticated, Deed.NONE, command);
@@ -26,13 +38,18 @@ public record Entry(
     return command instanceof Command.Post || command instanceof Command.RemovedPost;
   }
 
-  /** Returns whether an administrator has sent this post to everybody. */
+  /** Returns whether an administrator has sent this post to everybody, or a manager to a group. */
   public boolean isAnnouncement() {
     return isPost() && !deed.isNone() && command.user().equals(deed.by());
   }
 
-  /** Returns whether an administrator or a host has sent the entry for others. */
+  /** Returns whether an administrator, a manager or a host has sent the entry for others. */
   public boolean isAdministration() {
     return !deed.isNone() && Deed.isPossibleFor(command);
+  }
+
+  /** Returns who has sent the entry: the sender of its deed, or else the acting user. */
+  public String sender() {
+    return deed.isNone() ? command.user() : deed.by();
   }
 }

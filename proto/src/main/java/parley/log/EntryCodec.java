@@ -27,7 +27,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 9;
+  public static final int FORMAT = 10;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -63,6 +63,12 @@ public final class EntryCodec {
 
   /** The first format with records, see {@link RecordKind}. */
   public static final int RECORD_FORMAT = 9;
+
+  /**
+   * The first format with groups. From it on, replicas refuse frontends that do not know the log's
+   * format.
+   */
+  public static final int GROUP_FORMAT = 10;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;
@@ -263,6 +269,7 @@ public final class EntryCodec {
         message.getBy().isEmpty()
             ? Deed.NONE
             : new Deed(message.getBy(), message.getRule(), message.getTimeMs()),
+        GroupRef.of(message.getGroup()),
         CommandCodec.decode(message));
   }
 

@@ -53,6 +53,8 @@ final class EntryLimits {
       check(edit.more());
     } else if (command instanceof Command.CreateUser create) {
       checkSize("a user's name", create.name().length(), EntryCodec.NAME_CHARS_MAX);
+    } else if (command instanceof Command.CreateGroup create) {
+      checkSize("a group's name", create.group().length(), EntryCodec.NAME_CHARS_MAX);
     } else if (command instanceof Command.SetProfile) {
       Picture.shownBy(command).forEach(EntryLimits::check);
     } else if (command instanceof Command.AddPicture add) {

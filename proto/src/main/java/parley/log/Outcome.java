@@ -11,8 +11,8 @@ public enum Outcome {
    */
   INVALID_USER,
   /**
-   * Follow, Mute, Block, SetStanding: it was so before. SetJoinReason, UseLink: the user does not
-   * wait.
+   * Follow, Mute, Block, SetStanding, SetMembership: it was so before. SetJoinReason, UseLink: the
+   * user does not wait.
    */
   ALREADY_FOLLOWING,
   /** Unfollow, Drop, and the end of a mute, a block or a push subscription: there is none. */
@@ -40,17 +40,29 @@ public enum Outcome {
    * or its user waits or is suspended.
    */
   NOT_PROVEN,
-  /** CreateUser: the name of another user differs only in case. */
+  /** CreateUser: the name of another user differs only in case, or a group has the name. */
   NAME_TOO_SIMILAR,
   /** RemoveToken, SetPush: there is no such token, or it has a newer subscription. */
   NO_SUCH_TOKEN,
-  /** CreateUser, SetPassword, UseLink: the command needs a link that works, and has none. */
+  /**
+   * CreateUser, SetPassword, UseLink, SetMembership: the command needs a link that works, and has
+   * none.
+   */
   NOT_INVITED,
   /**
    * CreateUser, AddLinks, Report, TalkMessage: too many users wait, links work, seats are taken, or
-   * reports of the user are open. Put: the owner has too many records of the kind.
+   * reports of the user are open. Put: the owner has too many records of the kind. CreateGroup,
+   * SetMembership: the user has too many groups, or the group too many members or requests.
    */
-  TOO_MANY;
+  TOO_MANY,
+  /** The group of the entry or of an AddLinks does not exist, or was deleted. */
+  NO_SUCH_GROUP,
+  /** The sender is not a member of the entry's group. */
+  NOT_IN_GROUP,
+  /** The sender is a member, but the command needs a manager. */
+  NOT_MANAGER,
+  /** SetMembership: members would remain without a manager. */
+  LAST_MANAGER;
 
   private static final Outcome[] ALL = values();
 

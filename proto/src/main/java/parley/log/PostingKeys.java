@@ -28,29 +28,32 @@ public final class PostingKeys {
    *     for any other name
    */
   public static long[] of(long index, Entry entry, ToIntFunction<String> ids) {
-    long[] keys = of(index, entry.command(), ids);
+    GroupRef group = entry.group();
+    long[] keys = of(index, entry.command(), group, ids);
     if (entry.deed().isNone()) {
       return keys;
     }
     LongStream ofDeed =
-        LongStream.concat(
-            LongStream.of(PostingKind.DEEDS.key(PostingKind.EVERYBODY)),
-            entry.isAnnouncement()
-                ? LongStream.of(PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY))
-                : notices(moderated(entry), ids));
+        entry.isAnnouncement() && !group.isNone()
+            ? LongStream.of(PostingKind.ANNOUNCEMENTS.key(group.id()))
+            : LongStream.concat(
+                LongStream.of(PostingKind.DEEDS.key(PostingKind.EVERYBODY)),
+                entry.isAnnouncement()
+                    ? LongStream.of(PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY))
+                    : notices(moderated(entry), group, ids));
     return LongStream.concat(Arrays.stream(keys), ofDeed).toArray();
   }
 
-  private static long[] of(long index, Command command, ToIntFunction<String> ids) {
+  private static long[] of(long index, Command command, GroupRef group, ToIntFunction<String> ids) {
     return switch (command.commandCase()) {
       case POST ->
           command instanceof Command.Post post
-              ? ofPost(post, ids)
-              : ofErasedPost((Command.RemovedPost) command, ids);
+              ? ofPost(post, group, ids)
+              : ofErasedPost((Command.RemovedPost) command, group, ids);
       case REMOVE_POST -> ofRemoval((Command.RemovePost) command);
       case MARK_READ -> ofDismissal((Command.MarkRead) command, ids);
-      case EDIT_POST -> ofEdit((Command.EditPost) command, ids);
-      case REACT -> ofReaction((React) command, ids);
+      case EDIT_POST -> ofEdit((Command.EditPost) command, group, ids);
+      case REACT -> ofReaction((React) command, group, ids);
       case MESSAGE, REMOVE_MESSAGE, LEAVE_TALK -> ofTalk(index, (Command.InTalk) command, ids);
       case ADD_PICTURE ->
           new long[] {
@@ -58,8 +61,10 @@ public final class PostingKeys {
             PostingKind.UPLOADS.key(ids.applyAsInt(command.user())),
             PostingKind.UPLOADS.key(PostingKind.EVERYBODY)
           };
-      case CREATE_USER, FOLLOW, SET_PROFILE, REPORT ->
-          LongStream.concat(picturesOf(command), noticesOf(command, ids)).distinct().toArray();
+      case CREATE_USER, USE_LINK, SET_MEMBERSHIP, FOLLOW, SET_PROFILE, REPORT ->
+          LongStream.concat(picturesOf(command), noticesOf(command, group, ids))
+              .distinct()
+              .toArray();
       case REGISTER,
           UNFOLLOW,
           REMOVE_USER,
@@ -78,7 +83,8 @@ public final class PostingKeys {
           MARK_PUSHED,
           SET_PUSH_KEY,
           SET_JOIN_REASON,
-          USE_LINK,
+          CREATE_GROUP,
+          SET_GROUP,
           PUT,
           DROP,
           COMMAND_NOT_SET ->
@@ -86,11 +92,20 @@ public final class PostingKeys {
     };
   }
 
-  private static long[] ofErasedPost(Command.RemovedPost post, ToIntFunction<String> ids) {
-    long posts = PostingKind.POSTS.key(ids.applyAsInt(post.author()));
+  private static long[] ofErasedPost(
+      Command.RemovedPost post, GroupRef group, ToIntFunction<String> ids) {
+    long[] posts = ofAuthor(ids.applyAsInt(post.author()), group);
     return post.parent() == 0
-        ? new long[] {posts}
-        : new long[] {posts, PostingKind.DELETED_REPLIES.key(post.parent())};
+        ? posts
+        : LongStream.concat(
+                Arrays.stream(posts), LongStream.of(PostingKind.DELETED_REPLIES.key(post.parent())))
+            .toArray();
+  }
+
+  private static long[] ofAuthor(int author, GroupRef group) {
+    return group.isNone()
+        ? new long[] {PostingKind.POSTS.key(author)}
+        : new long[] {PostingKind.groupPosts(author), PostingKind.GROUP.key(group.id())};
   }
 
   private static long[] ofRemoval(Command.RemovePost remove) {
@@ -145,8 +160,8 @@ public final class PostingKeys {
     if (command instanceof Command.Report report) {
       return report.told().stream().filter(name -> !report.users().contains(name)).toList();
     }
-    if (command instanceof Command.CreateUser create) {
-      return create.told();
+    if (command instanceof Command.Joining joining) {
+      return joining.told();
     }
     if (command instanceof Command.Post post) {
       return post.more().isEmpty() ? List.of() : addressed(post);
@@ -173,33 +188,33 @@ public final class PostingKeys {
         .toList();
   }
 
-  private static LongStream noticesOf(Command command, ToIntFunction<String> ids) {
-    return notices(noticed(command), ids);
+  private static LongStream noticesOf(Command command, GroupRef group, ToIntFunction<String> ids) {
+    return notices(noticed(command), group, ids);
   }
 
-  private static LongStream notices(List<String> users, ToIntFunction<String> ids) {
+  private static LongStream notices(List<String> users, GroupRef group, ToIntFunction<String> ids) {
     return users.stream()
         .mapToInt(ids)
         .filter(user -> user != NOBODY)
-        .mapToLong(PostingKind.NOTICES::key);
+        .mapToLong(user -> PostingKind.NOTICES.key(user, group));
   }
 
-  private static long[] ofPost(Command.Post post, ToIntFunction<String> ids) {
-    int author = ids.applyAsInt(post.author());
-    long posts = PostingKind.POSTS.key(author);
-    List<String> tags = TextLinks.tags(post.text());
+  private static long[] ofPost(Command.Post post, GroupRef group, ToIntFunction<String> ids) {
+    long[] posts = ofAuthor(ids.applyAsInt(post.author()), group);
+    List<String> tags = group.isNone() ? TextLinks.tags(post.text()) : List.of();
     if (post.more().isEmpty() && tags.isEmpty()) {
-      return new long[] {posts};
+      return posts;
     }
     More more = More.decode(post.more());
-    LongStream.Builder keys = LongStream.builder().add(posts);
+    LongStream.Builder keys = LongStream.builder();
+    Arrays.stream(posts).forEach(keys);
     if (more.isReply()) {
       keys.add(PostingKind.REPLIES.key(more.replyTo()));
     }
     if (post.parent() != 0) {
       keys.add(PostingKind.DELETED_REPLIES.key(post.parent()));
     }
-    noticesOf(post, ids).forEach(keys);
+    noticesOf(post, group, ids).forEach(keys);
     if (!more.unlisted()) {
       tags.forEach(tag -> keys.add(PostingKind.tag(tag)));
     }
@@ -208,19 +223,19 @@ public final class PostingKeys {
   }
 
   /** An edit notifies nobody. It stands in the lists of its pictures, so that their files stay. */
-  private static long[] ofEdit(Command.EditPost edit, ToIntFunction<String> ids) {
+  private static long[] ofEdit(Command.EditPost edit, GroupRef group, ToIntFunction<String> ids) {
     Command.Post post = new Command.Post(edit.author(), "", 0, 0, false).after(edit);
     LongStream.Builder keys = LongStream.builder();
     keys.add(PostingKind.EDITED.key(ids.applyAsInt(edit.author())));
     picturesOf(edit).forEach(keys);
-    Arrays.stream(ofPost(post, ids))
+    Arrays.stream(ofPost(post, group, ids))
         .filter(PostingKind::followsText)
         .map(PostingKind::edits)
         .forEach(keys);
     return keys.build().distinct().toArray();
   }
 
-  private static long[] ofReaction(React react, ToIntFunction<String> ids) {
+  private static long[] ofReaction(React react, GroupRef group, ToIntFunction<String> ids) {
     int user = ids.applyAsInt(react.name());
     if (react.isEnd()) {
       return switch (react.kind()) {
@@ -230,13 +245,14 @@ public final class PostingKeys {
       };
     }
     LongStream.Builder keys = LongStream.builder();
-    keys.add(react.kind().mine().mine(user, react.index())).add(react.kind().byUser().key(user));
+    keys.add(react.kind().mine().mine(user, react.index()))
+        .add(react.kind().byUser().key(user, group));
     if (react.kind() != React.Kind.BOOKMARK) {
       keys.add(
           (react.kind() == React.Kind.LIKE ? PostingKind.LIKES : PostingKind.BOOSTS)
               .key(react.index()));
     }
-    noticesOf(react, ids).forEach(keys);
+    noticesOf(react, group, ids).forEach(keys);
     return keys.build().toArray();
   }
 

@@ -9,8 +9,8 @@ import java.util.HexFormat;
  */
 public enum PostingKind {
   /**
-   * The posts of a user. This kind is the first, because it finds everything that is deleted with a
-   * user.
+   * The public posts of a user, and under {@link #groupPosts} the others. This kind is the first,
+   * because it finds everything that is deleted with a user.
    */
   POSTS,
   /** The replies to the post at an index. */
@@ -49,9 +49,12 @@ public enum PostingKind {
   PICTURE,
   /** The uploads of a user, or, under {@link #EVERYBODY}, of all users. */
   UPLOADS,
-  /** Under {@link #EVERYBODY}: all entries with a {@link Deed}. */
+  /** Under {@link #EVERYBODY}: all entries with a {@link Deed}, except announcements in groups. */
   DEEDS,
-  /** Under {@link #EVERYBODY}: the posts that administrators have sent to everybody. */
+  /**
+   * Under {@link #EVERYBODY}: the posts that administrators have sent to everybody. Under a group's
+   * id: those of its managers.
+   */
   ANNOUNCEMENTS,
   /** The messages of the talk that begins at an index, and who has left it. */
   TALK,
@@ -75,12 +78,15 @@ public enum PostingKind {
    */
   REPLY_REMOVALS,
   /** The dismissals of one announcement by one user. The id is {@link #mine}. */
-  DISMISSALS;
+  DISMISSALS,
+  /** The posts of a group. */
+  GROUP;
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;
 
   private static final int ID_BITS = 56;
+  private static final long IN_GROUPS = 1L << Integer.SIZE;
   private static final PostingKind[] ALL = values();
 
   /** Returns the key of a list. The id is a user's id or a post's index, of which 56 bits count. */
@@ -124,6 +130,26 @@ public enum PostingKind {
   /** Returns the key of the edits of a list that {@link #followsText}. */
   public static long edits(long key) {
     return EDITS.key(Hash64.mix(key));
+  }
+
+  /**
+   * Returns the key of a user's posts in all groups. Only that user and hosts may read the list.
+   */
+  public static long groupPosts(int user) {
+    return POSTS.key(IN_GROUPS + user);
+  }
+
+  /** Tells whether a key is one of {@link #groupPosts}. Its low 32 bits are the user's id. */
+  public static boolean isGroupPosts(long key) {
+    return key == groupPosts((int) key);
+  }
+
+  /**
+   * Returns the key of a user's notifications or reactions in a group, or outside groups. Each
+   * group has its own list, so that no index reaches a former member.
+   */
+  public long key(int user, GroupRef group) {
+    return group.isNone() ? key(user) : mine(user, group.id());
   }
 
   /** Returns the kind of a key. */

@@ -13,6 +13,13 @@ public final class ReadRule {
   public interface Facts<U> {
     boolean hasSeat(long talk);
 
+    /**
+     * Returns the reader's present role in a group. A reader who has not asked for groups has none.
+     */
+    default GroupRole role(int group) {
+      return GroupRole.NONE;
+    }
+
     /** Returns whether the reader reads as an administrator or a host. */
     boolean administers();
 
@@ -28,6 +35,13 @@ public final class ReadRule {
     return switch (scope.kind()) {
       case PUBLIC -> !isBlocked(author, reader);
       case TALK -> reader.hasSeat(scope.id()) && !isBlocked(author, reader);
+      case GROUP ->
+          switch (reader.role((int) scope.id())) {
+            case NONE, REQUESTED -> false;
+            case MEMBER -> !isBlocked(author, reader);
+            case MANAGER -> !reader.blocks(author);
+          };
+      case MANAGERS -> reader.role((int) scope.id()) == GroupRole.MANAGER;
       case ADMINISTRATORS -> reader.administers();
       case NOBODY -> false;
     };

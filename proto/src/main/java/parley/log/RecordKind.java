@@ -23,12 +23,16 @@ public enum RecordKind {
   MUTED_THREAD(4, 1_000, 16, Readers.OWNER),
   /** The defaults for new posts, under key 0. */
   PREFERENCES(5, 1, 1_024, Readers.OWNER),
-  /** A request to be notified of each post of a user, by that user's id. */
+  /** A request to be notified of each post of a user or a group, by its id. */
   POST_ALERT(6, 200, 16, Readers.OWNER),
   /** A private note on a user, by that user's id. */
   NOTE(7, 200, 8_192, Readers.OWNER),
   /** The refresh token from a sign-on provider, under key 0. */
-  REFRESH_TOKEN(8, 1, 16_384, Readers.HOSTS);
+  REFRESH_TOKEN(8, 1, 16_384, Readers.HOSTS),
+  /** A group that is kept out of the home timeline, by its id. The value does not matter. */
+  HIDDEN_GROUP(9, 2_000, 16, Readers.OWNER),
+  /** The index up to which a group is read, in decimal digits, by the group's id. */
+  GROUP_READ(10, 2_000, 20, Readers.OWNER);
 
   /** Who may read the records of a kind. */
   public enum Readers {

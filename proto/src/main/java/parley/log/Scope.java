@@ -3,7 +3,7 @@ package parley.log;
 /**
  * The set of users who may read an entry, before blocks apply.
  *
- * @param id identifies the talk; 0 for other kinds
+ * @param id identifies the talk or the group; 0 for other kinds
  */
 public record Scope(Kind kind, long id) {
   public static final Scope PUBLIC = new Scope(Kind.PUBLIC, 0);
@@ -16,6 +16,10 @@ public record Scope(Kind kind, long id) {
     PUBLIC,
     /** The users who have a seat in a talk now. */
     TALK,
+    /** The present members of a group. */
+    GROUP,
+    /** The present managers of a group. */
+    MANAGERS,
     /** Administrators and hosts. */
     ADMINISTRATORS,
     /** Readers see only the effects of the entry. */
@@ -27,6 +31,11 @@ public record Scope(Kind kind, long id) {
     return new Scope(Kind.TALK, talk);
   }
 
+  /** Returns the scope of the members of a group. */
+  public static Scope group(int group) {
+    return new Scope(Kind.GROUP, group);
+  }
+
   /**
    * Returns the scope of the entry at an index. A command without {@code read_by} in {@code
    * log.proto} is unreadable.
@@ -36,7 +45,8 @@ public record Scope(Kind kind, long id) {
       return ADMINISTRATORS;
     }
     return switch (CommandType.of(entry.command()).readers) {
-      case PUBLIC -> PUBLIC;
+      case PUBLIC -> entry.group().scope();
+      case MANAGERS -> new Scope(Kind.MANAGERS, entry.group().id());
       case TALK -> talk(((Command.InTalk) entry.command()).talkAt(index));
       case ADMINISTRATORS -> ADMINISTRATORS;
       case NOBODY, UNRECOGNIZED -> NOBODY;

@@ -144,6 +144,9 @@ public final class EventDecoder {
           MARK_PUSHED,
           SET_PUSH_KEY,
           SET_JOIN_REASON,
+          CREATE_GROUP,
+          SET_GROUP,
+          SET_MEMBERSHIP,
           COMMAND_NOT_SET ->
           new TimelineEvent.Other();
     };

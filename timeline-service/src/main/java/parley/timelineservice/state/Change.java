@@ -2,6 +2,8 @@ package parley.timelineservice.state;
 
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
 import parley.log.Outcome;
 
 /**
@@ -34,6 +36,10 @@ public sealed interface Change {
     void on(SeatStands seat) throws E;
 
     void on(SeatEnded seat) throws E;
+
+    void on(GroupCreated group) throws E;
+
+    void on(MembershipSet membership) throws E;
 
     void on(PostEdited edited) throws E;
 
@@ -145,6 +151,31 @@ public sealed interface Change {
 
   /** The user has left a talk for ever. */
   record SeatEnded(int user, long talk) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
+
+  /**
+   * An id belongs to a group. Comes before the {@link UserCreated} that takes the id and the name,
+   * so that no reader sees a user in between.
+   *
+   * @param byAdministrator whether the creator was an administrator then
+   */
+  record GroupCreated(GroupRef group, int creator, boolean byAdministrator) implements Change {
+    @Override
+    public <E extends Exception> void passTo(Handler<E> handler) throws E {
+      handler.on(this);
+    }
+  }
+
+  /** The user has this role in a group, and joined or asked at the index {@code since}. */
+  record MembershipSet(int user, int group, GroupRole role, long since) implements Change {
+    static Change ended(int user, int group) {
+      return new MembershipSet(user, group, GroupRole.NONE, 0);
+    }
+
     @Override
     public <E extends Exception> void passTo(Handler<E> handler) throws E {
       handler.on(this);

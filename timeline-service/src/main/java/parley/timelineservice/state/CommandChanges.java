@@ -9,6 +9,8 @@ import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
 import parley.log.Standing;
 import parley.log.TokenDigest;
 import parley.timelineservice.state.Invitations.Invitation;
@@ -60,6 +62,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
             Account.NONE
                 .withProfile(create.profile(), index)
                 .withPassword(create.password(), index)));
+    if (!create.password().isEmpty()) {
+      changes.addAll(joinedByLink(id, create));
+    }
     return changes;
   }
 
@@ -71,6 +76,18 @@ final class CommandChanges implements Command.Cases<List<Change>> {
         .of(create)
         .map(this::used)
         .orElse(waits ? List.of(inForce()) : List.of());
+  }
+
+  /** Returns the memberships that a link gives to a new or waiting user, who has none yet. */
+  private List<Change> joinedByLink(int user, Command.Joining joining) {
+    return community.invitations().of(joining).stream()
+        .flatMap(invitation -> invitation.command().groups().stream())
+        .distinct()
+        .flatMap(name -> graph.groups().find(name).stream())
+        .filter(group -> graph.groups().hasRoom(group, user, GroupRole.MEMBER))
+        .<Change>map(
+            group -> new Change.MembershipSet(user, group.ref().id(), GroupRole.MEMBER, index))
+        .toList();
   }
 
   private List<Change> used(Invitation invitation) {
@@ -86,7 +103,10 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   @Override
   public List<Change> of(Command.UseLink use) {
-    return join(used(community.invitations().of(use).orElseThrow()), withoutStanding(use.name()));
+    int user = graph.id(use.name());
+    return join(
+        join(used(community.invitations().of(use).orElseThrow()), withoutStanding(use.name())),
+        graph.account(user).hasPassword() ? joinedByLink(user, use) : List.of());
   }
 
   /** Returns the end of a user's present standing. The reason of a user who waited goes with it. */
@@ -193,8 +213,10 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.SetPassword set) {
     int user = graph.id(set.name());
+    // Anybody can claim a name without a password, and would then read its groups.
+    List<Change> left = set.password().isEmpty() ? graph.groups().leaveAll(user) : List.of();
     return join(
-        account(user, graph.account(user).withPassword(set.password(), index)),
+        join(left, account(user, graph.account(user).withPassword(set.password(), index))),
         withoutInvitations(one -> one.isFor(set.name())));
   }
 
@@ -348,6 +370,43 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.Drop drop) {
     return erased(community.records().indexOf(drop));
+  }
+
+  @Override
+  public List<Change> of(Command.CreateGroup create) {
+    int id = graph.users();
+    int creator = graph.id(create.name());
+    return join(
+        ended(community.freedAt(create.group())),
+        List.of(
+            new Change.GroupCreated(
+                new GroupRef(id, create.group()), creator, community.administers(create.name())),
+            new Change.UserCreated(id, create.group(), index, (int) (create.timeMs() / 1_000)),
+            inForce(),
+            new Change.MembershipSet(creator, id, GroupRole.MANAGER, index)));
+  }
+
+  @Override
+  public List<Change> of(Command.SetGroup set) {
+    int group = entry.group().id();
+    List<Change> changes = new ArrayList<>();
+    if (set.deleted()) {
+      Stream.of(GroupRole.MEMBER, GroupRole.REQUESTED)
+          .flatMapToInt(role -> graph.groups().users(group, role, 0))
+          .forEach(user -> changes.add(Change.MembershipSet.ended(user, group)));
+    }
+    changes.add(inForce());
+    return join(changes, ended(set.replaces()));
+  }
+
+  @Override
+  public List<Change> of(Command.SetMembership set) {
+    int user = graph.id(set.member());
+    Groups.Membership before = graph.groups().of(user, entry.group().id());
+    long since = before.role().isMember() ? before.since() : index;
+    return join(
+        community.invitations().of(set).map(this::used).orElse(List.of()),
+        List.of(new Change.MembershipSet(user, entry.group().id(), set.role(), since)));
   }
 
   private static List<Change> closed(long report) {

@@ -48,6 +48,15 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     this.entry = entry;
   }
 
+  /**
+   * Judges the command before its group, so that a retry gets ALREADY_POSTED even after its sender
+   * has left.
+   */
+  Outcome judge() {
+    Outcome outcome = entry.command().passTo(this);
+    return outcome == Outcome.DONE ? GroupOutcomes.of(graph, entry) : outcome;
+  }
+
   @Override
   public Outcome of(Command.Post post) {
     return posted(post.author(), post.key());
@@ -72,11 +81,11 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
    */
   @Override
   public Outcome of(Command.CreateUser create) {
-    Outcome first = community.isClosed() ? joining(create) : naming(create);
+    Outcome first = community.isClosed() ? joining(create) : naming(create.name());
     if (first != Outcome.DONE) {
       return first;
     }
-    return community.isClosed() ? naming(create) : joining(create);
+    return community.isClosed() ? naming(create.name()) : joining(create);
   }
 
   /** Only an operator is authenticated for a new name, and needs no link. */
@@ -97,17 +106,20 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     return community.users(Standing.WAITING).size() < WAITING_MAX ? Outcome.DONE : Outcome.TOO_MANY;
   }
 
-  private Outcome naming(Command.CreateUser create) {
-    if (graph.id(create.name()) != SocialGraph.UNKNOWN) {
+  private Outcome naming(String name) {
+    if (graph.groups().hasName(name)) {
+      return Outcome.NAME_TOO_SIMILAR;
+    }
+    if (graph.id(name) != SocialGraph.UNKNOWN) {
       return Outcome.USER_EXISTS;
     }
-    if (community.freedAt(create.name()) != 0) {
+    if (community.freedAt(name) != 0) {
       return Outcome.DONE;
     }
-    if (graph.idEver(create.name()) != SocialGraph.UNKNOWN) {
+    if (graph.idEver(name) != SocialGraph.UNKNOWN) {
       return Outcome.USER_REMOVED;
     }
-    return graph.hasSimilar(create.name()) ? Outcome.NAME_TOO_SIMILAR : Outcome.DONE;
+    return graph.hasSimilar(name) ? Outcome.NAME_TOO_SIMILAR : Outcome.DONE;
   }
 
   @Override
@@ -127,7 +139,8 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.RemoveUser remove) {
-    if (graph.idEver(remove.name()) == SocialGraph.UNKNOWN) {
+    if (graph.idEver(remove.name()) == SocialGraph.UNKNOWN
+        || graph.groups().hasName(remove.name())) {
       return Outcome.INVALID_USER;
     }
     return graph.id(remove.name()) == SocialGraph.UNKNOWN ? Outcome.USER_REMOVED : Outcome.DONE;
@@ -322,6 +335,16 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (add.links().stream().anyMatch(invitations::hasLink)) {
       return Outcome.ALREADY_POSTED;
     }
+    if (!add.groups().stream()
+        .allMatch(
+            name ->
+                graph
+                    .groups()
+                    .find(name)
+                    .filter(group -> group.ref().name().equals(name))
+                    .isPresent())) {
+      return Outcome.NO_SUCH_GROUP;
+    }
     long links = invitations.workingLinks(entry.deed().timeMs()) + add.digests().size();
     return links <= LINKS_MAX ? Outcome.DONE : Outcome.TOO_MANY;
   }
@@ -444,6 +467,30 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   @Override
   public Outcome of(Command.Drop drop) {
     return ofRecord(drop, community.records().indexOf(drop) != 0, Outcome.NOT_FOLLOWING);
+  }
+
+  @Override
+  public Outcome of(Command.CreateGroup create) {
+    if (!hasPassword(create.name())) {
+      return ofUser(create.name(), false, Outcome.NOT_PROVEN);
+    }
+    return graph.groups().of(graph.id(create.name())).size() < Groups.GROUPS_EACH_MAX
+        ? naming(create.group())
+        : Outcome.TOO_MANY;
+  }
+
+  @Override
+  public Outcome of(Command.SetGroup set) {
+    return needsGroup();
+  }
+
+  @Override
+  public Outcome of(Command.SetMembership set) {
+    return needsGroup();
+  }
+
+  private Outcome needsGroup() {
+    return entry.group().isNone() ? Outcome.NO_SUCH_GROUP : Outcome.DONE;
   }
 
   private Outcome ofRecord(Command.RecordWrite write, boolean isPossible, Outcome otherwise) {

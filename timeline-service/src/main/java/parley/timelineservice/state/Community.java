@@ -11,14 +11,15 @@ import java.util.function.Predicate;
 import org.agrona.collections.Long2ObjectHashMap;
 import parley.log.Command;
 import parley.log.CommunitySettings;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.Standing;
 
 /**
  * The settings of the community, standings, reasons to join, freed names, blocks, invitations, open
- * reports, phones and records. All of it follows from the entries that are <em>in force</em>: the
- * last {@code SetCommunity}, each block that has not ended, and so on. So storage keeps only their
- * indexes, and a start reads these entries again, in order.
+ * reports, phones, records and the settings of groups. All of it follows from the entries that are
+ * <em>in force</em>: the last {@code SetCommunity}, each block that has not ended, and so on. So
+ * storage keeps only their indexes, and a start reads these entries again, in order.
  *
  * <p>The replica's loop changes it, and any thread may read it meanwhile. A new entry comes into
  * force before the one that it replaces ends. So no reader sees a closed community open in between.
@@ -56,6 +57,7 @@ public final class Community {
   private record InForce(int bytes, Runnable end) {}
 
   private final StateChecksum checksum;
+  private final Groups groups;
   private final Long2ObjectHashMap<InForce> inForce = new Long2ObjectHashMap<>();
   private final Map<String, Status> standings = new TreeMap<>();
   private final Map<String, JoinReason> joinReasons = new TreeMap<>();
@@ -76,7 +78,8 @@ public final class Community {
   private volatile Settings settings = new Settings(CommunitySettings.OPEN, 0);
   private long bytes;
 
-  Community(StateChecksum checksum) {
+  Community(StateChecksum checksum, Groups groups) {
+    this.groups = groups;
     this.checksum = checksum;
   }
 
@@ -115,6 +118,11 @@ public final class Community {
   /** Returns the standing in {@link #status}. */
   public Standing standing(String user) {
     return status(user).standing();
+  }
+
+  /** Returns whether a name is that of an administrator or a host. */
+  boolean administers(String name) {
+    return Deed.isHost(name) || standing(name) == Standing.ADMINISTRATOR;
   }
 
   /** Returns the users with a standing other than that of a plain member, by name. */
@@ -232,6 +240,12 @@ public final class Community {
     if (command instanceof Command.SetJoinReason set) {
       return Character.BYTES * set.text().length();
     }
+    if (command instanceof Command.CreateGroup create) {
+      return contentBytes(create.settings());
+    }
+    if (command instanceof Command.SetGroup set) {
+      return Character.BYTES * (set.displayName().length() + set.about().length());
+    }
     return command instanceof Command.AddLinks add ? add.digests().size() * LINK_BYTES : 0;
   }
 
@@ -279,6 +293,12 @@ public final class Community {
     } else if (command instanceof Command.Put put) {
       records.add(index, put);
       return () -> records.remove(index, put);
+    } else if (command instanceof Command.CreateGroup create) {
+      groups.set(create.group(), index, create.settings());
+      return () -> {};
+    } else if (command instanceof Command.SetGroup set) {
+      groups.set(entry.group().name(), index, set);
+      return () -> {};
     } else if (command instanceof Command.SetPushKey set) {
       phones.set(index, set);
       return () -> {};

@@ -23,6 +23,7 @@ final class EntryHash implements Command.Cases<Long> {
 
   static long hashOf(Entry entry) {
     long sender = hash(7, entry.producerId(), entry.sequence(), entry.authenticated() ? 1 : 0);
+    sender = withIfSet(sender, entry.group().id() + 1L);
     Deed deed = entry.deed();
     return entry
         .command()
@@ -140,7 +141,9 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.AddLinks add) {
-    return hash(of(28, add.forUser(), add.digests().size()), add.people(), add.untilMs(), 0);
+    return withIfSet(
+        hash(of(28, add.forUser(), add.digests().size()), add.people(), add.untilMs(), 0),
+        hash(String.join(" ", add.groups())));
   }
 
   @Override
@@ -215,6 +218,25 @@ final class EntryHash implements Command.Cases<Long> {
   @Override
   public Long of(Command.Drop drop) {
     return hash(of(43, drop.owner(), drop.kind()), drop.key(), drop.replaces(), 0);
+  }
+
+  @Override
+  public Long of(Command.CreateGroup create) {
+    return of(create.closed() ? 45 : 44, create.name(), hash(create.group()));
+  }
+
+  @Override
+  public Long of(Command.SetGroup set) {
+    return hash(
+        of(46, set.name(), set.replaces()),
+        set.closed() ? 1 : 0,
+        set.managersOnly() ? 1 : 0,
+        set.deleted() ? 1 : 0);
+  }
+
+  @Override
+  public Long of(Command.SetMembership set) {
+    return hash(of(47, set.name(), hash(set.member())), set.role().ordinal(), 0, 0);
   }
 
   @Override

@@ -91,6 +91,11 @@ public final class Invitations {
     return links.keySet().stream().filter(digest -> ofLink(digest, nowMs).isPresent()).count();
   }
 
+  /** Returns whether the invitation at an index admits to a group. */
+  synchronized boolean names(long index, String group) {
+    return has(index) && invitations.get(index).command().groups().contains(group);
+  }
+
   synchronized boolean hasLink(LinkDigest digest) {
     return links.containsKey(digest);
   }

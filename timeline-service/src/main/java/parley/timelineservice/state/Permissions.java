@@ -41,10 +41,12 @@ final class Permissions {
       return true;
     }
     String user = command.user();
-    // Not even a user without a password lets anybody act in a talk.
+    // Not even a user without a password lets anybody act in a talk or a group.
     boolean isAnybodys =
         !entry.authenticated()
             && !command.revealsTalk()
+            && entry.group().isNone()
+            && !(command instanceof Command.CreateGroup)
             && !community.isClosed()
             && !graph.account(graph.id(user)).hasPassword();
     return (entry.authenticated() || isAnybodys) && fits(community.standing(user), command, format);
@@ -75,7 +77,15 @@ final class Permissions {
     if (!entry.authenticated() || !Deed.isPossibleFor(command) && !entry.isAnnouncement()) {
       return false;
     }
-    return Deed.isHost(by) || isAdministrator(by) && !needsHost(command);
+    // GroupOutcomes checks that the sender is a manager.
+    boolean isForManagers =
+        !entry.group().isNone()
+            && (entry.isAnnouncement()
+                || command instanceof Command.RemovePost
+                || command instanceof Command.RemoveLinks);
+    return Deed.isHost(by)
+        || isAdministrator(by) && !needsHost(command)
+        || isForManagers && community.standing(by).isMember();
   }
 
   /**

@@ -2,6 +2,7 @@ package parley.timelineservice.state;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -12,7 +13,8 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * Users by name and id, with their accounts, follows and mutes. An id is the user's position in the
- * order of creation. A removed user keeps its id and name, and loses everything else.
+ * order of creation. A removed user keeps its id and name, and loses everything else. A group takes
+ * an id and a name, too, but is never there as a user.
  *
  * <p>This part of the state is too large to be held twice. The replica's loop changes it, and any
  * thread may read it meanwhile. Each answer holds for one moment. No method blocks the others for
@@ -58,6 +60,8 @@ public final class SocialGraph {
   private final Removals removals;
   private final Community community;
   private final Talks talks;
+  private final Groups groups;
+  private final BitSet groupIds = new BitSet();
   private long bytes;
   private long posts;
 
@@ -67,7 +71,8 @@ public final class SocialGraph {
   SocialGraph(StateChecksum checksum, Removals removals) {
     this.checksum = checksum;
     this.removals = removals;
-    community = new Community(checksum);
+    groups = new Groups(checksum);
+    community = new Community(checksum, groups);
     talks = new Talks(checksum);
   }
 
@@ -147,6 +152,15 @@ public final class SocialGraph {
     return talks;
   }
 
+  public Groups groups() {
+    return groups;
+  }
+
+  /** Returns whether an id belongs to a group, even a deleted one. */
+  public synchronized boolean isGroup(int id) {
+    return id >= 0 && groupIds.get(id);
+  }
+
   /** Returns the user's id, or {@link #UNKNOWN} if there is no such user, or no longer. */
   public synchronized int id(String name) {
     int id = idEver(name);
@@ -183,7 +197,7 @@ public final class SocialGraph {
 
   /** Returns whether a user has this id, and was not removed. */
   public synchronized boolean isThere(int id) {
-    return id >= 0 && id < users.size() && !removals.hasUser(id);
+    return id >= 0 && id < users.size() && !groupIds.get(id) && !removals.hasUser(id);
   }
 
   public synchronized String name(int id) {
@@ -211,14 +225,14 @@ public final class SocialGraph {
     return community.reportsAbout(name -> id(name) == UNKNOWN);
   }
 
-  /** Returns how many users were ever created. The next one gets this id. */
+  /** Returns how many users and groups were ever created. The next one gets this id. */
   public synchronized int users() {
     return users.size();
   }
 
   /** Returns how many users there are, without removed ones. */
   public synchronized int presentUsers() {
-    return users.size() - removals.users();
+    return users.size() - removals.users() - groups.created();
   }
 
   /**
@@ -234,9 +248,9 @@ public final class SocialGraph {
     return Math.max(0, users.get(id).posts);
   }
 
-  /** Returns about how much memory the graph, the community and the talks take. */
+  /** Returns about how much memory the graph, the community, the talks and the groups take. */
   public synchronized long bytes() {
-    return bytes + community.bytes() + talks.bytes();
+    return bytes + community.bytes() + talks.bytes() + groups.bytes();
   }
 
   /** Returns the index at which a follow began; 0 if there is none. */
@@ -310,7 +324,7 @@ public final class SocialGraph {
         break;
       }
       boolean follows = followee == UNKNOWN || users.get(next).position(followee) != UNKNOWN;
-      if (follows && among.test(next) && !removals.hasUser(next) && isCalled(next, called)) {
+      if (follows && among.test(next) && isThere(next) && isCalled(next, called)) {
         found.add(next);
       }
     }
@@ -323,8 +337,8 @@ public final class SocialGraph {
   }
 
   /**
-   * Returns the changes that end the seats of a user, and all follows and mutes by it and of it.
-   * Looks at all users.
+   * Returns the changes that end the seats and memberships of a user, and all follows and mutes by
+   * it and of it. Looks at all users.
    */
   synchronized List<Change> partings(int id) {
     List<Change> partings = new ArrayList<>();
@@ -345,10 +359,16 @@ public final class SocialGraph {
       partings.add(new Change.Unmuted(id, other));
     }
     talks.of(id).forEach(talk -> partings.add(new Change.SeatEnded(id, talk)));
+    partings.addAll(groups.leaveAll(id));
     return partings;
   }
 
   // ------------------------------------------------------------------ changing
+
+  synchronized void make(Change.GroupCreated created) {
+    groupIds.set(created.group().id());
+    groups.make(created);
+  }
 
   synchronized void make(Change.UserCreated created) {
     if (created.id() != users.size()) {

@@ -67,6 +67,12 @@ final class StateChecksum {
     if (element instanceof Change.SeatStands seat) {
       return hash(17, seat.user(), seat.talk(), seat.readIndex());
     }
+    if (element instanceof Change.GroupCreated created) {
+      return hash(18, created.group().id(), created.creator(), created.byAdministrator() ? 1 : 0);
+    }
+    if (element instanceof Change.MembershipSet set) {
+      return hash(19, set.user(), set.group(), Hash64.mix(set.since()) ^ set.role().ordinal());
+    }
     if (element instanceof Change.TextRemoved text) {
       return hash(11, text.index(), 0, 0);
     }

@@ -3,6 +3,7 @@ package parley.timelineservice.state;
 import java.util.List;
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.GroupRef;
 import parley.log.Hash64;
 import parley.log.Outcome;
 import parley.log.PostingKeys;
@@ -57,8 +58,8 @@ public final class StateMachine {
 
   /**
    * Restores one stored change. All of them come before any further slot, in this order: users by
-   * id; their accounts, then their follows, mutes and seats; entries in force by index; current
-   * producers, then their outcomes; writers and reactions by index.
+   * id; their accounts, then their follows, mutes and seats; groups, then memberships; entries in
+   * force by index; current producers, then their outcomes; writers and reactions by index.
    */
   public void restore(Change stored) {
     stored.passTo(maker);
@@ -152,9 +153,8 @@ public final class StateMachine {
     Command command = entry.command();
     Outcome outcome =
         permissions.allow(entry, format)
-            ? command.passTo(
-                new CommandOutcomes(
-                    graph, removals, writers, reactions, edits, appliedIndex, entry))
+            ? new CommandOutcomes(graph, removals, writers, reactions, edits, appliedIndex, entry)
+                .judge()
             : Outcome.NOT_PROVEN;
     producers.take(entry.producerId(), outcome, slot);
     if (outcome != Outcome.DONE) {
@@ -162,16 +162,16 @@ public final class StateMachine {
       return;
     }
     if (command instanceof Command.Post post) {
-      takePost(post.author(), post.key(), slot.nextIndex());
+      takePost(post.author(), entry.group(), post.key(), slot.nextIndex());
     } else if (command instanceof Command.RemovedPost post) {
-      takePost(post.author(), post.key(), slot.nextIndex());
+      takePost(post.author(), entry.group(), post.key(), slot.nextIndex());
     } else {
       for (Change change :
           command.passTo(new CommandChanges(graph, format, slot.nextIndex(), entry))) {
         change.passTo(maker);
         slot.changed(change);
       }
-      if (command instanceof Command.RemovePost remove) {
+      if (command instanceof Command.RemovePost remove && entry.group().isNone()) {
         graph.addPosts(graph.id(remove.author()), -1);
       } else if (command instanceof Command.React react && !react.isEnd()) {
         reactions.take(graph.id(react.name()), react.key(), slot.nextIndex());
@@ -183,10 +183,12 @@ public final class StateMachine {
     slot.effective(PostingKeys.of(slot.nextIndex(), entry, graph::idEver));
   }
 
-  private void takePost(String author, Command.PostKey key, long index) {
+  private void takePost(String author, GroupRef group, Command.PostKey key, long index) {
     int id = graph.id(author);
-    posts++;
-    graph.addPosts(id, 1);
+    if (group.isNone()) {
+      posts++;
+      graph.addPosts(id, 1);
+    }
     if (key.writer() != 0) {
       writers.take(id, key, index);
     }
@@ -212,7 +214,7 @@ public final class StateMachine {
     return removals;
   }
 
-  /** Returns how many posts took effect, including removed ones. */
+  /** Returns how many public posts took effect, including removed ones. */
   public long posts() {
     return posts;
   }
@@ -317,6 +319,16 @@ public final class StateMachine {
     @Override
     public void on(Change.SeatEnded seat) {
       graph.talks().make(seat);
+    }
+
+    @Override
+    public void on(Change.GroupCreated group) {
+      graph.make(group);
+    }
+
+    @Override
+    public void on(Change.MembershipSet membership) {
+      graph.groups().make(membership);
     }
 
     @Override

@@ -424,7 +424,8 @@ public final class PostingIndex implements AutoCloseable {
         author = (int) postings.key();
         isAuthorRemoved = removals.hasUser(author);
       }
-      if (!removed.get((int) (postings.index() - part.firstIndex()))) {
+      if (!PostingKind.isGroupPosts(postings.key())
+          && !removed.get((int) (postings.index() - part.firstIndex()))) {
         counts.incrementAndGet(author);
       }
       if (isAuthorRemoved) {

@@ -1,5 +1,6 @@
 package parley.timelineservice.store.postings;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -56,16 +57,18 @@ public final class RemovedAuthors {
 
   private synchronized void readAll(PostingParts postings) {
     while (!unread.isEmpty()) {
-      long[] key = {PostingKind.POSTS.key(unread.element())};
-      long[] behind = {0};
+      long[] keys = {
+        PostingKind.POSTS.key(unread.element()), PostingKind.groupPosts(unread.element())
+      };
+      long[] behind = {0, 0};
       List<Long> some;
       do {
         TopIndexes next = TopIndexes.lowest(POSTS_AT_ONCE, index -> false);
-        postings.search(key, behind, Long.MAX_VALUE, position -> next);
+        postings.search(keys, behind, Long.MAX_VALUE, position -> next);
         some = next.ascending();
         for (long index : some) {
           addPost(index);
-          behind[0] = index;
+          Arrays.fill(behind, index);
         }
       } while (some.size() == POSTS_AT_ONCE);
       unread.remove();

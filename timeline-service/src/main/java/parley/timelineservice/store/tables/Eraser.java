@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -37,11 +36,6 @@ import parley.timelineservice.store.postings.ReplacedTexts;
 final class Eraser {
 
   private static final int OF_USERS_AT_ONCE = 1_000;
-
-  /** The lists with all commands of a user that have texts, except those of the account. */
-  private static final PostingKind[] WRITTEN = {
-    PostingKind.POSTS, PostingKind.EDITED, PostingKind.SENT, PostingKind.UPLOADS
-  };
 
   /** A removed user whose texts below this index are still in the log. */
   private record Unfinished(int user, long postsBelow) {}
@@ -184,8 +178,9 @@ final class Eraser {
     int more = OF_USERS_AT_ONCE;
     while (more > 0 && !unfinished.isEmpty()) {
       Unfinished user = unfinished.element();
-      List<Long> indexes = newestBelow(user, more, WRITTEN);
-      List<Long> uploads = new ArrayList<>(newestBelow(user, more, PostingKind.UPLOADS));
+      List<Long> indexes = newestBelow(user, more, written(user.user()));
+      List<Long> uploads =
+          new ArrayList<>(newestBelow(user, more, PostingKind.UPLOADS.key(user.user())));
       uploads.retainAll(indexes);
       pictures.addUploads(uploads, appliedIndex, removed);
       unfinished.remove();
@@ -201,9 +196,20 @@ final class Eraser {
     }
   }
 
-  private List<Long> newestBelow(Unfinished user, int limit, PostingKind... kinds) {
+  /** Returns the lists with all commands of a user that have texts, except those of the account. */
+  private static long[] written(int user) {
+    return new long[] {
+      PostingKind.POSTS.key(user),
+      PostingKind.groupPosts(user),
+      PostingKind.EDITED.key(user),
+      PostingKind.SENT.key(user),
+      PostingKind.UPLOADS.key(user)
+    };
+  }
+
+  private List<Long> newestBelow(Unfinished user, int limit, long... keys) {
     TopIndexes newest = TopIndexes.highest(limit, index -> false);
-    long[] keys = Arrays.stream(kinds).mapToLong(kind -> kind.key(user.user())).toArray();
+
     postings.search(keys, new long[keys.length], user.postsBelow() - 1, position -> newest);
     return newest.ascending();
   }

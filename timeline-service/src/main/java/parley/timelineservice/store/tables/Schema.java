@@ -111,6 +111,15 @@ final class Schema {
     CREATE TABLE IF NOT EXISTS seats(id INT, talk BIGINT, read_idx BIGINT NOT NULL,
       PRIMARY KEY(id, talk))
     """,
+    // The rows of table users that are groups.
+    """
+    CREATE TABLE IF NOT EXISTS user_groups(id INT PRIMARY KEY, creator INT NOT NULL, by_administrator BOOLEAN NOT NULL)
+    """,
+    // Each role in a group, and the index at which its user joined or asked.
+    """
+    CREATE TABLE IF NOT EXISTS memberships(id INT, group_id INT, role VARCHAR NOT NULL, idx BIGINT NOT NULL,
+      PRIMARY KEY(id, group_id))
+    """,
     // Each edit, its post, and the place in the log that has lost its text through it.
     """
     CREATE TABLE IF NOT EXISTS edits(edit_idx BIGINT PRIMARY KEY, idx BIGINT NOT NULL,

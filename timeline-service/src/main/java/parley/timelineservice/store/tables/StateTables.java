@@ -17,9 +17,9 @@ import parley.timelineservice.state.Change;
 import parley.timelineservice.state.StateMachine;
 
 /**
- * The tables that follow from applied slots (R9): users, accounts, follows, mutes, seats, the
- * community, producers, outcomes, writers, keys of reactions, and slots. A row that changes several
- * times in one transaction is written once.
+ * The tables that follow from applied slots (R9): users, accounts, follows, mutes, seats, groups,
+ * the community, producers, outcomes, writers, keys of reactions, and slots. A row that changes
+ * several times in one transaction is written once.
  */
 final class StateTables {
 
@@ -34,6 +34,7 @@ final class StateTables {
   private final AccountsTable accounts;
   private final FolloweesTable followees;
   private final MutesTable mutes;
+  private final GroupTables groups;
   private final PreparedStatement putSeat;
   private final PreparedStatement deleteSeat;
   private final PreparedStatement putInForce;
@@ -55,6 +56,7 @@ final class StateTables {
     accounts = new AccountsTable(connection);
     followees = new FolloweesTable(connection);
     mutes = new MutesTable(connection);
+    groups = new GroupTables(connection);
     putSeat = connection.prepareStatement("MERGE INTO seats KEY(id, talk) VALUES(?, ?, ?)");
     deleteSeat = connection.prepareStatement("DELETE FROM seats WHERE id = ? AND talk = ?");
     putInForce = connection.prepareStatement("INSERT INTO community VALUES(?)");
@@ -179,6 +181,7 @@ final class StateTables {
           timeline.restore(new Change.SeatStands(rows.getInt(1), rows.getLong(2), rows.getLong(3)));
         }
       }
+      GroupTables.read(statement, timeline);
       readCommunity(connection, entries, timeline);
       try (ResultSet rows = statement.executeQuery("SELECT idx, edit_idx FROM edits")) {
         while (rows.next()) {
@@ -326,6 +329,16 @@ final class StateTables {
       deleteSeat.setInt(1, seat.user());
       deleteSeat.setLong(2, seat.talk());
       deleteSeat.addBatch();
+    }
+
+    @Override
+    public void on(Change.GroupCreated group) throws SQLException {
+      groups.write(group);
+    }
+
+    @Override
+    public void on(Change.MembershipSet membership) throws SQLException {
+      groups.write(membership);
     }
 
     @Override

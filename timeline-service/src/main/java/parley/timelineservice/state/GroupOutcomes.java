@@ -1,0 +1,136 @@
+package parley.timelineservice.state;
+
+import parley.log.Command;
+import parley.log.Entry;
+import parley.log.GroupRole;
+import parley.log.Outcome;
+import parley.log.Standing;
+
+/**
+ * Decides what the sender's role allows in the group of one entry. {@link Permissions} has allowed
+ * the entry.
+ */
+final class GroupOutcomes {
+  private final SocialGraph graph;
+  private final Entry entry;
+  private final Groups.Group group;
+  private final GroupRole senderRole;
+
+  /** Whether the sender acts as an administrator or a host, and so in the audit log. */
+  private final boolean administers;
+
+  private GroupOutcomes(SocialGraph graph, Entry entry, Groups.Group group) {
+    this.graph = graph;
+    this.entry = entry;
+    this.group = group;
+    senderRole = role(entry.sender());
+    administers = entry.isAdministration() && graph.community().administers(entry.sender());
+  }
+
+  /** Returns DONE if the entry has no group, or its group allows it. */
+  static Outcome of(SocialGraph graph, Entry entry) {
+    if (entry.group().isNone()) {
+      return Outcome.DONE;
+    }
+    return graph
+        .groups()
+        .find(entry.group().id())
+        .filter(group -> group.ref().equals(entry.group()))
+        .map(group -> new GroupOutcomes(graph, entry, group).judge(entry.command()))
+        .orElse(Outcome.NO_SUCH_GROUP);
+  }
+
+  private Outcome judge(Command command) {
+    return switch (command.commandCase()) {
+      case POST, EDIT_POST ->
+          group.settings().managersOnly() || entry.isAnnouncement() ? asManager() : asMember();
+      case REACT ->
+          ((Command.React) command).kind() == Command.React.Kind.BOOST
+              ? Outcome.NOT_PROVEN
+              : asMember();
+      case REMOVE_POST -> entry.deed().isNone() ? asMember() : asManager();
+      case REMOVE_LINKS ->
+          graph
+                  .community()
+                  .invitations()
+                  .names(((Command.RemoveLinks) command).index(), group.ref().name())
+              ? asManager()
+              : Outcome.NO_SUCH_POST;
+      case SET_GROUP -> settings((Command.SetGroup) command);
+      case SET_MEMBERSHIP -> membership((Command.SetMembership) command);
+      default -> Outcome.NOT_PROVEN;
+    };
+  }
+
+  private Outcome asMember() {
+    return senderRole.isMember() ? Outcome.DONE : Outcome.NOT_IN_GROUP;
+  }
+
+  private Outcome asManager() {
+    if (administers || senderRole == GroupRole.MANAGER) {
+      return Outcome.DONE;
+    }
+    return senderRole.isMember() ? Outcome.NOT_MANAGER : Outcome.NOT_IN_GROUP;
+  }
+
+  /** Opening a group would publish what its members wrote for each other. */
+  private Outcome settings(Command.SetGroup set) {
+    if (asManager() != Outcome.DONE) {
+      return asManager();
+    }
+    if (set.replaces() != group.settingsIndex()) {
+      return Outcome.OUT_OF_SEQUENCE;
+    }
+    return group.settings().closed() && !set.closed() ? Outcome.NOT_PROVEN : Outcome.DONE;
+  }
+
+  /** Checks the sender's right first, so that no outcome tells an outsider who is a member. */
+  private Outcome membership(Command.SetMembership set) {
+    boolean isOwn = entry.deed().isNone() && set.name().equals(set.member());
+    if ((!isOwn || set.role() == GroupRole.MANAGER) && asManager() != Outcome.DONE) {
+      return asManager();
+    }
+    if (graph.id(set.member()) == SocialGraph.UNKNOWN
+        || !isOwn && set.role() == GroupRole.REQUESTED) {
+      return Outcome.INVALID_USER;
+    }
+    GroupRole before = role(set.member());
+    boolean keepsHigher = set.keepsHigher() || set.role() == GroupRole.REQUESTED;
+    if (before == set.role() || keepsHigher && before.compareTo(set.role()) > 0) {
+      return Outcome.ALREADY_FOLLOWING;
+    }
+    boolean joins = isOwn && !before.isMember() && set.role().isMember();
+    if (set.link().isEmpty() ? joins && group.settings().closed() : !joins || !hasInvitation(set)) {
+      return Outcome.NOT_INVITED;
+    }
+    if (before == GroupRole.MANAGER
+        && group.managers() == 1
+        && (group.members() > 1 || set.role().isMember())) {
+      return Outcome.LAST_MANAGER;
+    }
+    return before.isMember() || set.role() == GroupRole.NONE ? Outcome.DONE : admission(set);
+  }
+
+  private boolean hasInvitation(Command.SetMembership set) {
+    return graph
+        .community()
+        .invitations()
+        .of(set)
+        .filter(one -> one.command().groups().contains(group.ref().name()))
+        .isPresent();
+  }
+
+  private Outcome admission(Command.SetMembership set) {
+    int user = graph.id(set.member());
+    if (!graph.account(user).hasPassword()
+        || graph.community().standing(set.member()) == Standing.WAITING
+        || graph.community().parts(entry.sender(), set.member())) {
+      return Outcome.INVALID_USER;
+    }
+    return graph.groups().hasRoom(group, user, set.role()) ? Outcome.DONE : Outcome.TOO_MANY;
+  }
+
+  private GroupRole role(String user) {
+    return graph.groups().of(graph.id(user), group.ref().id()).role();
+  }
+}

@@ -1,0 +1,233 @@
+package parley.timelineservice.state;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.roaringbitmap.RoaringBitmap;
+import parley.log.Command;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
+
+/**
+ * The groups, their settings, and each user's role in them. The replica's loop changes them, and
+ * any thread may read them meanwhile. Each read is atomic.
+ */
+public final class Groups {
+  static final int MEMBERS_MAX = 50_000;
+  static final int REQUESTS_MAX = 1_000;
+  static final int GROUPS_EACH_MAX = 1_000;
+
+  // Approximate sizes in a JVM with compressed pointers.
+  private static final int GROUP_BYTES = 700;
+  private static final int MEMBERSHIP_BYTES = 40;
+  private static final int USER_BYTES = 80;
+
+  /**
+   * A group that is not deleted.
+   *
+   * @param settingsIndex the index of the command that made the settings
+   * @param members including the managers
+   */
+  public record Group(
+      Change.GroupCreated origin,
+      Command.SetGroup settings,
+      long settingsIndex,
+      int members,
+      int managers,
+      int requests) {
+    public GroupRef ref() {
+      return origin.group();
+    }
+  }
+
+  /**
+   * A user's role in a group.
+   *
+   * @param since the index at which the user joined or asked. That entry tells who added the user
+   */
+  public record Membership(GroupRef group, GroupRole role, long since) {
+    static final Membership NONE = new Membership(GroupRef.NONE, GroupRole.NONE, 0);
+  }
+
+  private static final class Roster {
+    final Change.GroupCreated origin;
+    final RoaringBitmap requests = new RoaringBitmap();
+    final RoaringBitmap members = new RoaringBitmap();
+    final RoaringBitmap managers = new RoaringBitmap();
+
+    /** Null until the command that creates the group is in force. */
+    Command.SetGroup settings;
+
+    long settingsIndex;
+
+    Roster(Change.GroupCreated origin) {
+      this.origin = origin;
+    }
+
+    RoaringBitmap with(GroupRole role) {
+      return switch (role) {
+        case NONE -> new RoaringBitmap();
+        case REQUESTED -> requests;
+        case MEMBER -> members;
+        case MANAGER -> managers;
+      };
+    }
+  }
+
+  private final NavigableMap<Integer, Roster> byId = new TreeMap<>();
+
+  /** By the name in lower case. */
+  private final Map<String, Roster> byName = new TreeMap<>();
+
+  /** Each list is immutable, and ordered by the group's id. */
+  private final Int2ObjectHashMap<List<Membership>> byUser = new Int2ObjectHashMap<>();
+
+  private final StateChecksum checksum;
+  private long memberships;
+
+  Groups(StateChecksum checksum) {
+    this.checksum = checksum;
+  }
+
+  /** Returns how many groups were ever created. */
+  public synchronized int created() {
+    return byId.size();
+  }
+
+  /** Finds the group with an id. */
+  public synchronized Optional<Group> find(int id) {
+    return snapshot(byId.get(id));
+  }
+
+  /** Finds the group with a name in any case. */
+  public synchronized Optional<Group> find(String name) {
+    return snapshot(byName.get(NameTable.lowerCase(name)));
+  }
+
+  private static Optional<Group> snapshot(Roster roster) {
+    return roster == null || roster.settings == null || roster.settings.deleted()
+        ? Optional.empty()
+        : Optional.of(
+            new Group(
+                roster.origin,
+                roster.settings,
+                roster.settingsIndex,
+                roster.members.getCardinality(),
+                roster.managers.getCardinality(),
+                roster.requests.getCardinality()));
+  }
+
+  /** Returns whether a group has or had this name in any case. */
+  synchronized boolean hasName(String name) {
+    return byName.containsKey(NameTable.lowerCase(name));
+  }
+
+  /** Returns the ids of groups from one id on, ascending, including deleted ones. */
+  public IntStream ids(int from) {
+    return IntStream.iterate(ceiling(from), id -> id >= 0, id -> ceiling(id + 1));
+  }
+
+  private synchronized int ceiling(int id) {
+    return Objects.requireNonNullElse(byId.ceilingKey(id), -1);
+  }
+
+  /** Returns the users with a role, from one id on, ascending. Managers also count as members. */
+  public synchronized IntStream users(int group, GroupRole role, int from) {
+    RoaringBitmap copy = byId.get(group).with(role).clone();
+    copy.remove(0L, from);
+    return copy.stream();
+  }
+
+  /** Returns a user's memberships and requests, ordered by the group's id. */
+  public synchronized List<Membership> of(int user) {
+    return byUser.getOrDefault(user, List.of());
+  }
+
+  /** Returns a user's membership, which has no role if the user is not in the group. */
+  public Membership of(int user, int group) {
+    return among(of(user), group);
+  }
+
+  /** Finds a group in a result of {@link #of(int)}. */
+  static Membership among(List<Membership> own, int group) {
+    int position = position(own, group);
+    return position < 0 ? Membership.NONE : own.get(position);
+  }
+
+  private static int position(List<Membership> own, int group) {
+    return Collections.binarySearch(
+        own,
+        new Membership(new GroupRef(group, ""), GroupRole.NONE, 0),
+        (one, other) -> Integer.compare(one.group().id(), other.group().id()));
+  }
+
+  /** Returns whether the limits allow a user who is not a member to take a role. */
+  boolean hasRoom(Group group, int user, GroupRole role) {
+    return (role.isMember() ? group.members() < MEMBERS_MAX : group.requests() < REQUESTS_MAX)
+        && (of(user).size() < GROUPS_EACH_MAX
+            || of(user, group.ref().id()).role() != GroupRole.NONE);
+  }
+
+  /** Returns the changes that end all memberships and requests of a user. */
+  List<Change> leaveAll(int user) {
+    return of(user).stream()
+        .map(own -> Change.MembershipSet.ended(user, own.group().id()))
+        .toList();
+  }
+
+  synchronized long bytes() {
+    return (long) GROUP_BYTES * byId.size()
+        + MEMBERSHIP_BYTES * memberships
+        + (long) USER_BYTES * byUser.size();
+  }
+
+  synchronized void make(Change.GroupCreated created) {
+    Roster roster = new Roster(created);
+    byId.put(created.group().id(), roster);
+    byName.put(NameTable.lowerCase(created.group().name()), roster);
+    checksum.add(created);
+  }
+
+  synchronized void set(String group, long index, Command.SetGroup settings) {
+    Roster roster = byName.get(NameTable.lowerCase(group));
+    roster.settings = settings;
+    roster.settingsIndex = index;
+  }
+
+  synchronized void make(Change.MembershipSet set) {
+    Roster roster = byId.get(set.group());
+    List<Membership> own = new ArrayList<>(of(set.user()));
+    int position = position(own, set.group());
+    if (position >= 0) {
+      Membership before = own.remove(position);
+      roster.with(before.role()).remove(set.user());
+      roster.members.remove(set.user());
+      checksum.remove(
+          new Change.MembershipSet(set.user(), set.group(), before.role(), before.since()));
+      memberships--;
+    }
+    if (set.role() != GroupRole.NONE) {
+      own.add(
+          position < 0 ? ~position : position,
+          new Membership(roster.origin.group(), set.role(), set.since()));
+      roster.with(set.role()).add(set.user());
+      if (set.role().isMember()) {
+        roster.members.add(set.user());
+      }
+      checksum.add(set);
+      memberships++;
+    }
+    if (own.isEmpty()) {
+      byUser.remove(set.user());
+    } else {
+      byUser.put(set.user(), List.copyOf(own));
+    }
+  }
+}
