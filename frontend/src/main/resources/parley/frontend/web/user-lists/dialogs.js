@@ -26,11 +26,11 @@ export const loadLists = async () => (await call('GET', path`/v1/users/${me()}/l
 export function editList(list, addMemberIds) {
   const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
   const options = Object.entries(REPLIES).map(([value, label]) =>
-    h('option', { value, selected: value === list?.repliesPolicy }, label),
+    choice({ type: 'radio', name: 'repliesPolicy', value, checked: value === (list?.repliesPolicy ?? 'LIST') }, label),
   );
   const fields = [
     field('Title', h('input', { name: 'title', value: list?.title, maxlength: '100', dir: 'auto' })),
-    field('Replies', h('select', { name: 'repliesPolicy' }, options)),
+    h('fieldset', { class: 'stacked' }, h('legend', {}, 'Replies'), options),
     choice({ type: 'checkbox', name: 'exclusive', checked: list?.exclusive }, 'Hide these people’s posts in Home'),
   ];
   /** @param {Record<string, string>} values */
