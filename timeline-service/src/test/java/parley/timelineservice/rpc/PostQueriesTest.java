@@ -198,10 +198,10 @@ class PostQueriesTest {
   void wordsAreFoundWhateverTheirCaseAndEncoding() {
     long upper = post("bob", "Crème, in a CAFE\u0301");
     post("bob", "café");
-    post("bob", "creme cafe");
+    long plain = post("bob", "creme cafe");
     long plural = post("bob", "cafés: crème");
     assertThat(indexes(annsTimeline().setWords(" caf\u00E9  CRÈME")))
-        .containsExactly(upper, plural);
+        .containsExactly(upper, plain, plural);
   }
 
   /** The threads that read are needed for posts on their way. */

@@ -121,7 +121,8 @@ class UserQueriesTest {
 
   @Test
   void usersAreFoundByPartsOfTheirNames() {
-    assertThat(names("limit: 9 containing: 'äN'")).containsExactly("ann");
+    assertThat(names("limit: 9 containing: 'äN'")).containsExactly("ann", "dan");
+    assertThat(names("limit: 9 containing: 'äNNe'")).containsExactly("ann");
     assertThat(names("limit: 9 containing: 'N'")).containsExactly("ann", "dan");
     assertThat(names("limit: 9 containing: 'B' followee: 'cy'")).isEmpty();
   }

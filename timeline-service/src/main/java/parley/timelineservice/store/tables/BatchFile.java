@@ -13,7 +13,7 @@ import parley.timelineservice.store.files.StorageFailure;
 
 /**
  * Holds the batches of table {@code log}, one after another. They have a file of their own, because
- * the database never overwrites what it has written. A removed text could stay in the database's
+ * the database does not promise to overwrite old data. A removed text could stay in the database's
  * file for ever.
  *
  * <p>Only the thread that writes the tables appends and erases. Any thread may read, unless it is
