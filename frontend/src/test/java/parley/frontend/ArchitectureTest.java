@@ -169,7 +169,7 @@ class ArchitectureTest {
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames"
-                  + "|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
+                  + "|PersonalRulesCache.*|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")
           .because(

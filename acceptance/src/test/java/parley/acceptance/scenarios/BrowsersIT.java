@@ -5,4 +5,4 @@ import org.junit.jupiter.api.Tag;
 /** People use the page, also while hosts break. */
 @Tag("system")
 class BrowsersIT extends SharedHosts
-    implements Browsers, Communities, Corrections, Messages, OwnTimelines, Ringing {}
+    implements Browsers, Communities, Corrections, Filtering, Messages, OwnTimelines, Ringing {}

@@ -6,7 +6,8 @@ import java.util.function.ToIntBiFunction;
 
 /**
  * Creates bounded caches for pure functions. The key is the function's whole input, so an entry is
- * never stale, and nothing needs invalidation.
+ * never stale, and nothing needs invalidation. With any other key, the caller must invalidate
+ * entries.
  */
 public final class Memo {
   private static final int HEAP_SHARE = 20;

@@ -73,6 +73,8 @@ public record FrontendServices(
           case EntryCodec.SAFEGUARD_FORMAT ->
               "you can ask to join, but without a reason; and a link lets in only people who have"
                   + " not asked yet";
+          case EntryCodec.RECORD_FORMAT ->
+              "you can post, but not keep lists, filters or other personal settings";
           default ->
               "posts can't be unlisted, pictures can't be hidden, and mutes can't have an end";
         };

@@ -163,6 +163,9 @@ public final class AppliedTimeline {
     if (event instanceof TimelineEvent.Posted post) {
       posts++;
       onPosted.accept(post.author());
+      for (int i = 0; i < notices.size(); i++) {
+        notices.get(i).onPosted(post.author());
+      }
     } else if (event instanceof TimelineEvent.Removed removed) {
       notices.forEach(listener -> listener.onRemoved(removed.name(), removed.post()));
       if (removed.withAuthor()) {

@@ -41,7 +41,8 @@ public final class News {
     if (command instanceof Command.React react && react.isEnd()) {
       noticed.add(react.author());
     } else if (command instanceof Command.Unfollow unfollow) {
-      noticed.add(unfollow.followee());
+      // The follower loses the notifications of a post alert.
+      noticed.addAll(unfollow.users());
     } else if (command instanceof Command.RemovePost remove) {
       // The removal also ends the author's notifications about likes and boosts of the post.
       noticed.add(remove.author());

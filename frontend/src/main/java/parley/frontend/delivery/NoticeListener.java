@@ -9,7 +9,7 @@ import parley.log.RecordKind;
 public interface NoticeListener {
 
   /** This user has new notifications, has lost some, or has read some. */
-  void onNoticed(String user);
+  default void onNoticed(String user) {}
 
   /**
    * A post was removed or edited, or a report was closed. Notifications about it may have ended.
@@ -23,6 +23,9 @@ public interface NoticeListener {
    * Or the user has marked a talk as read. Mutes and blocks come to {@link #onNoticed}.
    */
   default void onTalkChanged(String user) {}
+
+  /** The user with this id has posted. Called for every post, so it must be cheap. */
+  default void onPosted(int author) {}
 
   /** This user has marked a talk as read. {@link #onTalkChanged} follows. */
   default void onTalkRead(String user) {}

@@ -44,7 +44,7 @@ final class AccountEndpoints {
     if (user.getStanding() == Standing.WAITING) {
       throw WAITING.asRuntimeException();
     }
-    return Response.json(request.entities().ownAccount(user));
+    return Response.json(request.entities().ownAccount(user, PreferenceEndpoints.read(request)));
   }
 
   /** Returns the token that the app has sent, without its secret. */
@@ -61,6 +61,7 @@ final class AccountEndpoints {
     if (request.has("avatar")) {
       throw AppErrors.impossible("Send the avatar as a file, in a form.");
     }
+    PreferenceEndpoints.update(request);
     return updateProfile(request, avatar.map(Picture::getId));
   }
 

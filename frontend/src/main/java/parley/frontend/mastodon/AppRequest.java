@@ -6,7 +6,9 @@ import com.google.gson.JsonArray;
 import com.google.rpc.ResourceInfo;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -207,6 +209,31 @@ record AppRequest(
     return objects.values();
   }
 
+  /**
+   * Does the same for objects whose fields may differ. In a body without positions, a repeated
+   * field begins the next object, as in Mastodon.
+   */
+  Collection<Map<String, String>> unevenObjects(String name) {
+    Deque<Map<String, String>> objects = new ArrayDeque<>();
+    for (Map.Entry<String, String> each : http.bodyFields()) {
+      Matcher part = IN_LIST.matcher(each.getKey());
+      if (each.getKey().startsWith(name + "[]") && part.matches()) {
+        if (objects.isEmpty() || objects.getLast().containsKey(part.group("field"))) {
+          objects.add(new HashMap<>());
+        }
+        objects.getLast().put(part.group("field"), each.getValue());
+      }
+    }
+    return objects.isEmpty() ? objects(name) : objects;
+  }
+
+  /** Returns whether the app has sent a field, even empty or as null. */
+  boolean names(String name) {
+    return field(name).isPresent()
+        || (http.header("content-type").orElse("").startsWith("application/json")
+            && http.json().has(name));
+  }
+
   /** Returns whether the app has sent anything in a field, which may be a list or an object. */
   boolean has(String name) {
     return http.values().entrySet().stream()
@@ -242,7 +269,11 @@ record AppRequest(
    * @param otherwise the answer if the field is absent or empty
    */
   boolean flag(String name, boolean otherwise) {
-    String value = value(name).strip().toLowerCase(Locale.ROOT);
+    return isTrue(value(name), otherwise);
+  }
+
+  static boolean isTrue(String sent, boolean otherwise) {
+    String value = sent.strip().toLowerCase(Locale.ROOT);
     return value.isEmpty() ? otherwise : !FALSE.contains(value);
   }
 

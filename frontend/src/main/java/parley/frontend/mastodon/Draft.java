@@ -21,13 +21,15 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
   /** Reads a new post. */
   static CreatePostRequest.Builder post(AppRequest request) {
     Draft draft = of(request, "post", request.value("status"), List.of());
-    return CreatePostRequest.newBuilder()
-        .setAuthor(request.self())
+    CreatePostRequest.Builder post = CreatePostRequest.newBuilder();
+    if (request.has("visibility")) {
+      post.setUnlisted(request.value("visibility").equals("unlisted"));
+    }
+    return post.setAuthor(request.self())
         .setText(draft.text)
         .setWarning(draft.warning)
         .addAllPictures(draft.pictures)
         .setSensitive(request.flag("sensitive"))
-        .setUnlisted(request.value("visibility").equals("unlisted"))
         .setLanguage(draft.language(""))
         .setRequestId(draft.requestId());
   }

@@ -22,7 +22,9 @@ import parley.frontend.web.JsonBytes;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Picture;
 import parley.proto.v1.Post;
+import parley.proto.v1.Preferences;
 import parley.proto.v1.Reaction;
+import parley.proto.v1.Relationship;
 import parley.proto.v1.Report;
 import parley.proto.v1.Standing;
 import parley.proto.v1.Talk;
@@ -199,17 +201,17 @@ record Entities(String origin, Map<String, User> users) {
    * Does the same for the app's own user. The source has no {@code indexable}: with it, the
    * official Android app offers a switch, and hides that Parley refuses the change.
    */
-  JsonObject ownAccount(User user) {
+  JsonObject ownAccount(User user, Preferences defaults) {
     JsonObject account = account(user);
     account.add(
         "source",
         object(
             "privacy",
-            "public",
+            defaults.getUnlisted() ? "unlisted" : "public",
             "sensitive",
             false,
             "language",
-            null,
+            defaults.getLanguage().isEmpty() ? null : defaults.getLanguage(),
             "note",
             user.getAbout(),
             "fields",
@@ -225,7 +227,7 @@ record Entities(String origin, Map<String, User> users) {
   }
 
   /** Converts a user, as read for a viewer, into a Relationship. */
-  static JsonObject relationship(User user) {
+  static JsonObject relationship(User user, Relationship own) {
     return object(
         "id",
         id(user.getId()),
@@ -236,7 +238,7 @@ record Entities(String origin, Map<String, User> users) {
         "showing_reblogs",
         user.getFollowedByViewer(),
         "notifying",
-        false,
+        own.getNotify(),
         "languages",
         null,
         "blocking",
@@ -256,7 +258,7 @@ record Entities(String origin, Map<String, User> users) {
         "endorsed",
         false,
         "note",
-        "");
+        own.getNote());
   }
 
   /** Converts a user into a Mention. */
@@ -354,6 +356,8 @@ record Entities(String origin, Map<String, User> users) {
         .setAuthor(bringer(post))
         .setCreateTime(post.getBoost().getTime())
         .addAllViewerReactions(post.getViewerReactionsList())
+        .addAllFiltered(post.getFilteredList())
+        .setThreadMuted(post.getThreadMuted())
         .build();
   }
 
@@ -438,9 +442,10 @@ record Entities(String origin, Map<String, User> users) {
       "pinned",
       false,
       "muted",
-      false,
+      post.getThreadMuted(),
       "filtered",
-      List.of()
+      Lists.transform(
+          post.getFilteredList(), match -> FilterEntities.result(match, post.getIndex()))
     };
   }
 
@@ -494,6 +499,8 @@ record Entities(String origin, Map<String, User> users) {
             .addAllPictures(message.getPicturesList())
             .setSensitive(message.getSensitive())
             .setLanguage(message.getLanguage())
+            .addAllFiltered(message.getFilteredList())
+            .setThreadMuted(message.getThreadMuted())
             .setReplyTo(message.getReplyTo() == 0 ? first : message.getReplyTo())
             .setReplyToAuthor(message.getReplyToAuthor())
             .build();
@@ -658,10 +665,11 @@ record Entities(String origin, Map<String, User> users) {
       case REPLY, MENTION, MESSAGE -> "mention";
       case LIKED -> "favourite";
       case BOOSTED -> "reblog";
+      case POSTED -> "status";
       case FOLLOWED -> "follow";
       case WAITS -> "admin.sign_up";
       case REPORTED -> "admin.report";
-      case MODERATED, KIND_UNSPECIFIED, UNRECOGNIZED ->
+      case MODERATED, GROUP_REQUEST, GROUP_JOINED, KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("Mastodon has no such notifications: " + kind);
     };
   }

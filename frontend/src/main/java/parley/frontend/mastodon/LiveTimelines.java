@@ -137,6 +137,8 @@ final class LiveTimelines {
             .setWithOwn(true)
             .setWithLists(true)
             .setWithInbox(true)
+            .setWithFilters(true)
+            .setWithPostAlerts(true)
             .setWithAnnouncements(true)
             .setWithMessages(withMessages)
             .build(),
@@ -293,6 +295,10 @@ final class LiveTimelines {
     if (removed != 0 && client != null) {
       publicStreams.keySet().forEach(name -> tell("delete", new JsonPrimitive(removed), name));
       lists.forEach(id -> tell("delete", new JsonPrimitive(removed), name(LIST, id)));
+    }
+    if (event.getFiltersChanged() && streams.contains(HOME)) {
+      // Mastodon sends no payload, but an event stream drops an event without data.
+      return CompletableFuture.completedStage(text("filters_changed", "{}", List.of(HOME)));
     }
     if (event.hasPost()) {
       return tellPost(event);

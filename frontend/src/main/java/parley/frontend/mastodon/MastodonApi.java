@@ -1,9 +1,6 @@
 package parley.frontend.mastodon;
 
-import static parley.frontend.mastodon.Json.object;
-
 import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -87,7 +84,10 @@ public final class MastodonApi {
     routes.addForJson("GET /invite/{code}", SignUpEndpoints::invitation);
 
     MissingFeatures.addTo(routes);
-    routes.addImmediate("GET /api/v1/preferences", request -> Response.json(preferences()));
+    add("GET /api/v1/preferences", PreferenceEndpoints::get);
+    addOwnList("GET /api/v1/filters", FilterEndpoints::listPhrases);
+    addOwnList("GET /api/v2/filters", FilterEndpoints::list);
+    FilterEndpoints.addTo(routes);
 
     add("GET /api/v1/accounts/verify_credentials", AccountEndpoints::self);
     routes.addUpload(
@@ -107,6 +107,7 @@ public final class MastodonApi {
     add("POST /api/v1/accounts/{id}/remove_from_followers", RelationshipEndpoints::removeFollower);
     add("POST /api/v1/accounts/{id}/mute", RelationshipEndpoints::mute);
     add("POST /api/v1/accounts/{id}/unmute", RelationshipEndpoints::unmute);
+    add("POST /api/v1/accounts/{id}/note", RelationshipEndpoints::note);
     add("GET /api/v1/mutes", RelationshipEndpoints::muted);
     add("POST /api/v1/accounts/{id}/block", RelationshipEndpoints::block);
     add("POST /api/v1/accounts/{id}/unblock", RelationshipEndpoints::unblock);
@@ -135,6 +136,8 @@ public final class MastodonApi {
     add("GET /api/v1/statuses/{id}/source", StatusEndpoints::source);
     add("GET /api/v1/statuses/{id}/context", ContextEndpoint::answer);
     add("GET /api/v1/statuses/{id}/history", StatusEndpoints::history);
+    add("POST /api/v1/statuses/{id}/mute", StatusEndpoints::mute);
+    add("POST /api/v1/statuses/{id}/unmute", StatusEndpoints::unmute);
     routes.addUpload("POST /api/v1/media", "file", MediaEndpoints::create);
     routes.addUpload("POST /api/v2/media", "file", MediaEndpoints::create);
     add("GET /api/v1/media/{id}", MediaEndpoints::one);
@@ -217,19 +220,5 @@ public final class MastodonApi {
             request.user().isEmpty() && !AppRequest.isClosed(request.community())
                 ? Response.json(new JsonArray())
                 : list.answer(request));
-  }
-
-  private static JsonObject preferences() {
-    return object(
-        "posting:default:visibility",
-        "public",
-        "posting:default:sensitive",
-        false,
-        "posting:default:language",
-        null,
-        "reading:expand:media",
-        "default",
-        "reading:expand:spoilers",
-        false);
   }
 }

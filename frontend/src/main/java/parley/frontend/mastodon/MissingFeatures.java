@@ -19,7 +19,6 @@ final class MissingFeatures {
           "/api/v1/endorsements",
           "/api/v1/featured_tags",
           "/api/v1/featured_tags/suggestions",
-          "/api/v1/filters",
           "/api/v1/follow_requests",
           "/api/v1/instance/activity",
           "/api/v1/instance/domain_blocks",
@@ -31,7 +30,6 @@ final class MissingFeatures {
           "/api/v1/trends/links",
           "/api/v1/trends/statuses",
           "/api/v1/trends/tags",
-          "/api/v2/filters",
           "/api/v2/suggestions");
 
   private static final List<String> LISTS_OF_ACCOUNTS =
@@ -61,7 +59,6 @@ final class MissingFeatures {
   private static final Map<String, String> CHANGES =
       Map.ofEntries(
           Map.entry("/api/v1/accounts/{id}/endorse", "Profiles can't feature other people here."),
-          Map.entry("/api/v1/accounts/{id}/note", "Parley can't keep notes about people."),
           Map.entry("/api/v1/accounts/{id}/pin", "Profiles can't feature other people here."),
           Map.entry(
               "/api/v1/conversations/{id}/unread", "Conversations can't be marked as unread here."),
@@ -70,11 +67,6 @@ final class MissingFeatures {
               "/api/v1/emails/confirmations",
               "Parley sends no e-mail. An administrator will look at your request."),
           Map.entry("/api/v1/featured_tags", "Profiles can't feature hashtags here."),
-          Map.entry("/api/v1/filters", "Posts can't be filtered here. You can mute people."),
-          Map.entry("/api/v2/filters", "Posts can't be filtered here. You can mute people."),
-          Map.entry(
-              "/api/v1/statuses/{id}/mute",
-              "Conversations can't be muted here. You can mute people."),
           Map.entry("/api/v1/statuses/{id}/pin", "Posts can't be pinned here."),
           Map.entry("/api/v1/statuses/{id}/translate", "Parley can't translate posts."),
           Map.entry("/api/v1/tags/{tag}/feature", "Profiles can't feature hashtags here."));
@@ -83,7 +75,6 @@ final class MissingFeatures {
       Map.of(
           "/api/v1/accounts/{id}/unendorse", RelationshipEndpoints::relationship,
           "/api/v1/accounts/{id}/unpin", RelationshipEndpoints::relationship,
-          "/api/v1/statuses/{id}/unmute", StatusEndpoints::one,
           "/api/v1/statuses/{id}/unpin", StatusEndpoints::one,
           "/api/v1/tags/{tag}/unfeature", TagEndpoints::one);
 
@@ -93,7 +84,6 @@ final class MissingFeatures {
           "bot", "Accounts can't be marked as automated here.",
           "hide_collections", "Everyone can see whom you follow here.",
           "locked", "Anyone can follow you here. You can't approve followers.",
-          "notify", "Parley can't notify you of each post of a person.",
           "source[sensitive]",
               "Parley can't hide your pictures by default. Choose it for each post.");
 
@@ -114,12 +104,7 @@ final class MissingFeatures {
           "languages", "You can't choose the languages in which you read a person.",
           "poll[options]", "Parley has no polls.",
           "quoted_status_id", "Posts can't be quoted here. Write the post's address into yours.",
-          "scheduled_at", "Posts can't be scheduled here.",
-          "source[language]",
-              "Parley can't keep a language for your posts. Choose it for each post.");
-
-  private static final Map<String, String> ALWAYS_PUBLIC =
-      Map.of("source[privacy]", "Your posts are public unless you choose otherwise for each post.");
+          "scheduled_at", "Posts can't be scheduled here.");
 
   private MissingFeatures() {}
 
@@ -181,7 +166,6 @@ final class MissingFeatures {
     refuse(ALWAYS_OFF, request::flag);
     refuse(ALWAYS_ON, setting -> !request.flag(setting, true));
     refuse(ALWAYS_EMPTY, request::has);
-    refuse(ALWAYS_PUBLIC, setting -> !List.of("", "public").contains(request.value(setting)));
   }
 
   private static void refuse(Map<String, String> settings, Predicate<String> isWanted) {

@@ -41,6 +41,7 @@ final class NotificationEndpoints {
           Notification.Kind.LIKED,
           Notification.Kind.BOOSTED,
           Notification.Kind.FOLLOWED,
+          Notification.Kind.POSTED,
           Notification.Kind.WAITS,
           Notification.Kind.REPORTED);
 
@@ -90,9 +91,9 @@ final class NotificationEndpoints {
     return one.get(0).getAsJsonObject();
   }
 
-  /** Returns the notification of a message; none for the user's own one. */
+  /** Returns the notification of a message; none for the user's own one, or in a muted talk. */
   static List<Notification> of(TalkMessage message, String self) {
-    return message.getAuthor().equals(self)
+    return message.getAuthor().equals(self) || message.getThreadMuted()
         ? List.of()
         : List.of(
             Notification.newBuilder()
@@ -152,6 +153,7 @@ final class NotificationEndpoints {
             .setUser(request.self())
             .setPageSize(limit)
             .setRange(range)
+            .setWithPostAlerts(kinds.contains(Notification.Kind.POSTED))
             .addAllKinds(kinds);
     return MessageEndpoints.withThemIfAllowed(
         allowed ->

@@ -1,7 +1,12 @@
 package parley.frontend.mastodon;
 
 import com.google.common.collect.Lists;
+import com.google.gson.JsonObject;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiFunction;
 import parley.frontend.web.Response;
@@ -16,12 +21,15 @@ import parley.proto.v1.ListFollowersRequest;
 import parley.proto.v1.ListFollowersResponse;
 import parley.proto.v1.ListMutedRequest;
 import parley.proto.v1.ListMutedResponse;
+import parley.proto.v1.ListRelationshipsRequest;
 import parley.proto.v1.MuteUserRequest;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Relationship;
 import parley.proto.v1.RemoveFollowerRequest;
 import parley.proto.v1.UnblockUserRequest;
 import parley.proto.v1.UnfollowUserRequest;
 import parley.proto.v1.UnmuteUserRequest;
+import parley.proto.v1.UpdateRelationshipRequest;
 import parley.proto.v1.User;
 
 /** Changes and lists follows, mutes and blocks. */
@@ -35,21 +43,70 @@ final class RelationshipEndpoints {
             BatchGetUsersRequest.newBuilder()
                 .setViewer(request.self())
                 .addAllIds(request.ids("id")));
-    return Response.json(Json.array(Lists.transform(users, Entities::relationship)));
+    return Response.json(Json.array(entities(request, users)));
+  }
+
+  private static List<JsonObject> entities(AppRequest request, List<User> users) {
+    Iterator<Relationship> own = ownSettings(request, users).iterator();
+    return users.stream().map(user -> Entities.relationship(user, own.next())).toList();
+  }
+
+  /** Follows are public in an open community, so an app whose token has ended still gets them. */
+  private static List<Relationship> ownSettings(AppRequest request, List<User> users) {
+    var which =
+        ListRelationshipsRequest.newBuilder()
+            .setUser(request.self())
+            .addAllIds(Lists.transform(users, User::getId));
+    try {
+      return request
+          .call(ParleyGrpc.getListRelationshipsMethod(), which.build())
+          .getRelationshipsList();
+    } catch (StatusRuntimeException e) {
+      if (!AppErrors.hasCode(e, Status.Code.UNAUTHENTICATED)) {
+        throw e;
+      }
+      return Collections.nCopies(users.size(), Relationship.getDefaultInstance());
+    }
+  }
+
+  private static JsonObject entity(AppRequest request, User user) {
+    return entities(request, List.of(user)).get(0);
+  }
+
+  static Response note(AppRequest request) {
+    return update(
+        request, UpdateRelationshipRequest.newBuilder().setNote(request.value("comment")));
+  }
+
+  private static Response update(AppRequest request, UpdateRelationshipRequest.Builder change) {
+    User other = request.accountInPath(request.self());
+    change.setUser(request.self()).setOther(other.getName());
+    return Response.json(
+        Entities.relationship(
+            other, request.call(ParleyGrpc.getUpdateRelationshipMethod(), change.build())));
   }
 
   /** Answers with the relation between the app's user and another one. */
   static Response relationship(AppRequest request) {
-    return Response.json(Entities.relationship(request.accountInPath(request.self())));
+    return Response.json(entity(request, request.accountInPath(request.self())));
   }
 
   static Response follow(AppRequest request) {
     MissingFeatures.refuseSettings(request);
-    return change(
-        request,
-        ParleyGrpc.getFollowUserMethod(),
-        (self, other) ->
-            FollowUserRequest.newBuilder().setFollower(self).setFollowee(other).build());
+    Response followed =
+        change(
+            request,
+            ParleyGrpc.getFollowUserMethod(),
+            (self, other) ->
+                FollowUserRequest.newBuilder().setFollower(self).setFollowee(other).build());
+    boolean notify = request.flag("notify");
+    // Apps send notify=false with a plain follow, which must work before all hosts know records.
+    boolean differs =
+        request.has("notify")
+            && notify != entity(request, request.accountInPath()).get("notifying").getAsBoolean();
+    return differs
+        ? update(request, UpdateRelationshipRequest.newBuilder().setNotify(notify))
+        : followed;
   }
 
   static Response unfollow(AppRequest request) {
@@ -111,7 +168,7 @@ final class RelationshipEndpoints {
       throw AppErrors.impossible("This is your own account.");
     }
     request.call(method, change.apply(self, other.getName()));
-    return Response.json(Entities.relationship(request.accountOrPlaceholder(request.id(), self)));
+    return Response.json(entity(request, request.accountOrPlaceholder(request.id(), self)));
   }
 
   static Response followees(AppRequest request) {

@@ -6,6 +6,7 @@ import java.util.List;
 import parley.frontend.web.Response;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.DeletePostRequest;
+import parley.proto.v1.MuteThreadRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
@@ -19,6 +20,23 @@ final class StatusEndpoints {
 
   static Response one(AppRequest request) {
     return Response.json(inPath(request));
+  }
+
+  static Response mute(AppRequest request) {
+    request.call(ParleyGrpc.getMuteThreadMethod(), thread(request));
+    return one(request);
+  }
+
+  /** Succeeds for a thread that is not muted, even before all hosts know records. */
+  static Response unmute(AppRequest request) {
+    if (inPath(request).get("muted").getAsBoolean()) {
+      request.call(ParleyGrpc.getUnmuteThreadMethod(), thread(request));
+    }
+    return one(request);
+  }
+
+  private static MuteThreadRequest thread(AppRequest request) {
+    return MuteThreadRequest.newBuilder().setUser(request.self()).setIndex(request.id()).build();
   }
 
   /** Reads the post or the message whose id is in the path. */

@@ -35,6 +35,7 @@ public final class Lookup {
    *     has all
    * @param gaps the deleted replies that link other posts of a thread, each with the post that it
    *     answered
+   * @param roots see {@link #root}
    */
   public record Found(
       List<List<Long>> lists,
@@ -42,7 +43,12 @@ public final class Lookup {
       NavigableMap<Long, Command> commands,
       Map<Long, Deed> deeds,
       long cutBehind,
-      Map<Long, Long> gaps) {
+      Map<Long, Long> gaps,
+      Map<Long, Long> roots) {
+    /** Returns the first post of a post's thread, if the question was {@link Lookup#withRoots}. */
+    public long root(long post) {
+      return roots.getOrDefault(post, post);
+    }
 
     /** Returns the length of a list that the question has counted. */
     public int length(long key) {
@@ -121,6 +127,22 @@ public final class Lookup {
     return withThreads().part(0, upToIndex, true, Math.min(end, LIMIT_MAX));
   }
 
+  /** Asks for the first post of the thread of each post in the answer. */
+  public Lookup withRoots() {
+    request.setWithRoots(true);
+    return this;
+  }
+
+  /**
+   * Asks for a last list with the posts of some followed users, unless there are none.
+   *
+   * @param since by the id of each user, the index of the reader's alert
+   */
+  public Lookup postAlerts(Map<Integer, Long> since) {
+    request.putAllPostAlerts(since);
+    return this;
+  }
+
   /** Asks for the posts behind the reactions in the lists. */
   public Lookup withPosts() {
     request.setWithPosts(true);
@@ -185,6 +207,7 @@ public final class Lookup {
         commands,
         deeds,
         reply.getCutBehind(),
-        reply.getGapsMap());
+        reply.getGapsMap(),
+        reply.getRootsMap());
   }
 }

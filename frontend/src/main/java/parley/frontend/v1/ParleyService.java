@@ -18,9 +18,14 @@ import parley.frontend.v1.community.InvitationMethods;
 import parley.frontend.v1.community.ReportMethods;
 import parley.frontend.v1.notifications.AnnouncementsMethod;
 import parley.frontend.v1.notifications.NotificationMethods;
+import parley.frontend.v1.notifications.ThreadMuteMethods;
 import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostDetails;
+import parley.frontend.v1.personal.FilterMethods;
+import parley.frontend.v1.personal.PersonalRulesCache;
+import parley.frontend.v1.personal.PreferenceMethods;
+import parley.frontend.v1.personal.RelationshipMethods;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.posts.EditMethod;
@@ -64,15 +69,22 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(SignInMethods.CALLS, s -> new SignInMethods(s.passwords)),
           new Feature<>(FollowMethods.CALLS, s -> new FollowMethods(s.pages)),
           new Feature<>(MuteMethods.CALLS, s -> new MuteMethods(s.pages)),
+          new Feature<>(FilterMethods.CALLS, s -> new FilterMethods(s.loop.random())),
+          new Feature<>(PreferenceMethods.CALLS, s -> new PreferenceMethods()),
+          new Feature<>(RelationshipMethods.CALLS, s -> new RelationshipMethods()),
+          new Feature<>(ThreadMuteMethods.CALLS, s -> new ThreadMuteMethods(s.talks)),
           new Feature<>(BlockMethods.CALLS, s -> new BlockMethods(s.pages)),
           new Feature<>(
               PostMethods.CALLS,
-              s -> new PostMethods(s.services, s.readings, s.handlers, s.resent, s.sender)),
+              s ->
+                  new PostMethods(
+                      s.services, s.personal, s.readings, s.handlers, s.resent, s.sender)),
           new Feature<>(
               PostStream.CALLS,
               s ->
                   call ->
-                      new PostStream(s.services, s.readings, s.userNames, s.resent, s.loop, call)),
+                      new PostStream(
+                          s.services, s.personal, s.readings, s.userNames, s.resent, s.loop, call)),
           new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages, s.sender)),
           new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
           new Feature<>(
@@ -88,6 +100,7 @@ public final class ParleyService implements AutoCloseable {
                   call ->
                       new HomeTimelineWatch(
                           s.services,
+                          s.personal,
                           s.readings,
                           s.userNames,
                           s.openWatches,
@@ -119,6 +132,7 @@ public final class ParleyService implements AutoCloseable {
   private final PushKeys pushKeys;
   private final UserNames userNames;
   private final Handlers handlers;
+  private final PersonalRulesCache personal;
   private final Pages pages;
   private final Passwords passwords;
   private final PostSender sender;
@@ -146,16 +160,18 @@ public final class ParleyService implements AutoCloseable {
     this.pushKeys = new PushKeys(pushSettings);
     this.userNames = new UserNames(services, readings);
     this.handlers = new Handlers(loop, services);
-    this.pages = new Pages(services, readings, new PostDetails(services));
+    this.personal = new PersonalRulesCache(services);
+    this.pages = new Pages(services, readings, new PostDetails(services, personal));
     this.passwords = new Passwords(services.platform(), loop);
     this.sender = new PostSender(services);
     this.resent = new ResentPostLookup(services, readings);
-    this.talks = new TalkReader(services);
-    this.inboxes = new Inboxes(loop, new UnreadCount(services), new TalkNews(talks));
+    this.talks = new TalkReader(services, personal);
+    this.inboxes = new Inboxes(loop, personal, new UnreadCount(services), new TalkNews(talks));
     this.notifications =
         new NotificationMethods(
             services,
             pages,
+            personal,
             new UnreadCount(services),
             new TalkNews(talks),
             new AnnouncementsMethod(pages));
@@ -167,7 +183,7 @@ public final class ParleyService implements AutoCloseable {
     uploads.start();
     services.timeline().onNotices(inboxes);
     services.timeline().onAccess(inboxes);
-    pushSender.start(notifications::readForPhones);
+    pushSender.start(notifications::readForPhones, personal);
   }
 
   /**

@@ -74,6 +74,7 @@ public final class Request {
   private ByteBuf body;
   private Map<String, String> parts = Map.of();
   private Map<String, List<String>> values;
+  private final List<Map.Entry<String, String>> bodyFields = new ArrayList<>();
 
   Request(
       HttpRequest head, HttpCaller client, ByteBuf body, BodyStream bodyStream, Channel parley) {
@@ -258,8 +259,15 @@ public final class Request {
     return values;
   }
 
+  /** Returns the parameters in the body, in the order in which they were sent. */
+  public List<Map.Entry<String, String>> bodyFields() {
+    read();
+    return Collections.unmodifiableList(bodyFields);
+  }
+
   private void addValue(String name, String value) {
     read().computeIfAbsent(name, absent -> new ArrayList<>()).add(value);
+    bodyFields.add(Map.entry(name, value));
   }
 
   /** Returns the body as text. */

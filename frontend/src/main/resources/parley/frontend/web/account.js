@@ -5,6 +5,8 @@ import { checkNewPassword, explained, signIn, signOut } from './entrance.js';
 import { reportSomeoneButton } from './moderation.js';
 import { call, path } from './net.js';
 import { avatar, meet, peopleFeed } from './people.js';
+import { postingSettings } from './personal/defaults.js';
+import { filterSettings } from './personal/filters.js';
 import { pushSettings } from './push.js';
 import { me, renewing, setSession, tell, token } from './session.js';
 import { recall, remember } from './storage.js';
@@ -285,10 +287,12 @@ export async function settingsView() {
       h('h1', { tabindex: '-1' }, 'Settings'),
       profile(mine),
       pushSettings(),
+      postingSettings(),
       home(),
       appearance(),
       password(mine),
       token() && devices(mine),
+      filterSettings(),
       muted(),
       blocked(),
       h(

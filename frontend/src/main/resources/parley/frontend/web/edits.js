@@ -12,7 +12,7 @@ import { call, path, query } from './net.js';
 import { bus, me } from './session.js';
 
 const KNOWN_MAX = 5_000;
-const CHANGING = ['text', 'warning', 'pictures', 'sensitive', 'language', 'mentions', 'editTime'];
+const CHANGING = ['text', 'warning', 'pictures', 'sensitive', 'language', 'mentions', 'editTime', 'filtered'];
 
 /** The newest version of each edited post that the page has loaded, by index. */
 const versions = new Map();

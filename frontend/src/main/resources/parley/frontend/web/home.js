@@ -6,6 +6,7 @@ import { Feed, placeOf } from './feed.js';
 import { listen, wanted } from './inbox.js';
 import { call, path, query } from './net.js';
 import { recognize } from './outbox.js';
+import { isFilteredOut } from './personal/matches.js';
 import { postElement, postsFrom, refreshNumbers } from './post.js';
 import { bus, me } from './session.js';
 import { recall, remember } from './storage.js';
@@ -62,7 +63,7 @@ export function homeView({ place, onwaiting }) {
         if (post && isOwn(post)) {
           recognize([post]);
           feed.add([post]); // the reader wrote it, perhaps on another device
-        } else if (post) {
+        } else if (post && !isFilteredOut(post, 'HOME')) {
           // Many posts arrive at once after a break. Add them together, so that none slips in above the line where the
           // reader stopped.
           arrived.push(post);

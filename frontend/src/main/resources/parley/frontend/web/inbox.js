@@ -42,6 +42,8 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
       receive(data.inbox);
     } else if (data.message) {
       tell('message', data.message);
+    } else if (data.filtersChanged) {
+      tell('outdated');
     } else if (data.edited) {
       tell('edited', data.edited);
     } else {
@@ -55,7 +57,7 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
   stop = me()
     ? watch(
         path`/v1/users/${me()}/home/events`,
-        { ...wanted(), cursor, withInbox: true, withMessages: Boolean(token()) },
+        { ...wanted(), cursor, withInbox: true, withFilters: true, withPostAlerts: true, withMessages: Boolean(token()) },
         { event: take, lost },
       )
     : () => {};

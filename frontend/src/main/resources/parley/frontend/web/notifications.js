@@ -102,9 +102,13 @@ function excerptOf(post) {
 const pictureWords = ({ pictures = [] }) => pictures.find(picture => picture.description)?.description ?? 'Picture';
 
 function answerElement({ kind, user, post }, isNew) {
+  if (kind === 'POSTED') {
+    const why = [icon('write'), isNew && unseenNew(), `${user} wrote a new post.`].filter(Boolean);
+    return postElement(post, { why, context: 'NOTIFICATIONS' });
+  }
   const what = kind === 'REPLY' ? ' replied to you' : ' mentioned you';
   const why = [icon('reply'), isNew && unseenNew(), userLink(user), what].filter(Boolean);
-  return postElement(post, { why, inThread: kind === 'REPLY' });
+  return postElement(post, { why, inThread: kind === 'REPLY', context: 'NOTIFICATIONS' });
 }
 
 function officialElement(notification, isNew) {
@@ -124,7 +128,7 @@ const unseenNew = () => h('span', { class: 'unseen' }, 'New: ');
 /** The view of all notifications, or of `replies` and mentions only. */
 export function notificationsView({ show }) {
   const address = path`/v1/users/${me()}/notifications`;
-  const kinds = show === 'replies' ? '&kinds=REPLY&kinds=MENTION' : '';
+  const kinds = show === 'replies' ? '&kinds=REPLY&kinds=MENTION' : '&withPostAlerts=true';
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
   const place = h('div');
   let feed;

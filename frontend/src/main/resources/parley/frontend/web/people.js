@@ -128,6 +128,9 @@ function drawFollow(button) {
 /** Updates the avatars and buttons in a part of the page. */
 export function drawPeople(root) {
   root.querySelectorAll('[data-follow]').forEach(drawFollow);
+  for (const box of root.querySelectorAll('.profile:has([data-following=false]) [name=notify]')) {
+    box.checked = false;
+  }
   root.querySelectorAll('[data-avatar]').forEach(drawAvatar);
 }
 

@@ -7,6 +7,7 @@ import { linked } from './links.js';
 import { removePost, report } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
 import { avatar, introduce, nameLink, userLink } from './people.js';
+import { filterWarnings, isFilteredOut } from './personal/matches.js';
 import { pictureGrid } from './pictures.js';
 import { drawReactions, learn, reactionsTo } from './reactions.js';
 import { me, tell } from './session.js';
@@ -19,8 +20,10 @@ const NUMBERS_MS = 20_000;
 /**
  * Creates the text and pictures of a post. A long text shows its beginning and a button, so that it cannot fill others'
  * pages.
+ *
+ * @param context selects the reader's filters that apply, such as 'HOME'
  */
-export function contentOf(post) {
+export function contentOf(post, context) {
   const text = post.text ?? '';
   const long = !post.open && (text.length > LONG_BYTES || text.split('\n', LONG_LINES + 1).length > LONG_LINES);
   const look = { class: long ? 'text long' : 'text', dir: 'auto', lang: post.language };
@@ -41,9 +44,11 @@ export function contentOf(post) {
       'Show more',
     );
   const grid = pictureGrid(post);
-  const isHidden = grid && post.sensitive && !post.warning;
-  const content = [element, more, isHidden ? folded(post, 'Sensitive pictures', grid) : grid].flat().filter(Boolean);
-  return post.warning ? folded(post, post.warning, ...content) : content;
+  const { whole, pictures } = filterWarnings(post, context);
+  const veil = grid && !post.warning && (pictures || (post.sensitive && 'Sensitive pictures'));
+  const content = [element, more, veil ? folded(post, veil, grid) : grid].flat().filter(Boolean);
+  const warned = post.warning ? folded(post, post.warning, ...content) : content;
+  return whole ? folded((post.filterFold ??= {}), whole, ...warned) : warned;
 }
 
 /**
@@ -52,14 +57,14 @@ export function contentOf(post) {
  * @param edited an element that gets the words "edited 14:05"
  * @param decorate takes the content each time it is drawn
  */
-export function currentContent(post, edited, decorate) {
+export function currentContent(post, edited, decorate, context) {
   const element = h('div', { class: 'content' });
   return followEdits(element, post, () => {
     const { editTime, boost } = post;
     if (element.contains(document.activeElement)) {
       element.closest('article').focus({ preventScroll: true });
     }
-    element.replaceChildren(...contentOf(post));
+    element.replaceChildren(...contentOf(post, context));
     decorate?.(element);
     if (editTime) {
       edited.title = `Edited ${exactly(editTime)}`;
@@ -142,8 +147,12 @@ function answeredLink({ replyTo, replyToAuthor }) {
  * @param why a line above the post that explains why it is shown
  * @param inThread whether the page already shows the answered post
  * @param decorate see {@link currentContent}
+ * @param context see {@link contentOf}
  */
-export function postElement(post, { why, inThread, decorate } = {}) {
+export function postElement(post, { why, inThread, decorate, context = 'HOME' } = {}) {
+  if (isFilteredOut(post, context)) {
+    return h('div', { hidden: true });
+  }
   const time = post.createTime ?? post.authorTime;
   const address = `/@${post.author}/${post.index}`;
   const boostedBy = post.boost && [icon('boost'), userLink(post.boost.user), ' boosted'];
@@ -171,7 +180,7 @@ export function postElement(post, { why, inThread, decorate } = {}) {
       time && h('a', { href: address, class: 'when' }, timeOf(time)),
     ),
     Number(post.replyTo) && !inThread ? answeredLink(post) : null,
-    currentContent(post, edited, decorate),
+    currentContent(post, edited, decorate, context),
   );
   const row = reactionsTo(post, ({ currentTarget }) => answer(article, post, currentTarget));
   const rare = (action, picture, label, onclick, look = '') =>

@@ -14,7 +14,7 @@ import { call, path, unlessGone } from './net.js';
 import { bus, me, tell, token } from './session.js';
 import { onElsewhere, recall, remember } from './storage.js';
 
-const ALERTS = ['mention', 'favourite', 'reblog', 'follow', 'admin.sign_up', 'admin.report'];
+const ALERTS = ['mention', 'favourite', 'reblog', 'follow', 'status', 'admin.sign_up', 'admin.report'];
 const SUBSCRIBING_MS = 30_000;
 const BLOCKED = 'Your browser blocks notifications from this page. Allow them in its settings.';
 

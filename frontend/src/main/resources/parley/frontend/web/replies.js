@@ -73,7 +73,8 @@ export class Replies {
         const isDeep = reply.replyTo !== this.#post;
         // Name the answered post, unless it is directly above.
         const inThread = !isDeep || this.#replies[at - 1]?.index === reply.replyTo;
-        item = h('li', { class: isDeep && 'deep' }, reply.isGap ? missingPost() : postElement(reply, { inThread }));
+        const content = reply.isGap ? missingPost() : postElement(reply, { inThread, context: 'THREAD' });
+        item = h('li', { class: isDeep && 'deep' }, content);
         this.#items.set(reply.index, item);
         last ? last.after(item) : this.#list.prepend(item);
       }

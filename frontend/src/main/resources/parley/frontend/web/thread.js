@@ -1,6 +1,7 @@
 /** Shows a post with its conversation: the posts that it answers above, and its replies below. */
 import { h } from './dom.js';
 import { call, path, query } from './net.js';
+import { threadMuteChoice } from './personal/controls.js';
 import { meetPosts, postElement } from './post.js';
 import { drawReactions, numbersOf } from './reactions.js';
 import { missingPost, Replies, showMissing } from './replies.js';
@@ -8,6 +9,7 @@ import { bus, me } from './session.js';
 import { count, exactly } from './text.js';
 import { unsentList } from './unsent.js';
 
+const IN_THREAD = { inThread: true, context: 'THREAD' };
 const POLL_MS = 10_000;
 const REPLIES_PER_POLL = 100; // longer threads are polled less often
 
@@ -55,7 +57,7 @@ export async function threadView({ name, index }) {
   let next = first.next;
   let waiting = [];
 
-  const article = postElement({ ...post, open: true }, { inThread: true });
+  const article = postElement({ ...post, open: true }, IN_THREAD);
   const facts = h('p', { class: 'facts' });
   article.classList.add('large');
   article.removeAttribute('data-opens');
@@ -151,7 +153,7 @@ export async function threadView({ name, index }) {
     h(
       'ol',
       { class: 'list above', 'aria-label': 'Conversation up to this post' },
-      ancestors.flatMap((above, at) => [gapBefore(above, at), h('li', {}, postElement(above, { inThread: true }))]),
+      ancestors.flatMap((above, at) => [gapBefore(above, at), h('li', {}, postElement(above, IN_THREAD))]),
       gapBefore(post, ancestors.length),
       h(
         'li',
@@ -160,6 +162,7 @@ export async function threadView({ name, index }) {
         article,
       ),
     ),
+    me() && threadMuteChoice(post),
     h('h2', {}, 'Replies'),
     outbox,
     replies.element,

@@ -9,6 +9,7 @@ import { addressTo } from './message.js';
 import { manageButton, report, standingTag } from './moderation.js';
 import { call, path, query } from './net.js';
 import { avatar, blockButton, followButton, meet, muteButton, peopleFeed, personRow } from './people.js';
+import { relationshipControls } from './personal/controls.js';
 import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post.js';
 import { bus, me, tell } from './session.js';
 import { count, dayOf } from './text.js';
@@ -25,10 +26,12 @@ export function pollingFeed(address, label, nothing, more = {}) {
     newest = Math.max(newest ?? 0, ...page.items.slice(0, 1).map(placeOf));
     return page;
   };
-  const feed = new Feed({ label, load, nothing, render: postElement });
+  const context = address === '/v1/posts' ? 'PUBLIC' : address.endsWith('/home') ? 'HOME' : 'ACCOUNT';
+  const feed = new Feed({ label, load, nothing, render: post => postElement(post, { context }) });
   const posted = ({ detail }) =>
     ['/v1/posts', path`/v1/users/${detail.author}/posts`].includes(address) &&
     !(more.withoutReplies && Number(detail.replyTo)) &&
+    !(context === 'PUBLIC' && detail.unlisted) &&
     feed.add([detail]);
   const removed = ({ detail }) => feed.remove(detail.author, detail.index);
   bus.addEventListener('posted', posted);
@@ -84,7 +87,7 @@ function tokenFeed(address, label, nothing, parameters, options) {
   const feed = new Feed({
     label,
     nothing,
-    render: postElement,
+    render: post => postElement(post, { context: 'PUBLIC' }),
     ...options,
     load: async ({ token }) => {
       const answer = await call(
@@ -252,6 +255,7 @@ export async function userView({ name: written, show, place }) {
           user.createTime && `Joined ${dayOf(user.createTime)}. `,
           !user.hasPassword && 'No password: anyone can post as this user.',
         ),
+        me() && !mine && relationshipControls(user),
       ),
       h(
         'nav',
@@ -329,7 +333,7 @@ export function searchView({ q = '', from = '', show }) {
       // Frontends of older releases refuse `operators`, so other searches leave it out.
       { query: q, author: from, operators: hasOperators },
       {
-        render: post => postElement(post, { decorate: content => highlight(content, post, terms) }),
+        render: post => postElement(post, { context: 'PUBLIC', decorate: content => highlight(content, post, terms) }),
         stillLoading: 'Still searching older posts…',
       },
     );

@@ -555,7 +555,6 @@ class MastodonApiTest extends MastodonTest {
           PUT /api/v1/statuses/1?status=new                    | 404 | no post at index 1
           GET /api/v1/notifications?account_id=2               | 422 | for one account_id
           POST /api/v1/accounts/1/follow                       | 422 | This is your own account.
-          POST /api/v1/accounts/2/follow?notify=true           | 422 | Parley can't notify you of each post
           POST /api/v1/accounts/2/follow?reblogs=0             | 422 | You can't hide the boosts of a person
           POST /api/v1/accounts/2/follow?languages[]=de        | 422 | You can't choose the languages
           PATCH /api/v1/accounts/update_credentials?locked=on  | 422 | Anyone can follow you here.

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,7 +43,10 @@ import parley.frontend.fake.ClientStream;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.Loopback;
 import parley.frontend.fake.ParleyClient;
+import parley.log.Command;
+import parley.log.RecordKind;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.Filter;
 import parley.proto.v1.ParleyGrpc;
 
 /**
@@ -182,6 +186,45 @@ class CallErrorTest {
       MuteUser           | seconds              | user: 'ann' muted: 'eve' seconds: -1  | the seconds are -1; use 0 for a mute without an end, or up to 3153600000
       UnmuteUser         | user                 | muted: 'ann'
       UnmuteUser         | muted                | user: 'ann'
+      CreateFilter       | user                 | user: ''
+      CreateFilter       | request_id           | user: 'ann'
+      CreateFilter       | change               | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME LARGE_FILTER }
+      CreateFilter       | change.title         | user: 'ann' request_id: 'id' change { title: 'x{101}' }
+      CreateFilter       | change.contexts      | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME contexts: 0 }
+      CreateFilter       | change.action        | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME action: 9 }
+      CreateFilter       | change.seconds       | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME seconds: -1 }
+      CreateFilter       | change.keywords      | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME (keywords { text: 'a' } ){401} }
+      CreateFilter       | change.keywords.id   | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME keywords { id: -1 } }
+      CreateFilter       | change.keywords.text | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME keywords { text: ' ' } }
+      CreateFilter       | change.add_posts     | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME add_posts: 0 }
+      CreateFilter       | change.remove_posts  | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME remove_posts: 0 }
+      DeleteFilter       | user                 | user: '' id: 1
+      DeleteFilter       | id                   | user: 'ann'
+      GetPreferences     | user                 | user: ''
+      ListFilters        | user                 | user: ''
+      ListRelationships  | user                 | user: ''
+      ListRelationships  | ids                  | user: 'ann' (ids: 1 ){1001}
+      MuteThread         | user                 | user: ''
+      MuteThread         | index                | user: 'ann'
+      UnmuteThread       | user                 | user: ''
+      UnmuteThread       | index                | user: 'ann'
+      UpdateFilter       | user                 | user: '' id: 1
+      UpdateFilter       | id                   | user: 'ann'
+      UpdateFilter       | change               | user: 'ann' id: 1 change { title: 'a' contexts: HOME LARGE_FILTER }
+      UpdateFilter       | change.title         | user: 'ann' id: 1 change { title: 'x{101}' }
+      UpdateFilter       | change.contexts      | user: 'ann' id: 1 change { title: 'a' contexts: HOME contexts: 0 }
+      UpdateFilter       | change.action        | user: 'ann' id: 1 change { title: 'a' contexts: HOME action: 9 }
+      UpdateFilter       | change.seconds       | user: 'ann' id: 1 change { title: 'a' contexts: HOME seconds: -1 }
+      UpdateFilter       | change.keywords      | user: 'ann' id: 1 change { title: 'a' contexts: HOME (keywords { text: 'a' } ){401} }
+      UpdateFilter       | change.keywords.id   | user: 'ann' id: 1 change { title: 'a' contexts: HOME keywords { id: -1 } }
+      UpdateFilter       | change.keywords.text | user: 'ann' id: 1 change { title: 'a' contexts: HOME keywords { text: ' ' } }
+      UpdateFilter       | change.add_posts     | user: 'ann' id: 1 change { title: 'a' contexts: HOME add_posts: 0 }
+      UpdateFilter       | change.remove_posts  | user: 'ann' id: 1 change { title: 'a' contexts: HOME remove_posts: 0 }
+      UpdatePreferences  | user                 | user: ''
+      UpdatePreferences  | language             | user: 'ann' language: 'German'
+      UpdateRelationship | user                 | user: ''
+      UpdateRelationship | other                | user: 'ann'
+      UpdateRelationship | note                 | user: 'ann' other: 'bob' note: 'x{2001}'
       ListMuted          | user                 | page_size: 1
       ListMuted          | page_size            | user: 'ann' page_size: -1
       ListMuted          | page_token           | user: 'ann' page_token: 'x'
@@ -415,6 +458,12 @@ class CallErrorTest {
   private static final String KEY =
       "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
 
+  /** Keywords that are within their own limits, but too large for one record. */
+  private static final String LARGE_FILTER =
+      IntStream.range(0, 90)
+          .mapToObj("keywords { text: '%0100d' }"::formatted)
+          .collect(Collectors.joining(" "));
+
   /** Repeats a character, as in {@code x{65}}, or a part in round brackets. */
   private static final Pattern REPEATED = Pattern.compile("(?:\\((.*?)\\)|(.))\\{(\\d+)}");
 
@@ -449,6 +498,14 @@ class CallErrorTest {
   @BeforeAll
   static void createUsers() {
     CLUSTER.store().createUsers("ann", "bob");
+    CLUSTER
+        .store()
+        .commit(
+            RecordKind.FILTER.put(
+                "ann",
+                1,
+                Filter.newBuilder().setId(1).build().toByteString(),
+                Command.RecordWrite.NEW));
     // Only users with a password upload pictures, and write messages.
     eve = CLUSTER.parleyClient(1, "Bearer " + CLUSTER.store().signUp("eve"));
   }
@@ -471,7 +528,7 @@ class CallErrorTest {
 
   private static String repeat(String text) {
     return REPEATED
-        .matcher(text.strip().replace("KEY", KEY))
+        .matcher(text.strip().replace("KEY", KEY).replace("LARGE_FILTER", LARGE_FILTER))
         .replaceAll(
             found -> {
               String repeated = found.group(1) == null ? found.group(2) : found.group(1);

@@ -106,6 +106,41 @@ class GateTest {
       401 401 403 200 200 DELETE /v1/users/{user}/reactions/{reaction}/{index}
       200 401 403 200 200 GET /v1/users/{user}/reactions/{reaction}
       401 401 403 200 200 GET /v1/users/{user}/notifications
+      200 401 403 200 200 GET /api/v1/preferences
+      200 401 403 200 200 GET /api/v1/filters
+      200 401 403 200 200 GET /api/v2/filters
+      401 401 403 200 200 GET /v1/users/{user}/filters
+      401 401 403 200 200 POST /v1/users/{user}/filters {"requestId":"1","change":{"title":"x","contexts":["HOME"]}}
+      401 401 403 200 200 PUT /v1/users/{user}/muted-threads/{index}
+      401 401 403 200 200 DELETE /v1/users/{user}/muted-threads/{index}
+      401 401 403 200 200 GET /v1/users/{user}/preferences
+      401 401 403 200 200 PATCH /v1/users/{user}/preferences
+      401 401 403 200 200 GET /v1/users/{user}/relationships ?ids=1
+      401 401 403 200 200 PATCH /v1/users/{user}/relationships/{other} {"note":"x"}
+      401 401 403 200 200 POST /api/v1/filters {"phrase":"x","context":["home"]}
+      401 401 403 200 200 POST /api/v2/filters {"title":"x","context":["home"]}
+      401 401 403 200 200 POST /api/v1/statuses/{id}/mute
+      401 401 403 200 200 POST /api/v1/accounts/{id}/note
+      401 401 403 404 404 PATCH /v1/users/{user}/filters/{id}
+      401 401 403 404 404 DELETE /v1/users/{user}/filters/{id}
+      401 401 403 404 404 GET /api/v1/filters/{id}
+      401 401 403 404 404 PUT /api/v1/filters/{id}
+      401 401 403 404 404 PATCH /api/v1/filters/{id}
+      401 401 403 404 404 DELETE /api/v1/filters/{id}
+      401 401 403 404 404 GET /api/v2/filters/{id}
+      401 401 403 404 404 PUT /api/v2/filters/{id}
+      401 401 403 404 404 PATCH /api/v2/filters/{id}
+      401 401 403 404 404 DELETE /api/v2/filters/{id}
+      401 401 403 404 404 GET /api/v2/filters/keywords/{id}
+      401 401 403 404 404 PUT /api/v2/filters/keywords/{id}
+      401 401 403 404 404 PATCH /api/v2/filters/keywords/{id}
+      401 401 403 404 404 DELETE /api/v2/filters/keywords/{id}
+      401 401 403 404 404 GET /api/v2/filters/statuses/{id}
+      401 401 403 404 404 DELETE /api/v2/filters/statuses/{id}
+      401 401 403 404 404 GET /api/v2/filters/{id}/keywords
+      401 401 403 404 404 POST /api/v2/filters/{id}/keywords
+      401 401 403 404 404 GET /api/v2/filters/{id}/statuses
+      401 401 403 404 404 POST /api/v2/filters/{id}/statuses
       401 401 403 200 200 PUT /v1/users/{user}/muted/{muted}
       401 401 403 200 200 DELETE /v1/users/{user}/muted/{muted}
       401 401 403 200 200 GET /v1/users/{user}/muted
@@ -211,7 +246,6 @@ class GateTest {
       200 200 200 200 200 GET /api/v1/endorsements
       200 200 200 200 200 GET /api/v1/featured_tags
       200 200 200 200 200 GET /api/v1/featured_tags/suggestions
-      200 200 200 200 200 GET /api/v1/filters
       200 200 200 200 200 GET /api/v1/follow_requests
       200 401 403 200 200 GET /api/v1/followed_tags
       200 200 200 200 200 GET /api/v1/instance/peers
@@ -237,7 +271,6 @@ class GateTest {
       200 200 200 200 200 GET /api/v1/trends/links
       200 200 200 200 200 GET /api/v1/trends/statuses
       200 200 200 200 200 GET /api/v1/trends/tags
-      200 200 200 200 200 GET /api/v2/filters
       200 200 200 200 200 GET /api/v2/suggestions
       200 401 403 200 200 GET /api/v1/accounts/{id}/featured_tags
       200 401 403 200 200 GET /api/v1/accounts/{id}/lists
@@ -256,14 +289,10 @@ class GateTest {
       422 422 422 422 422 POST /api/v1/domain_blocks
       422 422 422 422 422 POST /api/v1/featured_tags
       401 401 403 200 200 POST /api/v1/accounts/{id}/remove_from_followers
-      422 422 422 422 422 POST /api/v1/filters
-      422 422 422 422 422 POST /api/v2/filters
       401 401 403 200 200 POST /api/v1/tags/{tag}/follow
-      422 422 422 422 422 POST /api/v1/statuses/{id}/mute
       401 401 403 200 200 POST /api/v1/accounts/{id}/block
       401 401 401 401 401 POST /api/v1/accounts {"username":"NAME","password":"12345678","agreement":true}
       422 422 422 422 422 POST /api/v1/emails/confirmations
-      422 422 422 422 422 POST /api/v1/accounts/{id}/note
       401 401 403 200 200 POST /api/v1/lists {"title":"x"}
       422 422 422 422 422 POST /api/v1/tags/{tag}/feature
       401 401 403 200 200 POST /api/v1/tags/{tag}/unfollow
@@ -273,7 +302,6 @@ class GateTest {
       401 401 403 200 200 POST /api/v1/accounts/{id}/unendorse
       200 401 403 200 200 POST /api/v1/statuses/{id}/unmute
       200 200 200 200 200 POST /api/v1/tags/{tag}/unfeature
-      200 200 200 200 200 GET /api/v1/preferences
       401 401 403 200 200 GET /api/v1/accounts/verify_credentials
       401 401 403 200 200 PATCH /api/v1/accounts/update_credentials
       401 401 403 200 200 DELETE /api/v1/profile/avatar
@@ -362,6 +390,8 @@ class GateTest {
           """
           List Join Leave Chat GetUser BatchGetUsers UpdateUser ListTokens ListUsers FollowUser
           SetPush GetPush DeletePush
+          ListFilters CreateFilter UpdateFilter DeleteFilter MuteThread UnmuteThread
+          GetPreferences UpdatePreferences ListRelationships UpdateRelationship
           UnfollowUser RemoveFollower ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
           UpdatePost ListAnnouncements
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
@@ -743,7 +773,7 @@ class GateTest {
             .replace("/followers/{follower}", "/followers/bob")
             .replace("{name}/standing", "bob/standing")
             .replaceAll("\\{(name|user|author|follower)}", visitor.name())
-            .replaceAll("\\{(followee|muted|blocked)}", "bob")
+            .replaceAll("\\{(followee|muted|other|blocked)}", "bob")
             .replace("{reaction}", "LIKE")
             .replace("{tag}", "tea")
             .replaceAll("\\{(action|code)}", "x")

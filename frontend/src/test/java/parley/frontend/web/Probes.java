@@ -149,7 +149,8 @@ record Probes(List<String> names, long index, String word, String picture) {
       case BOOLEAN -> Optional.of(true);
       case BYTE_STRING -> Optional.of(photo());
       case ENUM ->
-          Optional.of(field.getEnumType().getValues().get(1)).filter(it -> !field.isRepeated());
+          Optional.of(field.getEnumType().getValues().get(1))
+              .filter(it -> !field.isRepeated() || field.getName().equals("contexts"));
       case MESSAGE ->
           Optional.of(field)
               .filter(Probes::hasFields)
@@ -197,7 +198,7 @@ record Probes(List<String> names, long index, String word, String picture) {
             .replaceAll("(?<=/accounts/)\\{id}", "1")
             .replaceAll("\\{(id|index|talk)}", Long.toString(index))
             .replaceAll(USER, name)
-            .replaceAll("\\{(followee|muted|blocked)}", other(name))
+            .replaceAll("\\{(followee|muted|other|blocked)}", other(name))
             .replace("{reaction}", "LIKE")
             .replaceAll("\\{(tag|action|code|tokenId)}", word);
     assertThat(path).as("a part of a path that this class cannot fill").doesNotContain("{");

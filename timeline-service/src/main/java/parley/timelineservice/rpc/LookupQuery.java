@@ -1,6 +1,8 @@
 package parley.timelineservice.rpc;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -19,6 +21,7 @@ import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
 import parley.proto.store.Talk;
+import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.Visibility;
 
@@ -75,6 +78,7 @@ final class LookupQuery {
     requireAtMost("limit times the number of keys", listed, LISTED_MAX);
     requireAtMost("the number of counted_keys", request.getCountedKeysCount(), LISTED_MAX);
     requireAtMost("the number of indexes", request.getIndexesCount(), INDEXES_MAX);
+    requireAtMost("the number of post_alerts", request.getPostAlertsCount(), INDEXES_MAX);
   }
 
   private static int limit(LookupRequest request) {
@@ -90,7 +94,11 @@ final class LookupQuery {
   LookupReply answer() {
     LookupReply.Builder reply = LookupReply.newBuilder();
     SortedSet<Long> listed = new TreeSet<>();
-    for (List<Long> list : lists()) {
+    List<List<Long>> lists = new ArrayList<>(lists());
+    if (request.getPostAlertsCount() > 0) {
+      lists.add(alertedPosts());
+    }
+    for (List<Long> list : lists) {
       reply.addLists(Postings.newBuilder().addAllIndexes(list));
       listed.addAll(list.subList(Math.min(request.getThreadStart(), list.size()), list.size()));
     }
@@ -105,6 +113,9 @@ final class LookupQuery {
       if (request.getWithPosts()) {
         add(posts, false, command -> 0);
       }
+    }
+    if (request.getWithRoots()) {
+      reply.putAllRoots(threads.roots(commands.navigableKeySet()));
     }
     return reply
         .addAllCommands(commands.values())
@@ -140,6 +151,38 @@ final class LookupQuery {
         .toList();
   }
 
+  /** Merges the authors' lists here, so that the reply has the commands of only one list. */
+  private List<Long> alertedPosts() {
+    int viewer = reads.graph().id(request.getViewer());
+    List<Long> posts = new ArrayList<>();
+    request
+        .getPostAlertsMap()
+        .forEach(
+            (author, since) -> {
+              long followed =
+                  viewer == SocialGraph.UNKNOWN ? 0 : reads.graph().followsSince(viewer, author);
+              long after = Math.max(since, request.getBehindIndex());
+              if (followed > 0
+                  && followed < since
+                  && after < request.getUpToIndex()
+                  && visibility.shows(author)) {
+                long[] key = {PostingKind.POSTS.key(author)};
+                posts.addAll(
+                    reads
+                        .lists(
+                            new TimelineReads.Lists(
+                                key,
+                                after,
+                                request.getUpToIndex(),
+                                request.getLimit(),
+                                request.getOldest()))
+                        .get(0));
+              }
+            });
+    posts.sort(request.getOldest() ? Comparator.naturalOrder() : Comparator.reverseOrder());
+    return posts.subList(0, Math.min(posts.size(), request.getLimit()));
+  }
+
   private List<List<Long>> lists(List<Long> keys) {
     return reads.lists(
         new TimelineReads.Lists(
@@ -166,7 +209,7 @@ final class LookupQuery {
     }
   }
 
-  private static long answered(Command command) {
+  static long answered(Command command) {
     return command instanceof Command.Post post ? More.decode(post.more()).replyTo() : 0;
   }
 

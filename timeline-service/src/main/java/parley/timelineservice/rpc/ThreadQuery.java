@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -29,6 +30,9 @@ final class ThreadQuery {
    * The most deleted replies that one question looks at. Replies below further ones are left out.
    */
   private static final int DELETED_MAX = 10_000;
+
+  /** The most posts that one question reads to find the first posts of threads. */
+  private static final int ANCESTORS_MAX = 10_000;
 
   /** A post, and the one that it answers; null for the post at which the walk begins. */
   private record Node(long index, boolean isDeleted, Node parent) {}
@@ -133,6 +137,32 @@ final class ThreadQuery {
       }
     }
     return parents;
+  }
+
+  /** Returns the first post of the thread, for each of these commands that is a reply. */
+  Map<Long, Long> roots(SortedSet<Long> indexes) {
+    Map<Long, Long> parents = new TreeMap<>();
+    SortedSet<Long> level = indexes;
+    while (!level.isEmpty() && parents.size() < ANCESTORS_MAX) {
+      for (TimelineReads.IndexedEntry found : reads.commands(level)) {
+        parents.put(found.index(), LookupQuery.answered(found.entry().command()));
+      }
+      SortedSet<Long> above = new TreeSet<>();
+      level.forEach(post -> above.add(parents.computeIfAbsent(post, this::parentOfDeleted)));
+      above.removeIf(post -> post == 0 || parents.containsKey(post));
+      level = above;
+    }
+    // A parent has a lower index, so its root is known first.
+    Map<Long, Long> roots = new HashMap<>();
+    parents.forEach((post, parent) -> roots.put(post, parent == 0 ? post : roots.get(parent)));
+    roots
+        .entrySet()
+        .removeIf(
+            root ->
+                root.getValue() == null
+                    || root.getValue().equals(root.getKey())
+                    || !indexes.contains(root.getKey()));
+    return roots;
   }
 
   private long parentOfDeleted(long post) {

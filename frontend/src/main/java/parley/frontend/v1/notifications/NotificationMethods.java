@@ -3,7 +3,7 @@ package parley.frontend.v1.notifications;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
@@ -20,6 +20,8 @@ import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.personal.PersonalRules;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.push.NotificationPages;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
@@ -27,7 +29,6 @@ import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkNews;
 import parley.log.Command;
 import parley.log.Command.React;
-import parley.log.PostingKind;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.Notification;
@@ -39,6 +40,7 @@ import parley.proto.v1.Post;
 public record NotificationMethods(
     FrontendServices services,
     Pages pages,
+    PersonalRulesCache personal,
     UnreadCount unreadCount,
     TalkNews talkNews,
     AnnouncementsMethod announcements) {
@@ -58,8 +60,8 @@ public record NotificationMethods(
     if (kinds.contains(Kind.KIND_UNSPECIFIED) || kinds.contains(Kind.UNRECOGNIZED)) {
       throw new InvalidInput(
           "kinds",
-          "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED, MODERATED"
-              + " and MESSAGE");
+          "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED, MODERATED,"
+              + " MESSAGE and POSTED");
     }
     Stretch range =
         pages.range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange());
@@ -77,13 +79,15 @@ public record NotificationMethods(
           .read(call, reader, uncleared)
           .forEach(one -> others.put(one.index(), one.command()));
     }
+    PersonalRules own = call.await(then -> personal.read(user.name(), call::isPending, then));
+    NotificationRules rules = new NotificationRules(user.name(), own, request.getWithPostAlerts());
     UnreadCount.Unread unread =
-        call.await(then -> unreadCount.read(reader, account, call::isPending, then));
+        call.await(then -> unreadCount.read(reader, account, rules, call::isPending, then));
     Viewer viewer = new Viewer(user.name(), account.id(), true);
     PostingPage.Selection selection =
-        new PostingPage.Selection(
-            List.of(PostingKind.NOTICES.key(account.id())),
-            viewer.reader(call),
+        rules.select(
+            account.id(),
+            call.reader(),
             posting -> kinds.isEmpty() || kinds.contains(kind(posting, user.name())),
             news.size(),
             PageSize.BYTES_MAX);
@@ -91,7 +95,10 @@ public record NotificationMethods(
     UnaryOperator<Post> detailed = pages.details(call, viewer, PostingPage.posts(page.entries()));
     return ListNotificationsResponse.newBuilder()
         .addAllNotifications(
-            page.entries().stream().map(one -> encode(one, user.name(), detailed, news)).toList())
+            page.entries().stream()
+                .map(one -> encode(one, user.name(), detailed, news))
+                .filter(rules::keeps)
+                .toList())
         .setNextPageToken(page.nextPageToken())
         .setUnread(unread.count())
         .setReadIndex(unread.readIndex())
@@ -106,23 +113,30 @@ public record NotificationMethods(
       Stretch stretch,
       ObjLongConsumer<List<Notification>> then) {
     Stretch uncleared = stretch.after(account.clearedIndex());
-    Consumer<TalkNews.Page> read =
-        news -> {
+    BiConsumer<TalkNews.Page, NotificationRules> read =
+        (news, rules) -> {
           PostingPage.Selection all =
-              new PostingPage.Selection(
-                  List.of(PostingKind.NOTICES.key(account.id())),
-                  call.reader().withoutMutedBy(user),
-                  posting -> true,
-                  news.size(),
-                  PageSize.BYTES_MAX);
+              rules.select(
+                  account.id(), call.reader(), posting -> true, news.size(), PageSize.BYTES_MAX);
           Function<Posting, Notification> plain = one -> encode(one, user, post -> post, news);
           PostingPage.Receiver found =
-              (postings, next) -> then.accept(postings.stream().map(plain).toList(), next);
+              (postings, next) ->
+                  then.accept(postings.stream().map(plain).filter(rules::isPushed).toList(), next);
           new PostingPage(services, call::isPending, all, found)
               .with(news.commands())
               .read(uncleared);
         };
-    talkNews.read(call, new NamedUser("user", user), account, uncleared, FOR_PHONES_AT_ONCE, read);
+    talkNews.read(
+        call,
+        new NamedUser("user", user),
+        account,
+        uncleared,
+        FOR_PHONES_AT_ONCE,
+        news ->
+            personal.read(
+                user,
+                call::isPending,
+                own -> read.accept(news, new NotificationRules(user, own, true))));
   }
 
   private static Notification encode(
@@ -159,6 +173,8 @@ public record NotificationMethods(
       return Kind.MODERATED;
     } else if (posting.command() instanceof Command.TalkMessage) {
       return Kind.MESSAGE;
+    } else if (posting.source() == PostingPage.Source.POST_ALERTS) {
+      return Kind.POSTED;
     }
     return posting
         .post()

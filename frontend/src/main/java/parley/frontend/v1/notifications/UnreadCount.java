@@ -8,7 +8,7 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
-import parley.log.PostingKind;
+import parley.frontend.v1.personal.PersonalRules;
 
 /**
  * Counts the notifications that a user has not read. Removed and cleared ones do not count, nor
@@ -45,29 +45,39 @@ public final class UnreadCount {
    * Counts as of the newest index that this frontend has applied. Never answers if there is no such
    * user, or if the user is out: all streams in this name end then.
    */
-  public void read(String user, BooleanSupplier isWanted, Consumer<Unread> then) {
+  public void read(
+      String user,
+      PersonalRules own,
+      boolean withPostAlerts,
+      BooleanSupplier isWanted,
+      Consumer<Unread> then) {
     services
         .access()
         .read(
             user,
             isWanted,
-            privateAccount -> read(Reader.of(user, () -> {}), privateAccount, isWanted, then),
+            privateAccount ->
+                read(
+                    Reader.of(user, () -> {}),
+                    privateAccount,
+                    new NotificationRules(user, own, withPostAlerts),
+                    isWanted,
+                    then),
             () -> {});
   }
 
   /** Does the same for an account that is already known. */
   void read(
-      Reader user, PrivateAccount privateAccount, BooleanSupplier isWanted, Consumer<Unread> then) {
+      Reader user,
+      PrivateAccount privateAccount,
+      NotificationRules rules,
+      BooleanSupplier isWanted,
+      Consumer<Unread> then) {
     long readIndex = privateAccount.notificationsIndex();
     new PostingPage(
             services,
             isWanted,
-            new PostingPage.Selection(
-                List.of(PostingKind.NOTICES.key(privateAccount.id())),
-                user.withoutMutedBy(user.caller()),
-                posting -> true,
-                MAX,
-                Integer.MAX_VALUE),
+            rules.select(privateAccount.id(), user, posting -> true, MAX, Integer.MAX_VALUE),
             (postings, next) -> then.accept(new Unread(postings, readIndex)))
         .read(
             Math.max(readIndex, privateAccount.clearedIndex()),

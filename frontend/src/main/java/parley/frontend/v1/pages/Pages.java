@@ -177,7 +177,7 @@ public final class Pages {
     Consumer<TimelinePage> found =
         page -> {
           if (page.readIndex().isPresent()) {
-            then.accept(page);
+            details.readMarks(call, viewer, page.posts(), marked -> then.accept(page.map(marked)));
           } else {
             // A replica of release 0.3 or older has answered, or the posts are very long.
             addDetails(

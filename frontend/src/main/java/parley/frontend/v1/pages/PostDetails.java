@@ -6,9 +6,13 @@ import static parley.log.PostingKind.LIKES;
 import static parley.log.PostingKind.LIKES_ENDED;
 import static parley.log.PostingKind.REPLIES;
 
+import com.google.common.collect.Lists;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -16,6 +20,7 @@ import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.log.Command;
 import parley.log.Command.React;
 import parley.log.PostingKind;
@@ -32,10 +37,14 @@ public final class PostDetails {
   private static final List<PostingKind> COUNTED =
       List.of(REPLIES, LIKES, LIKES_ENDED, BOOSTS, BOOSTS_ENDED);
 
-  private final FrontendServices services;
+  private static final int ROOTS_AT_ONCE = 1_024;
 
-  public PostDetails(FrontendServices services) {
+  private final FrontendServices services;
+  private final PersonalRulesCache personal;
+
+  public PostDetails(FrontendServices services, PersonalRulesCache personal) {
     this.services = services;
+    this.personal = personal;
   }
 
   /**
@@ -60,7 +69,65 @@ public final class PostDetails {
         lookup.list(kind.mine().mine(viewer.id(), index));
       }
     }
-    Consumer<Lookup.Found> answer = found -> then.accept(details(viewer, found));
+    Consumer<Lookup.Found> answer =
+        found -> {
+          UnaryOperator<Post> counted = details(viewer, found);
+          readMarks(
+              call,
+              viewer,
+              posts,
+              marked -> then.accept(post -> marked.apply(counted.apply(post))));
+        };
+    services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
+  }
+
+  /**
+   * Continues with a function that adds the viewer's filter matches and thread mutes to any of
+   * these posts.
+   */
+  void readMarks(
+      PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
+    if (!viewer.mayActAs()) {
+      then.accept(UnaryOperator.identity());
+      return;
+    }
+    personal.read(
+        viewer.name(),
+        call::isPending,
+        rules -> {
+          if (rules.hasMutedThreads()) {
+            List<Long> replies =
+                posts.stream().filter(post -> post.getReplyTo() != 0).map(Post::getIndex).toList();
+            Map<Long, Long> roots = new HashMap<>();
+            readRoots(
+                call,
+                Lists.partition(replies, ROOTS_AT_ONCE).iterator(),
+                roots,
+                () ->
+                    then.accept(
+                        post ->
+                            rules.mark(
+                                post, roots.getOrDefault(post.getIndex(), post.getIndex()))));
+          } else {
+            then.accept(
+                rules.hasFilters() ? post -> rules.mark(post, 0) : UnaryOperator.identity());
+          }
+        });
+  }
+
+  private void readRoots(
+      PendingCall call, Iterator<List<Long>> replies, Map<Long, Long> roots, Runnable then) {
+    if (!replies.hasNext()) {
+      then.run();
+      return;
+    }
+    Lookup lookup = new Lookup(services.timeline().appliedIndex()).withRoots();
+    replies.next().forEach(lookup::command);
+    Consumer<Lookup.Found> answer =
+        found -> {
+          roots.putAll(found.roots());
+          readRoots(call, replies, roots, then);
+        };
     services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
   }
 

@@ -14,6 +14,7 @@ import parley.log.More;
 import parley.log.TextLinks;
 import parley.proto.v1.Boost;
 import parley.proto.v1.Post;
+import parley.proto.v1.Preferences;
 
 /** Converts posts between {@code parley.v1} and the log. */
 public final class PostMapping {
@@ -70,6 +71,13 @@ public final class PostMapping {
           field, "the %s %s %s".formatted(field, ApiError.quote(flaw.value()), flaw.reason()));
     }
     return more;
+  }
+
+  /** Applies the author's defaults to the fields that the request for a new post lacks. */
+  public static More withDefaults(More requested, MessageOrBuilder request, Preferences defaults) {
+    return defaults.getSerializedSize() == 0
+        ? requested
+        : requested.withPlainFieldsOf(defaults).withPlainFieldsOf(request);
   }
 
   /**

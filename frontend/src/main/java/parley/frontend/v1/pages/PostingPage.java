@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
@@ -36,8 +37,10 @@ public final class PostingPage {
    *
    * @param index the index of the command
    * @param post the command's post, or the post that it reacts to; empty for other commands
+   * @param root the first post of that post's thread, if the lookup is {@link Lookup#withRoots}
    */
-  public record Posting(long index, Deed deed, Command command, Optional<Post> post) {
+  public record Posting(
+      long index, Deed deed, Command command, Optional<Post> post, long root, Source source) {
     /** Returns the user who acts, or whom a deed concerns. */
     public String user() {
       return command.user();
@@ -57,9 +60,29 @@ public final class PostingPage {
    * @param reader who reads the entries
    * @param isShown whether an entry may be shown
    * @param bytesMax the page ends with the post that reaches this size
+   * @param options adds to each lookup
    */
   public record Selection(
-      List<Long> keys, Reader reader, Predicate<Posting> isShown, int size, int bytesMax) {}
+      List<Long> keys,
+      Reader reader,
+      Predicate<Posting> isShown,
+      int size,
+      int bytesMax,
+      UnaryOperator<Lookup> options) {
+    public Selection(
+        List<Long> keys, Reader reader, Predicate<Posting> isShown, int size, int bytesMax) {
+      this(keys, reader, isShown, size, bytesMax, UnaryOperator.identity());
+    }
+  }
+
+  /** Where an entry comes from. If several have it, the first one counts. */
+  public enum Source {
+    /** See {@link PostingPage#with}. */
+    OTHERS,
+    KEYS,
+    /** See {@link Lookup#postAlerts}. */
+    POST_ALERTS
+  }
 
   /** Takes the finished page. */
   public interface Receiver {
@@ -128,7 +151,7 @@ public final class PostingPage {
     selection.keys().forEach(lookup::list);
     ReplicaCallback<Lookup.Found> answer =
         new ReplicaCallback<>(isWanted, found -> onFound(found, behind, upTo, limit));
-    services.replicas().as(selection.reader()).lookup(lookup, answer);
+    services.replicas().as(selection.reader()).lookup(selection.options().apply(lookup), answer);
   }
 
   private void onFound(Lookup.Found found, long behind, long upTo, int limit) {
@@ -163,7 +186,9 @@ public final class PostingPage {
       Command command = others.getOrDefault(index, found.commands().get(index));
       if (command != null) {
         Deed deed = found.deeds().getOrDefault(index, Deed.NONE);
-        Posting posting = new Posting(index, deed, command, post(index, command, found));
+        Optional<Post> post = post(index, command, found);
+        long root = found.root(post.map(Post::getIndex).orElse(0L));
+        Posting posting = new Posting(index, deed, command, post, root, source(index, found));
         if (selection.isShown().test(posting)) {
           if (postings.size() == selection.size() || bytes >= selection.bytesMax()) {
             return postings.get(postings.size() - 1).index();
@@ -174,6 +199,17 @@ public final class PostingPage {
       }
     }
     return 0;
+  }
+
+  private Source source(long index, Lookup.Found found) {
+    if (others.containsKey(index)) {
+      return Source.OTHERS;
+    }
+    int keys = selection.keys().size();
+    return found.lists().size() == keys
+            || found.lists().stream().limit(keys).anyMatch(list -> list.contains(index))
+        ? Source.KEYS
+        : Source.POST_ALERTS;
   }
 
   private static Optional<Post> post(long index, Command command, Lookup.Found found) {

@@ -13,6 +13,7 @@ import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -37,6 +38,7 @@ import parley.proto.v1.Post;
 /** Answers CreatePost and DeletePost. Each request_id stands for a writer that posts only once. */
 public record PostMethods(
     FrontendServices services,
+    PersonalRulesCache personal,
     ReadBarrier readings,
     Handlers handlers,
     ResentPostLookup resentPostLookup,
@@ -70,7 +72,7 @@ public record PostMethods(
             SEQUENCE);
     UploadedPictures.checkShown(request.getPicturesList());
     if (request.getPicturesCount() == 0) {
-      submit(call, post, more, request.getAnnounce());
+      submit(call, post, more, request);
       return;
     }
     NamedUser author = new NamedUser("author", post.author());
@@ -81,8 +83,21 @@ public record PostMethods(
         blocking -> {
           List<Picture> shown =
               UploadedPictures.findShown(blocking, author, request.getPicturesList(), List.of());
-          submit(call, post, more.withPictures(shown), request.getAnnounce());
+          submit(call, post, more.withPictures(shown), request);
         });
+  }
+
+  private void submit(
+      UnaryCall<?, Post> call, Command.Post bare, More more, CreatePostRequest request) {
+    personal.read(
+        bare.author(),
+        call::isPending,
+        rules ->
+            submit(
+                call,
+                bare,
+                PostMapping.withDefaults(more, request, rules.defaults()),
+                request.getAnnounce()));
   }
 
   private void submit(UnaryCall<?, Post> call, Command.Post bare, More more, boolean announces) {

@@ -10,6 +10,8 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.personal.PersonalRules;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;
@@ -20,6 +22,7 @@ import parley.log.Command;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Preferences;
 import parley.proto.v1.StreamPostsRequest;
 import parley.proto.v1.StreamPostsRequest.NewPost;
 import parley.proto.v1.StreamPostsRequest.Opening;
@@ -44,6 +47,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   private static final String SEQUENCE = "post.sequence";
 
   private final FrontendServices services;
+  private final PersonalRulesCache personal;
   private final ReadBarrier readings;
   private final ResentPostLookup resentPostLookup;
   private final FrontendLoop loop;
@@ -52,6 +56,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   private final Runnable acknowledge = this::acknowledge;
   private String author;
   private long writer;
+  private Preferences defaults = Preferences.getDefaultInstance();
 
   /** While REFUSING: the error that ends the stream, after all earlier posts are acknowledged. */
   private ApiError refusal;
@@ -64,6 +69,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
 
   public PostStream(
       FrontendServices services,
+      PersonalRulesCache personal,
       ReadBarrier readings,
       UserNames userNames,
       ResentPostLookup resentPostLookup,
@@ -71,6 +77,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
       StreamCall<StreamPostsRequest, StreamPostsResponse> client) {
     super(services, readings, userNames, client);
     this.services = services;
+    this.personal = personal;
     this.readings = readings;
     this.resentPostLookup = resentPostLookup;
     this.loop = loop;
@@ -94,7 +101,11 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     author = opening.getAuthor();
     writer = opening.getWriter();
     readings.whenCurrent(
-        this, () -> enter(new NamedUser("opening.author", author), account -> open()));
+        this,
+        () ->
+            enter(
+                new NamedUser("opening.author", author),
+                account -> personal.read(author, this::isPending, this::open)));
   }
 
   @Override
@@ -114,7 +125,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     if (state() == State.REFUSING) {
       return;
     }
-    More more = PostMapping.readMore("post.", post);
+    More more = PostMapping.withDefaults(PostMapping.readMore("post.", post), post, defaults);
     Command.Post command =
         PostMapping.command(
                 author,
@@ -173,7 +184,8 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     services.budget().removeStream();
   }
 
-  private void open() {
+  private void open(PersonalRules own) {
+    defaults = own.defaults();
     become(State.OPEN);
     maybeRequest();
     maybeEnd();

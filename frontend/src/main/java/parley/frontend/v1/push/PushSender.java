@@ -2,6 +2,7 @@ package parley.frontend.v1.push;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.NoticeListener;
@@ -9,7 +10,9 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
 import parley.frontend.replicas.Replicas;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.log.EntryCodec;
+import parley.log.RecordKind;
 
 /**
  * Lets phones ring while this host is the primary. It has one {@link Shift} for each epoch in which
@@ -45,19 +48,20 @@ public final class PushSender implements NoticeListener, AutoCloseable {
   }
 
   /** Begins to listen, unless push is off. Call it before the loop starts, or on the loop. */
-  public void start(NotificationPages pages) {
+  public void start(NotificationPages pages, PersonalRulesCache personal) {
     if (settings.isOn()) {
       services.timeline().onNotices(this);
-      loop.every(TICK_MS, () -> tick(pages));
+      loop.every(
+          TICK_MS, () -> tick(() -> new Shift(loop, services, personal, pages, settings, client)));
     }
   }
 
-  private void tick(NotificationPages pages) {
+  private void tick(Supplier<Shift> shifts) {
     if (services.timeline().isStarted() && services.knows(EntryCodec.TALK_FORMAT)) {
       replicas
           .primary()
           .filter(primary -> primary.serving() && needsNewShift(primary))
-          .ifPresent(primary -> changeShift(primary, pages));
+          .ifPresent(primary -> changeShift(primary, shifts));
       shift.ifPresent(Shift::tick);
     }
   }
@@ -66,12 +70,12 @@ public final class PushSender implements NoticeListener, AutoCloseable {
     return primary.epoch() > epoch || shift.filter(Shift::isAheadOfItsTime).isPresent();
   }
 
-  private void changeShift(Replicas.Primary primary, NotificationPages pages) {
+  private void changeShift(Replicas.Primary primary, Supplier<Shift> shifts) {
     epoch = primary.epoch();
     shift.ifPresent(Shift::end);
     shift = Optional.empty();
     if (primary.host() == replicas.ownHost()) {
-      shift = Optional.of(new Shift(loop, services, pages, settings, client));
+      shift = Optional.of(shifts.get());
       shift.get().begin();
     }
   }
@@ -128,6 +132,18 @@ public final class PushSender implements NoticeListener, AutoCloseable {
   @Override
   public void onPushChanged(String user) {
     shift.ifPresent(present -> present.onPushChanged(user));
+  }
+
+  @Override
+  public void onPosted(int author) {
+    shift.ifPresent(present -> present.onPosted(author));
+  }
+
+  @Override
+  public void onRecordChanged(String owner, RecordKind kind, long key) {
+    if (kind == RecordKind.POST_ALERT) {
+      onNoticed(owner);
+    }
   }
 
   /** Needs to do nothing, because each round reads its news again. */

@@ -55,12 +55,13 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
       case MESSAGE -> words.message(notification.getMessage());
       case LIKED -> words.reaction(FAVOURITE, "liked your post", post);
       case BOOSTED -> words.reaction(REBLOG, "boosted your post", post);
+      case POSTED -> words.ring("status", "posted", body(post), url(post), "");
       case FOLLOWED -> words.follow();
       case WAITS -> words.official("admin.sign_up", actor.name() + " wants to join");
       case REPORTED ->
           words.official("admin.report", actor.name() + " reported " + notification.getAbout());
       case MODERATED -> words.official(MENTION, "An administrator deleted a post of yours");
-      case KIND_UNSPECIFIED, UNRECOGNIZED ->
+      case GROUP_REQUEST, GROUP_JOINED, KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("notification %d has no kind".formatted(words.index));
     };
   }

@@ -19,6 +19,9 @@ import parley.frontend.push.PushTransport;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.UserPage;
+import parley.frontend.v1.personal.AlertIndex;
+import parley.frontend.v1.personal.PersonalRules;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.log.Command;
 
 /**
@@ -44,6 +47,7 @@ final class Shift {
 
   private final FrontendLoop loop;
   private final FrontendServices services;
+  private final PersonalRulesCache personal;
   private final SteadyTime time;
   private final NotificationPages pages;
   private final Courier courier;
@@ -51,6 +55,8 @@ final class Shift {
 
   /** All users who have a subscription, and some who had one. */
   private final Map<String, Owner> owners = new HashMap<>();
+
+  private final AlertIndex<Owner> alerts = new AlertIndex<>();
 
   /** The idle owners who need a round now, in the order in which they came. */
   private final Set<Owner> due = new LinkedHashSet<>();
@@ -104,11 +110,13 @@ final class Shift {
   Shift(
       FrontendLoop loop,
       FrontendServices services,
+      PersonalRulesCache personal,
       NotificationPages pages,
       PushSettings settings,
       PushTransport client) {
     this.loop = loop;
     this.services = services;
+    this.personal = personal;
     this.pages = pages;
     this.time = new SteadyTime(services.time());
     this.reachability = new Reachability(loop.random());
@@ -163,6 +171,10 @@ final class Shift {
     Optional.ofNullable(owners.get(user)).ifPresent(owner -> wake(owner, heardIndex));
   }
 
+  void onPosted(int author) {
+    alerts.of(author).forEach(owner -> wake(owner, heardIndex));
+  }
+
   void onPushChanged(String user) {
     wake(owners.computeIfAbsent(user, Owner::new), heardIndex);
   }
@@ -200,9 +212,17 @@ final class Shift {
       owner.state = State.IN_ROUND;
       owner.unsentBehind = Math.min(owner.unsentBehind, owner.unreadBehind);
       owner.unreadBehind = NEVER;
-      new Round(tools.orElseThrow(), owner.name, owner.phones, rest -> onRoundEnded(owner, rest))
-          .begin(announcedIndex);
+      personal.read(owner.name, () -> isOn, rules -> beginRound(owner, rules));
     }
+  }
+
+  /**
+   * Listens for posts before the round fixes its last index, so that none falls between the two.
+   */
+  private void beginRound(Owner owner, PersonalRules rules) {
+    alerts.put(owner, rules);
+    new Round(tools.orElseThrow(), owner.name, owner.phones, rest -> onRoundEnded(owner, rest))
+        .begin(announcedIndex);
   }
 
   private void onRoundEnded(Owner owner, Round.Rest rest) {
@@ -222,6 +242,7 @@ final class Shift {
       due.add(owner);
     } else if (owner.phones.isEmpty()) {
       owners.remove(owner.name);
+      alerts.remove(owner);
     } else if (owner.dueMs != NEVER) {
       schedule.add(owner);
     }

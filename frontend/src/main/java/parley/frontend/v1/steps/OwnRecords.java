@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.UserRecord;
@@ -104,6 +105,18 @@ public final class OwnRecords<T extends Message> {
         return value;
       }
       call.sync();
+    }
+  }
+
+  /**
+   * Deletes one record if a new key would exceed the limit.
+   *
+   * @param dispensable takes {@link #all}, and returns the keys that may go, the best choice first
+   */
+  public void makeRoom(long key, Function<Map<Long, T>, Stream<Long>> dispensable) {
+    Map<Long, T> all = all();
+    if (all.size() >= type.kind.limit() && !all.containsKey(key)) {
+      dispensable.apply(all).findFirst().ifPresent(this::drop);
     }
   }
 

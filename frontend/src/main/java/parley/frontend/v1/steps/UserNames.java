@@ -50,6 +50,7 @@ public final class UserNames {
           "followee",
           "muted",
           "blocked",
+          "other",
           "people",
           "for_user");
 

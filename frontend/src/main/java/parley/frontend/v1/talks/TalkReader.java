@@ -22,6 +22,7 @@ import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
@@ -37,6 +38,7 @@ import parley.proto.v1.TalkMessage;
  */
 public final class TalkReader {
   private final FrontendServices services;
+  private final PersonalRulesCache personal;
 
   /**
    * Commands of talks as one reader sees them.
@@ -47,8 +49,9 @@ public final class TalkReader {
    */
   record Shown(Map<Long, TalkMessage> messages, List<String> deletedPeople, int hiddenPeople) {}
 
-  public TalkReader(FrontendServices services) {
+  public TalkReader(FrontendServices services, PersonalRulesCache personal) {
     this.services = services;
+    this.personal = personal;
   }
 
   /** Waits until this frontend is up to date, and returns the {@link #reader}. */
@@ -218,7 +221,13 @@ public final class TalkReader {
           inTalks.forEach(
               (index, command) ->
                   messages.put(index, TalkMapping.encode(index, command, hidden::contains)));
-          then.accept(new Shown(messages, deleted, hidden.size()));
+          personal.read(
+              reader.caller(),
+              call::isPending,
+              rules -> {
+                messages.replaceAll((index, message) -> rules.mark(message));
+                then.accept(new Shown(messages, deleted, hidden.size()));
+              });
         });
   }
 

@@ -15,6 +15,7 @@ import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;
@@ -22,6 +23,7 @@ import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.frontend.v1.talks.TalkReader;
+import parley.log.RecordKind;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
 
@@ -39,6 +41,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
               new EncodedMarshaller()));
 
   private final FrontendServices services;
+  private final LiveFilters filters;
   private final ReadBarrier readings;
   private final OpenWatches openWatches;
   private final Inboxes inboxes;
@@ -57,6 +60,8 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private Selection selection;
 
   private boolean withInbox;
+  private Inboxes.Owner inboxOwner;
+  private boolean withFilters;
   private boolean withAnnouncements;
 
   /** The user as a reader of messages; null unless the client has proved to be this user. */
@@ -70,6 +75,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   public HomeTimelineWatch(
       FrontendServices services,
+      PersonalRulesCache personal,
       ReadBarrier readings,
       UserNames userNames,
       OpenWatches openWatches,
@@ -78,6 +84,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
       StreamCall<WatchHomeTimelineRequest, byte[]> client) {
     super(services, readings, userNames, client);
     this.services = services;
+    this.filters = new LiveFilters(personal, this);
     this.readings = readings;
     this.openWatches = openWatches;
     this.inboxes = inboxes;
@@ -97,6 +104,9 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             request.getWithMessages(),
             request.getWithLists());
     withInbox = request.getWithInbox();
+    inboxOwner =
+        new Inboxes.Owner(user.name(), request.getWithMessages(), request.getWithPostAlerts());
+    withFilters = request.getWithFilters();
     withAnnouncements = request.getWithAnnouncements();
     if (request.getCursor().isEmpty()) {
       readings.whenCurrent(this, () -> admit(services.timeline()::appliedIndex));
@@ -122,7 +132,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     unregister.run();
     if (subscription != null) {
       services.timeline().fanout().close(subscription);
-      inboxes.close(user.name(), selection.withMessages(), this);
+      inboxes.close(inboxOwner, this);
     }
   }
 
@@ -136,15 +146,16 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   @Override
   public boolean isReady() {
-    return client().isReady() && !isInDoubt();
+    return client().isReady() && !isInDoubt() && !filters.isLoading();
   }
 
   @Override
   public void deliver(long index, TimelineEvent.Posted post, Destinations to) {
     client()
         .send(
-            HomeTimelineMessages.addressed(
-                HomeTimelineMessages.post(services.timeline().cluster(), index, post), to));
+            filters.mark(
+                HomeTimelineMessages.addressed(
+                    HomeTimelineMessages.post(services.timeline().cluster(), index, post), to)));
     sentLately = true;
   }
 
@@ -153,8 +164,10 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
       long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post, Destinations to) {
     client()
         .send(
-            HomeTimelineMessages.addressed(
-                HomeTimelineMessages.boost(services.timeline().cluster(), index, boost, post), to));
+            filters.mark(
+                HomeTimelineMessages.addressed(
+                    HomeTimelineMessages.boost(services.timeline().cluster(), index, boost, post),
+                    to)));
     sentLately = true;
   }
 
@@ -167,7 +180,10 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   @Override
   public void deliverMessage(long index, TimelineEvent.Messaged message, List<String> others) {
     long cluster = services.timeline().cluster();
-    client().send(HomeTimelineMessages.messageWith(cluster, message.encoded(), index, others));
+    client()
+        .send(
+            filters.mark(
+                HomeTimelineMessages.messageWith(cluster, message.encoded(), index, others)));
     sentLately = true;
   }
 
@@ -190,6 +206,11 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     fail(CallError.noUser(user));
   }
 
+  @Override
+  public void onRecordChanged(RecordKind kind, long key) {
+    filters.onRecordChanged(kind, key);
+  }
+
   /** Sends the number of unread notifications as soon as the client can take it. */
   void deliverInbox(byte[] message) {
     inbox = message;
@@ -205,6 +226,9 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   private void maybeSendInbox() {
+    if (isReady()) {
+      filters.reportChange(client()::send);
+    }
     if (announcementIndex != 0 && isReady()) {
       client().send(HomeTimelineMessages.announcement(announcementIndex));
       announcementIndex = 0;
@@ -267,9 +291,12 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     unregister =
         openWatches.add(
             user.name(), services.timeline().fanout().blocksOf(subscription), this::tick);
+    if (withFilters) {
+      filters.start(user.name());
+    }
     services.timeline().fanout().start(subscription);
     if (withInbox) {
-      inboxes.open(user.name(), selection.withMessages(), this);
+      inboxes.open(inboxOwner, this);
     }
   }
 }

@@ -5,12 +5,17 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import parley.frontend.delivery.AccessListener;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.v1.notifications.UnreadCount;
+import parley.frontend.v1.personal.AlertIndex;
+import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.talks.TalkNews;
+import parley.log.RecordKind;
 import parley.log.Standing;
 
 /**
@@ -35,14 +40,16 @@ public final class Inboxes implements NoticeListener, AccessListener {
   private static final int PAUSE_MS = 1_000;
 
   private final FrontendLoop loop;
+  private final PersonalRulesCache personal;
   private final UnreadCount counts;
   private final TalkNews talks;
   private final Map<Owner, UserInbox> byOwner = new HashMap<>();
+  private final AlertIndex<UserInbox> alerts = new AlertIndex<>();
 
   /**
    * @param withMessages only for home timelines that have proved this user
    */
-  private record Owner(String user, boolean withMessages) {}
+  record Owner(String user, boolean withMessages, boolean withPostAlerts) {}
 
   private enum State {
     IDLE,
@@ -50,14 +57,16 @@ public final class Inboxes implements NoticeListener, AccessListener {
     PAUSING
   }
 
-  public Inboxes(FrontendLoop loop, UnreadCount counts, TalkNews talks) {
+  public Inboxes(
+      FrontendLoop loop, PersonalRulesCache personal, UnreadCount counts, TalkNews talks) {
     this.loop = loop;
+    this.personal = personal;
     this.counts = counts;
     this.talks = talks;
   }
 
-  void open(String user, boolean withMessages, HomeTimelineWatch watch) {
-    UserInbox inbox = byOwner.computeIfAbsent(new Owner(user, withMessages), UserInbox::new);
+  void open(Owner owner, HomeTimelineWatch watch) {
+    UserInbox inbox = byOwner.computeIfAbsent(owner, UserInbox::new);
     inbox.watches.add(watch);
     if (inbox.message.length > 0) {
       watch.deliverInbox(inbox.message);
@@ -67,29 +76,38 @@ public final class Inboxes implements NoticeListener, AccessListener {
   }
 
   /** Does nothing for a home timeline that was never opened here. */
-  void close(String user, boolean withMessages, HomeTimelineWatch watch) {
-    byOwner.computeIfPresent(
-        new Owner(user, withMessages),
-        (owner, inbox) -> inbox.watches.remove(watch) && inbox.watches.isEmpty() ? null : inbox);
+  void close(Owner owner, HomeTimelineWatch watch) {
+    UserInbox inbox = byOwner.get(owner);
+    if (inbox != null && inbox.watches.remove(watch) && inbox.watches.isEmpty()) {
+      byOwner.remove(owner);
+      alerts.remove(inbox);
+    }
   }
 
   @Override
   public void onNoticed(String user) {
-    onChange(new Owner(user, false));
-    onChange(new Owner(user, true));
+    forEach(user, false, UserInbox::onChange);
+    forEach(user, true, UserInbox::onChange);
+  }
+
+  @Override
+  public void onPosted(int author) {
+    alerts.of(author).forEach(UserInbox::onChange);
+  }
+
+  @Override
+  public void onRecordChanged(String owner, RecordKind kind, long key) {
+    onNoticed(owner);
   }
 
   @Override
   public void onTalkChanged(String user) {
-    onChange(new Owner(user, true));
+    forEach(user, true, UserInbox::onChange);
   }
 
   @Override
   public void onTalkRead(String user) {
-    UserInbox inbox = byOwner.get(new Owner(user, true));
-    if (inbox != null) {
-      inbox.hasReadTalk = true;
-    }
+    forEach(user, true, inbox -> inbox.hasReadTalk = true);
   }
 
   @Override
@@ -100,10 +118,10 @@ public final class Inboxes implements NoticeListener, AccessListener {
         .forEach(watch -> watch.deliverAnnouncement(index));
   }
 
-  private void onChange(Owner owner) {
-    UserInbox inbox = byOwner.get(owner);
-    if (inbox != null) {
-      inbox.onChange();
+  private void forEach(String user, boolean withMessages, Consumer<UserInbox> action) {
+    for (boolean withPostAlerts : List.of(false, true)) {
+      Optional.ofNullable(byOwner.get(new Owner(user, withMessages, withPostAlerts)))
+          .ifPresent(action);
     }
   }
 
@@ -177,7 +195,16 @@ public final class Inboxes implements NoticeListener, AccessListener {
     private void count() {
       state = State.COUNTING;
       changed = false;
-      counts.read(owner.user(), this::isWanted, this::countTalks);
+      personal.read(
+          owner.user(),
+          this::isWanted,
+          rules -> {
+            if (owner.withPostAlerts()) {
+              alerts.put(this, rules);
+            }
+            counts.read(
+                owner.user(), rules, owner.withPostAlerts(), this::isWanted, this::countTalks);
+          });
     }
 
     private boolean isWanted() {

@@ -1,0 +1,69 @@
+package parley.acceptance.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Readers choose on the page what they see, and what notifies them. */
+interface Filtering extends Operated {
+  @Test
+  default void filtersAlertsNotesMutesAndDefaultsAreSetOnThePage() throws Exception {
+    for (String name : List.of("picky", "chatty")) {
+      operate("POST", "/v1/users", "{'name': '" + name + "'}");
+    }
+    try (Reader picky = Reader.open(hosts().web(1), PATIENCE)) {
+      picky.signIn("picky");
+      picky.goTo("/@chatty");
+      picky.click("[data-action=note]");
+      picky.type("dialog [name=note]", "Met at the book club");
+      picky.click("dialog [data-action=confirm]");
+      picky.awaitShown("Edit your private note");
+      picky.click("[data-follow]");
+      picky.click("[name=notify]");
+      picky.awaitShown("You’ll be notified when chatty posts.");
+      picky.reload();
+      picky.awaitShown("Met at the book club");
+      picky.await("[name=notify]:checked");
+      picky.goTo("/settings");
+      picky.type("[data-posting] select", "German");
+      picky.click("[name=unlisted]");
+      picky.click("[data-posting] button");
+      picky.awaitShown("Your settings for new posts were saved.");
+      picky.click("[data-action=add-filter]");
+      picky.type("dialog [name=title]", "Spoilers");
+      picky.type("dialog [name=keywords]", "butler\nfinale");
+      picky.click("dialog [data-action=confirm]");
+      picky.awaitShown("butler, finale");
+
+      picky.goTo("/");
+      picky.await("#connection[data-state=live]");
+      operate("POST", "/v1/users/chatty/posts", "{'text': 'The Butler did it', 'requestId': '1'}");
+      picky.awaitRead(List.of("The Butler did it"));
+      picky.awaitShown("This post matches your filter “Spoilers”.");
+      assertThat(picky.await("main .text").isDisplayed()).isFalse();
+      picky.await("[data-unread='1']");
+      picky.goTo("/notifications");
+      picky.awaitShown("chatty wrote a new post.");
+      picky.click("[data-action=unfold]");
+      picky.awaitShown("The Butler did it");
+      picky.click("main .when");
+      picky.click("[name=muteThread]");
+      picky.awaitShown("You won’t get notifications from this thread.");
+      picky.reload();
+      picky.await("[name=muteThread]:checked");
+
+      picky.goTo("/settings");
+      picky.click("[data-action=edit-filter]");
+      picky.click("dialog [value=HIDE]");
+      picky.click("dialog [data-action=confirm]");
+      picky.awaitShown("Your filters were saved.");
+      picky.goTo("/");
+      picky.await("#connection[data-state=live]");
+      picky.write("Ein Finale");
+      picky.await("main [data-post] .text[lang=de]");
+      picky.awaitShown("unlisted");
+      picky.awaitRead(List.of("Ein Finale"));
+    }
+  }
+}

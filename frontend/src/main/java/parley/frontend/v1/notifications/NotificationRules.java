@@ -1,0 +1,82 @@
+package parley.frontend.v1.notifications;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostingPage.Posting;
+import parley.frontend.v1.personal.PersonalRules;
+import parley.log.PostingKind;
+import parley.proto.v1.Filter;
+import parley.proto.v1.FilterMatch;
+import parley.proto.v1.Notification;
+import parley.proto.v1.Post;
+import parley.proto.v1.TalkMessage;
+
+/**
+ * Applies a user's filters, muted threads and post alerts alike to lists, unread counts and push
+ * notifications.
+ */
+record NotificationRules(String user, PersonalRules rules, boolean withPostAlerts) {
+
+  /** Selects the user's notifications, as far as they pass a further test. */
+  PostingPage.Selection select(
+      int userId, Reader reader, Predicate<Posting> test, int size, int bytesMax) {
+    return new PostingPage.Selection(
+        List.of(PostingKind.NOTICES.key(userId)),
+        reader.withoutMutedBy(user),
+        test.and(this::isListed),
+        size,
+        bytesMax,
+        lookup ->
+            (rules.hasMutedThreads() ? lookup.withRoots() : lookup)
+                .postAlerts(withPostAlerts ? rules.postAlerts() : Map.of()));
+  }
+
+  private boolean isListed(Posting posting) {
+    // A post from elsewhere is an announcement, which nothing hides.
+    if (posting.post().isEmpty() || posting.source() == PostingPage.Source.OTHERS) {
+      return true;
+    }
+    Post post = posting.post().get();
+    boolean answersOther =
+        post.getReplyTo() != 0 && !post.getReplyToAuthor().equals(post.getAuthor());
+    return !(posting.source() == PostingPage.Source.POST_ALERTS && answersOther)
+        && !rules.isMutedAt(posting.root(), posting.index())
+        && !has(matches(post), Filter.Action.HIDE);
+  }
+
+  /**
+   * Judges a direct message of a finished page. Leaving it out earlier could make the page skip
+   * other talks.
+   */
+  boolean keeps(Notification notification) {
+    TalkMessage message = notification.getMessage();
+    return !rules.isMutedAt(message.getTalk(), message.getIndex())
+        && !has(message.getFilteredList(), Filter.Action.HIDE);
+  }
+
+  /** A push notification would show the text that a filter's warning covers. */
+  boolean isPushed(Notification notification) {
+    return keeps(notification)
+        && !has(
+            notification.hasPost()
+                ? matches(notification.getPost())
+                : notification.getMessage().getFilteredList(),
+            Filter.Action.WARN);
+  }
+
+  private List<FilterMatch> matches(Post post) {
+    return post.getAuthor().equals(user) ? List.of() : rules.match(post);
+  }
+
+  private static boolean has(List<FilterMatch> matches, Filter.Action action) {
+    return matches.stream()
+        .map(FilterMatch::getFilter)
+        .anyMatch(
+            filter ->
+                filter.getAction() == action
+                    && filter.getContextsList().contains(Filter.Context.NOTIFICATIONS));
+  }
+}

@@ -1,0 +1,123 @@
+package parley.frontend.v1.personal;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import parley.frontend.replicas.UserRecord;
+import parley.log.RecordKind;
+import parley.proto.v1.FilterMatch;
+import parley.proto.v1.Post;
+import parley.proto.v1.Preferences;
+import parley.proto.v1.TalkMessage;
+
+/** The records of one user that affect pages, notifications and new posts. Immutable. */
+public final class PersonalRules {
+  /** The rules of a user who has no such records. */
+  public static final PersonalRules NONE = new PersonalRules(List.of(), () -> 0);
+
+  static final List<RecordKind> KINDS =
+      List.of(
+          RecordKind.FILTER,
+          RecordKind.MUTED_THREAD,
+          RecordKind.POST_ALERT,
+          RecordKind.PREFERENCES);
+
+  private final LongSupplier nowMs;
+  private final FilterSet filters;
+  private final Preferences preferences;
+  private final Map<Integer, Long> postAlerts;
+
+  /** The index of each mute, by the first post of its thread or by its talk. */
+  private final Map<Long, Long> mutedThreads;
+
+  PersonalRules(List<UserRecord> records, LongSupplier nowMs) {
+    this.nowMs = nowMs;
+    Function<RecordKind, Stream<UserRecord>> ofKind =
+        kind -> records.stream().filter(one -> one.kind() == kind);
+    filters =
+        new FilterSet(
+            FilterMethods.oldestFirst(
+                ofKind
+                    .apply(RecordKind.FILTER)
+                    .map(one -> FilterMethods.FILTERS.decode(one.value()))));
+    preferences =
+        ofKind
+            .apply(RecordKind.PREFERENCES)
+            .map(one -> PreferenceMethods.PREFERENCES.decode(one.value()))
+            .findFirst()
+            .orElse(Preferences.getDefaultInstance());
+    postAlerts =
+        ofKind
+            .apply(RecordKind.POST_ALERT)
+            .collect(Collectors.toUnmodifiableMap(one -> (int) one.key(), UserRecord::index));
+    mutedThreads =
+        ofKind
+            .apply(RecordKind.MUTED_THREAD)
+            .collect(Collectors.toUnmodifiableMap(UserRecord::key, UserRecord::index));
+  }
+
+  public boolean hasFilters() {
+    return !filters.isEmpty();
+  }
+
+  public boolean hasMutedThreads() {
+    return !mutedThreads.isEmpty();
+  }
+
+  /** Returns whether a thread or talk was muted before this index. */
+  public boolean isMutedAt(long thread, long index) {
+    return mutedThreads.getOrDefault(thread, Long.MAX_VALUE) < index;
+  }
+
+  /**
+   * Returns the index of each post alert by its author's id, including alerts whose follow has
+   * ended.
+   */
+  public Map<Integer, Long> postAlerts() {
+    return postAlerts;
+  }
+
+  /** Returns the filters that match a post now. */
+  public List<FilterMatch> match(Post post) {
+    return filters.match(post, nowMs.getAsLong());
+  }
+
+  /**
+   * Adds {@code filtered} and {@code thread_muted} to a post whose thread begins at {@code root}.
+   */
+  public Post mark(Post post, long root) {
+    List<FilterMatch> matches = match(post);
+    boolean isMuted = mutedThreads.containsKey(root);
+    // An unchanged post keeps its identity, which makes the shared caches of JSON fast.
+    return matches.isEmpty() && !isMuted
+        ? post
+        : post.toBuilder().addAllFiltered(matches).setThreadMuted(isMuted).build();
+  }
+
+  /** Does the same for a direct message. */
+  public TalkMessage mark(TalkMessage message) {
+    Post content =
+        Post.newBuilder()
+            .setIndex(message.getIndex())
+            .setText(message.getText())
+            .setWarning(message.getWarning())
+            .addAllPictures(message.getPicturesList())
+            .build();
+    return message.toBuilder()
+        .addAllFiltered(match(content))
+        .setThreadMuted(mutedThreads.containsKey(message.getTalk()))
+        .build();
+  }
+
+  public Preferences defaults() {
+    return preferences;
+  }
+
+  /** Estimates the memory of this object. */
+  public int bytes() {
+    return filters.bytes() + 64 * (mutedThreads.size() + postAlerts.size());
+  }
+}

@@ -1,0 +1,117 @@
+package parley.frontend.v1.personal;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import parley.frontend.cache.Memo;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.delivery.NoticeListener;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.UserRecord;
+import parley.log.EntryCodec;
+import parley.log.RecordKind;
+
+/**
+ * Keeps the {@link PersonalRules} of active users, so that a page or a post needs no replica call
+ * for them. The timeline invalidates an entry, so each result includes all changes up to the
+ * applied index. It checks no permission. Owned by the loop.
+ */
+public final class PersonalRulesCache implements NoticeListener {
+  private final FrontendServices services;
+  private final Cache<String, PersonalRules> cached = Memo.create((user, rules) -> rules.bytes());
+  private final Map<String, Load> loads = new HashMap<>();
+
+  /** Create it before the listeners that read from it, so that it learns of each change first. */
+  public PersonalRulesCache(FrontendServices services) {
+    this.services = services;
+    services.timeline().onNotices(this);
+  }
+
+  /** Continues with a user's rules, at once if they are cached. An unknown user has none. */
+  public void read(String user, BooleanSupplier isWanted, Consumer<PersonalRules> then) {
+    PersonalRules rules =
+        services.knows(EntryCodec.RECORD_FORMAT) ? cached.getIfPresent(user) : PersonalRules.NONE;
+    if (rules != null) {
+      then.accept(rules);
+      return;
+    }
+    Load load = loads.computeIfAbsent(user, Load::new);
+    load.waiting.add(new ReplicaCallback<>(isWanted, then));
+    if (load.waiting.size() == 1) {
+      load.ask();
+    }
+  }
+
+  @Override
+  public void onRecordChanged(String owner, RecordKind kind, long key) {
+    if (PersonalRules.KINDS.contains(kind)) {
+      invalidate(owner);
+    }
+  }
+
+  @Override
+  public void onRemoved(String author, long post) {
+    if (post == 0) {
+      invalidate(author);
+    }
+  }
+
+  private void invalidate(String user) {
+    cached.invalidate(user);
+    Optional.ofNullable(loads.get(user))
+        .ifPresent(load -> load.changedIndex = services.timeline().appliedIndex());
+  }
+
+  /** One question to a replica, for all who need the same user's rules meanwhile. */
+  private final class Load {
+    final String user;
+    final List<ReplicaCallback<PersonalRules>> waiting = new ArrayList<>();
+    long changedIndex;
+
+    Load(String user) {
+      this.user = user;
+    }
+
+    void ask() {
+      long asOf = services.timeline().appliedIndex();
+      services
+          .replicas()
+          .as(Reader.HOST)
+          .records(
+              user,
+              PersonalRules.KINDS,
+              List.of(),
+              asOf,
+              new ReplicaCallback<>(this::keepIfWanted, records -> onAnswer(records, asOf)));
+    }
+
+    boolean keepIfWanted() {
+      waiting.removeIf(one -> !one.isWanted().getAsBoolean());
+      if (waiting.isEmpty()) {
+        loads.remove(user, this);
+      }
+      return !waiting.isEmpty();
+    }
+
+    void onAnswer(List<UserRecord> records, long asOf) {
+      if (changedIndex > asOf) {
+        ask();
+      } else if (loads.remove(user, this)) {
+        PersonalRules rules =
+            records.isEmpty()
+                ? PersonalRules.NONE
+                : new PersonalRules(records, services.time()::nowMs);
+        cached.put(user, rules);
+        List.copyOf(waiting).stream()
+            .filter(one -> one.isWanted().getAsBoolean())
+            .forEach(one -> one.onAnswer().accept(rules));
+      }
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package parley.frontend.v1.personal;
+
+import java.util.List;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OwnRecords;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.EntryCodec;
+import parley.log.More;
+import parley.log.RecordKind;
+import parley.proto.v1.GetPreferencesRequest;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Preferences;
+import parley.proto.v1.UpdatePreferencesRequest;
+
+/** Reads and changes the defaults for a user's new posts. */
+public record PreferenceMethods() {
+  public static final List<Rpc<PreferenceMethods>> CALLS =
+      List.of(
+          Rpc.of(
+              ParleyGrpc.getGetPreferencesMethod(),
+              "GET /v1/users/{user}/preferences",
+              PreferenceMethods::get),
+          Rpc.of(
+                  ParleyGrpc.getUpdatePreferencesMethod(),
+                  "PATCH /v1/users/{user}/preferences",
+                  PreferenceMethods::update)
+              .since(EntryCodec.RECORD_FORMAT));
+
+  static final OwnRecords.Type<Preferences> PREFERENCES =
+      new OwnRecords.Type<>(RecordKind.PREFERENCES, Preferences.parser(), "preferences");
+
+  private Preferences get(Call call, GetPreferencesRequest request) {
+    return PREFERENCES
+        .open(call, call.user("user", request.getUser()))
+        .get(0)
+        .orElse(Preferences.getDefaultInstance());
+  }
+
+  private Preferences update(Call call, UpdatePreferencesRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    if (!request.getLanguage().isEmpty() && !More.isLanguage(request.getLanguage())) {
+      throw new InvalidInput(
+          "language",
+          "the language %s is no code of ISO 639, such as 'de'"
+              .formatted(ApiError.quote(request.getLanguage())));
+    }
+    Preferences saved =
+        PREFERENCES
+            .open(call, user)
+            .update(
+                0,
+                "language",
+                old -> changed(old.orElse(Preferences.getDefaultInstance()), request));
+    // Posting does not wait for the timeline, so this frontend must have the change before it
+    // replies.
+    call.sync();
+    return saved;
+  }
+
+  private static Preferences changed(Preferences old, UpdatePreferencesRequest request) {
+    return old.toBuilder()
+        .setUnlisted(request.hasUnlisted() ? request.getUnlisted() : old.getUnlisted())
+        .setLanguage(request.hasLanguage() ? request.getLanguage() : old.getLanguage())
+        .build();
+  }
+}

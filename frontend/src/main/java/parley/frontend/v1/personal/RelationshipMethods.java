@@ -1,0 +1,134 @@
+package parley.frontend.v1.personal;
+
+import com.google.protobuf.Int64Value;
+import com.google.protobuf.StringValue;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import parley.frontend.call.InputRules;
+import parley.frontend.delivery.Followees;
+import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OwnRecords;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.EntryCodec;
+import parley.log.RecordKind;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ListRelationshipsRequest;
+import parley.proto.v1.ListRelationshipsResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Relationship;
+import parley.proto.v1.UpdateRelationshipRequest;
+
+/**
+ * Keeps private notes and post alerts, each under the other user's internal id. An alert holds the
+ * index of its follow, so it ends with that follow, whether by an unfollow over any interface, a
+ * block or a deletion.
+ */
+public record RelationshipMethods() {
+  public static final List<Rpc<RelationshipMethods>> CALLS =
+      List.of(
+          Rpc.of(
+              ParleyGrpc.getListRelationshipsMethod(),
+              "GET /v1/users/{user}/relationships",
+              RelationshipMethods::list),
+          Rpc.of(
+                  ParleyGrpc.getUpdateRelationshipMethod(),
+                  "PATCH /v1/users/{user}/relationships/{other}",
+                  RelationshipMethods::update)
+              .since(EntryCodec.RECORD_FORMAT));
+
+  private static final OwnRecords.Type<StringValue> NOTES =
+      new OwnRecords.Type<>(RecordKind.NOTE, StringValue.parser(), "notes");
+  private static final OwnRecords.Type<Int64Value> ALERTS =
+      new OwnRecords.Type<>(RecordKind.POST_ALERT, Int64Value.parser(), "post alerts");
+  private static final int IDS_MAX = 1_000;
+  private static final int NOTE_CHARS_MAX = 2_000;
+
+  private ListRelationshipsResponse list(Call call, ListRelationshipsRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    InputRules.checkCount("ids", request.getIdsCount(), IDS_MAX, "users", "for one call");
+    List<Long> keys = request.getIdsList().stream().map(id -> id - 1).toList();
+    return ListRelationshipsResponse.newBuilder()
+        .addAllRelationships(read(call, user, keys))
+        .build();
+  }
+
+  private static List<Relationship> read(Call call, NamedUser user, List<Long> keys) {
+    OwnRecords<StringValue> records = NOTES.open(call, user);
+    Map<Long, StringValue> notes = records.some(keys);
+    Map<Long, Int64Value> alerts = records.of(ALERTS).some(keys);
+    Map<Long, Int64Value> follows = alerts.isEmpty() ? Map.of() : follows(call, user);
+    return keys.stream()
+        .map(
+            key ->
+                Relationship.newBuilder()
+                    .setId(key + 1)
+                    .setNote(notes.getOrDefault(key, StringValue.getDefaultInstance()).getValue())
+                    .setNotify(alerts.containsKey(key) && alerts.get(key).equals(follows.get(key)))
+                    .build())
+        .toList();
+  }
+
+  private Relationship update(Call call, UpdateRelationshipRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    NamedUser other = call.user("other", request.getOther());
+    InputRules.checkChars("note", request.getNote(), NOTE_CHARS_MAX);
+    OwnRecords<StringValue> notes = NOTES.open(call, user);
+    OwnRecords<Int64Value> alerts = notes.of(ALERTS);
+    Reader reader = call.readerAs(user.name());
+    long key =
+        call.profile(reader, other.name(), user.name())
+            .orElseThrow(() -> CallError.noUser(other))
+            .id();
+    if (request.getNotify()) {
+      Map<Long, Int64Value> follows = follows(call, user);
+      if (!follows.containsKey(key)) {
+        throw CallError.unmet(
+            ErrorReason.FOLLOW_REQUIRED,
+            "follow '{name}' first to be notified of each post",
+            other);
+      }
+      alerts.makeRoom(
+          key, all -> all.keySet().stream().filter(id -> !all.get(id).equals(follows.get(id))));
+      alerts.update(key, "notify", old -> follows.get(key));
+    } else if (request.hasNotify()) {
+      alerts.drop(key);
+    }
+    if (!request.getNote().isBlank()) {
+      notes.makeRoom(key, all -> unreachable(call, reader, all.keySet()));
+      notes.update(key, "note", old -> StringValue.of(request.getNote()));
+    } else if (request.hasNote()) {
+      notes.drop(key);
+    }
+    return read(call, user, List.of(key)).get(0);
+  }
+
+  /**
+   * Returns the users who no longer exist for the reader, who thus cannot delete the notes on them.
+   */
+  private static Stream<Long> unreachable(Call call, Reader reader, Set<Long> ids) {
+    List<PublicProfile> known =
+        call.profiles(reader, List.of(), ids.stream().map(Long::intValue).toList(), "");
+    return ids.stream().filter(id -> known.stream().noneMatch(user -> user.id() == id));
+  }
+
+  /** Returns the index of each follow, by the followed user's id. */
+  private static Map<Long, Int64Value> follows(Call call, NamedUser user) {
+    Followees followees =
+        call.ask(
+            call.readerAs(user.name()),
+            user,
+            (replica, then) -> replica.followees(user.name(), call.asOf(), then));
+    Map<Long, Int64Value> follows = new HashMap<>();
+    for (int i = 0; i < followees.ids().length; i++) {
+      follows.put((long) followees.ids()[i], Int64Value.of(followees.since()[i]));
+    }
+    return follows;
+  }
+}

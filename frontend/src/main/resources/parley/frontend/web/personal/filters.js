@@ -1,0 +1,156 @@
+/** The settings in which the reader adds, edits and deletes filters. */
+import { ask, choice, field, h, say, wrong } from '../dom.js';
+import { call, path, unlessGone } from '../net.js';
+import { me, tell } from '../session.js';
+import { exactly } from '../text.js';
+
+/** @typedef {import('./matches.js').Filter} Filter */
+
+const CONTEXTS = {
+  HOME: 'Home and lists',
+  NOTIFICATIONS: 'Notifications',
+  PUBLIC: 'Public timeline and search',
+  THREAD: 'Threads',
+  ACCOUNT: 'Profiles',
+};
+const ACTIONS = { WARN: 'Show a warning first', BLUR: 'Hide the pictures', HIDE: 'Hide the post' };
+const DURATIONS = { 0: 'Never', 3600: 'In an hour', 86400: 'In a day', 604800: 'In a week' };
+
+const address = () => path`/v1/users/${me()}/filters`;
+
+/** @param {string} name @param {string[][]} options values and labels @param {string} [selected] */
+const select = (name, options, selected) =>
+  h(
+    'select',
+    { name },
+    ...options.map(([value, label]) => h('option', { value, selected: value === selected }, label)),
+  );
+
+/** @param {Filter} [filter] */
+const hasWholeWords = filter => (filter?.keywords ?? []).every(keyword => keyword.wholeWord);
+
+/**
+ * Returns only the differences, so that a word which another device has added meanwhile stays.
+ *
+ * @param {Filter | undefined} filter
+ * @param {string[]} words
+ * @param {boolean} wholeWord
+ */
+function keywordChanges(filter, words, wholeWord) {
+  const old = filter?.keywords ?? [];
+  const changed = words.filter(word => wholeWord !== hasWholeWords(filter) || !old.some(({ text }) => text === word));
+  return [
+    ...old.filter(({ text }) => !words.includes(text)).map(({ id }) => ({ id, remove: true })),
+    ...changed.map(text => ({ text, wholeWord })),
+  ];
+}
+
+/** @param {Filter} [filter] */
+function fields(filter) {
+  const words = filter?.keywords?.map(({ text }) => text).join('\n');
+  const unchanged = filter?.expireTime ? [['', exactly(filter.expireTime)]] : [];
+  return [
+    field('Name', h('input', { name: 'title', value: filter?.title, dir: 'auto', autocomplete: 'off' })),
+    field(
+      'Words and phrases',
+      h('textarea', { name: 'keywords', rows: '3', dir: 'auto' }, words),
+      'Write one on each line. Capitals and accents don’t matter.',
+    ),
+    choice({ type: 'checkbox', name: 'wholeWord', checked: hasWholeWords(filter) }, 'Match whole words only'),
+    h(
+      'fieldset',
+      { class: 'filter-contexts' },
+      h('legend', {}, 'Where does the filter apply?'),
+      Object.entries(CONTEXTS).map(([name, label]) =>
+        choice({ type: 'checkbox', name, checked: filter?.contexts.includes(name) ?? true }, label),
+      ),
+    ),
+    field('What happens to a matching post?', select('effect', Object.entries(ACTIONS), filter?.action)),
+    field('When does the filter expire?', select('seconds', [...unchanged, ...Object.entries(DURATIONS)])),
+  ];
+}
+
+/** Opens the form for a filter, or for a new one. Resolves with whether it was saved. @param {Filter} [filter] */
+function edit(filter) {
+  const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  /** @param {Record<string, string>} values */
+  function save(values) {
+    const words = values.keywords.split('\n').flatMap(line => line.trim() || []);
+    const change = {
+      title: values.title.trim(),
+      contexts: Object.keys(CONTEXTS).filter(name => values[name]),
+      action: values.effect,
+      seconds: values.seconds || undefined,
+      keywords: keywordChanges(filter, words, Boolean(values.wholeWord)),
+    };
+    if (!change.title) {
+      throw wrong('title', 'Give the filter a name.');
+    } else if (!filter && !words.length) {
+      throw wrong('keywords', 'Write at least one word.');
+    } else if (!change.contexts.length) {
+      throw wrong('HOME', 'Choose at least one place where the filter applies.');
+    }
+    return filter
+      ? call('PATCH', `${address()}/${filter.id}`, { body: { change }, limited: true })
+      : call('POST', address(), { body: { change, requestId }, limited: true });
+  }
+  return ask(filter ? 'Edit filter' : 'New filter', fields(filter), 'Save', save, 'primary');
+}
+
+/** @param {Filter} filter */
+const remove = ({ id, title }) =>
+  ask(`Delete the filter “${title}”?`, [], 'Delete', () => unlessGone(call('DELETE', `${address()}/${id}`)));
+
+/** @param {string} time */
+const expiry = time =>
+  Date.parse(time) > Date.now() ? `This filter expires on ${exactly(time)}.` : 'This filter has expired.';
+
+/** Creates the section of the settings. */
+export function filterSettings() {
+  const list = h('ul', { class: 'devices filters' });
+  /** @param {() => Promise<boolean>} change */
+  const redrawing = change => async () => {
+    if (await change()) {
+      tell('outdated');
+      say('Your filters were saved.');
+      await draw();
+      add.focus();
+    }
+  };
+  const add = h('button', { 'data-action': 'add-filter', onclick: redrawing(edit) }, 'Add filter');
+
+  /** @param {Filter} filter */
+  function row(filter) {
+    const { title, keywords = [], expireTime } = filter;
+    /** @param {string} action @param {string} text @param {string} label @param {typeof remove} change */
+    const button = (action, text, label, change) =>
+      h(
+        'button',
+        { class: 'link', 'data-action': action, 'aria-label': label, onclick: redrawing(() => change(filter)) },
+        text,
+      );
+    return h(
+      'li',
+      {},
+      h(
+        'span',
+        {},
+        h('bdi', {}, title),
+        h('small', { dir: 'auto' }, keywords.map(({ text }) => text).join(', ')),
+        expireTime && h('small', {}, expiry(expireTime)),
+      ),
+      button('edit-filter', 'Edit', `Edit the filter “${title}”`, edit),
+      button('remove-filter', 'Delete', `Delete the filter “${title}”`, remove),
+    );
+  }
+
+  const draw = () =>
+    call('GET', address()).then(
+      ({ filters = [] }) => list.replaceChildren(...filters.map(row)),
+      error => list.replaceChildren(h('li', {}, error.message)),
+    );
+  draw();
+  const purpose =
+    'Filters hide posts that contain certain words, here and in your apps. Only you can see your filters.';
+  return h('section', {}, h('h2', {}, 'Filters'), h('p', { class: 'muted' }, purpose), list, add);
+}
