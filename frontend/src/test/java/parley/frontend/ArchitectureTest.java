@@ -20,6 +20,7 @@ import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
 import java.util.Set;
+import parley.frontend.call.Principal;
 import parley.frontend.loop.Platform;
 import parley.frontend.replicas.Reader;
 import parley.frontend.web.Response;
@@ -169,7 +170,7 @@ class ArchitectureTest {
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames"
-                  + "|PersonalRulesCache.*|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
+                  + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")
           .because(
@@ -189,6 +190,27 @@ class ArchitectureTest {
                       access.getTargetOwner().isEquivalentTo(Reader.class)
                           && Set.of("withMessages", "<init>").contains(access.getName())))
           .because("messages need a token of their reader: TalkReader.reader");
+
+  @ArchTest
+  static final ArchRule onlyFewClassesAskForGroups =
+      noClasses()
+          .that()
+          .haveNameNotMatching(
+              // The caller's token and header, or the user's own notifications.
+              ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount"
+                  // These read as the host, and check the caller's rights themselves.
+                  + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods"
+                  + "|PictureDeletion|UploadedPictures|GroupDeletion)")
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "a reader gets groups",
+                  access ->
+                      access.getName().equals("withGroups")
+                          && (access.getTargetOwner().isEquivalentTo(Reader.class)
+                              || access.getTargetOwner().isAssignableTo(Principal.class))))
+          .because(
+              "the posts of groups need a member's token and the header: PendingCall.reader()");
 
   @ArchTest
   static final ArchRule onlyTheAppKnowsTheProcess =

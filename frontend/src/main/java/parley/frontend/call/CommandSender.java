@@ -3,16 +3,15 @@ package parley.frontend.call;
 import parley.frontend.replicas.CommandLane;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.GroupRef;
 
 /**
  * Tells the log who sends the commands of a lane. Only this class makes deeds. Owned by the loop.
  *
  * @param host the id of this host
  * @param rule the reason for deeds, see {@link Deed}
- * @param announces whether the commands are announcements: posts that are deeds of their author
  */
-record CommandSender(
-    AccessControl access, Principal principal, int host, int rule, boolean announces)
+record CommandSender(AccessControl access, Principal principal, int host, int rule, Destination to)
     implements CommandLane.Sender {
 
   /**
@@ -21,7 +20,7 @@ record CommandSender(
    */
   @Override
   public boolean isRefused(Command command) {
-    if (announces || Deed.isNeededFor(command)) {
+    if (isAnnouncement(command) || Deed.isNeededFor(command)) {
       return deed(command).isNone();
     }
     boolean hasOwnProof =
@@ -37,7 +36,10 @@ record CommandSender(
 
   @Override
   public Deed deed(Command command) {
-    if (announces) {
+    if (!to.group().isNone()) {
+      return deedInGroup();
+    }
+    if (isAnnouncement(command)) {
       boolean isOwn = principal.administers() && principal.mayActAs(command.user());
       return isOwn ? new Deed(command.user(), rule) : Deed.NONE;
     }
@@ -52,6 +54,25 @@ record CommandSender(
       return isOwn ? Deed.NONE : new Deed(administrator.name(), rule);
     }
     return new Deed(Deed.host(host), rule);
+  }
+
+  /** Names the caller. The state machine checks the caller's role or standing. */
+  private Deed deedInGroup() {
+    if (!to.isDeed() || principal instanceof Principal.Anybody) {
+      return Deed.NONE;
+    }
+    return new Deed(
+        principal instanceof Principal.SignedIn user ? user.name() : Deed.host(host), rule);
+  }
+
+  /** A picture belongs to its user, even if it is kept from a group's post. */
+  @Override
+  public GroupRef group(Command command) {
+    return command instanceof Command.AddPicture ? GroupRef.NONE : to.group();
+  }
+
+  private boolean isAnnouncement(Command command) {
+    return to.isDeed() && command instanceof Command.Post;
   }
 
   private static boolean isCheck(Command command) {

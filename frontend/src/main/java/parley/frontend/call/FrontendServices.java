@@ -75,6 +75,7 @@ public record FrontendServices(
                   + " not asked yet";
           case EntryCodec.RECORD_FORMAT ->
               "you can post, but not keep lists, filters or other personal settings";
+          case EntryCodec.GROUP_FORMAT -> "there are no groups";
           default ->
               "posts can't be unlisted, pictures can't be hidden, and mutes can't have an end";
         };
@@ -111,7 +112,14 @@ public record FrontendServices(
    * @param field the field of the request that makes the command large
    */
   public void checkFits(String field, Principal principal, Command command) {
-    int excess = producer.excessBytes(sender(principal, Integer.MAX_VALUE).deed(command), command);
+    checkFits(field, principal, Destination.COMMUNITY, command);
+  }
+
+  /** Does the same for any destination. */
+  public void checkFits(String field, Principal principal, Destination to, Command command) {
+    int excess =
+        producer.excessBytes(
+            sender(principal, Integer.MAX_VALUE, to).deed(command), to.group(), command);
     if (excess > 0) {
       throw new InvalidInput(
           field,
@@ -137,20 +145,29 @@ public record FrontendServices(
    *     this cluster's users
    */
   public CommandLane commands(Principal principal, String host, OutcomeListener listener) {
-    return producer.commands(references.of(host), sender(principal, 0), listener);
+    return commands(principal, host, Destination.COMMUNITY, listener);
   }
 
   /**
-   * Creates such a lane for announcements, which need {@link EntryCodec#TALK_FORMAT}. A post gets
-   * {@link Outcome#NOT_PROVEN} unless its author is an administrator.
+   * Creates such a lane for a group, or for announcements. These need {@link
+   * EntryCodec#TALK_FORMAT}, and outside groups get {@link Outcome#NOT_PROVEN} unless their author
+   * is an administrator.
    */
-  public CommandLane announcements(Principal principal, String host, OutcomeListener listener) {
-    CommandSender sender = new CommandSender(access, principal, thisHost.id(), 0, true);
-    return producer.commands(references.of(host), sender, listener);
+  public CommandLane commands(
+      Principal principal, String host, Destination to, OutcomeListener listener) {
+    return lane(host, sender(principal, 0, to), listener);
   }
 
-  private CommandSender sender(Principal principal, int rule) {
-    return new CommandSender(access, principal, thisHost.id(), rule, false);
+  private CommandLane lane(String host, CommandSender sender, OutcomeListener listener) {
+    Principal caller = sender.principal();
+    var origin =
+        new PostReferences.Origin(
+            host, sender.to().group(), user -> caller.readsGroups() && caller.proves(user));
+    return producer.commands(references.of(origin), sender, listener);
+  }
+
+  private CommandSender sender(Principal principal, int rule, Destination to) {
+    return new CommandSender(access, principal, thisHost.id(), rule, to);
   }
 
   /**
@@ -177,11 +194,12 @@ public record FrontendServices(
    * @param rule the number of a rule of the community; 0 for none
    */
   public CommandLane submit(
-      UnaryCall<?, ?> call, int rule, List<? extends Command> commands, OutcomeListener listener) {
-    return submit(
-        call,
-        producer.commands(references.of(""), sender(call.caller(), rule), listener),
-        commands);
+      UnaryCall<?, ?> call,
+      int rule,
+      Destination to,
+      List<? extends Command> commands,
+      OutcomeListener listener) {
+    return submit(call, lane("", sender(call.caller(), rule, to), listener), commands);
   }
 
   private static CommandLane submit(

@@ -3,6 +3,7 @@ package parley.frontend.call;
 import java.nio.charset.StandardCharsets;
 import parley.frontend.error.ApiError;
 import parley.log.Picture;
+import parley.log.TextLinks;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -201,5 +202,17 @@ public record InputRules(int nameBytesMax, int textBytesMax) {
           max,
           scope);
     }
+  }
+
+  /** Validates a hashtag, with or without its #. Returns it as posts list it. */
+  public static String tag(String field, String named) {
+    return TextLinks.asTag(named)
+        .orElseThrow(
+            () ->
+                new InvalidInput(
+                    field,
+                    ErrorReason.INVALID_TAG,
+                    "the tag '{tag}' is no hashtag: use letters, digits and '_'",
+                    named));
   }
 }

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.GroupRef;
 import parley.log.Outcome;
 
 /**
@@ -27,8 +28,8 @@ public final class CommandLane {
   /** Commands behind the ready ones: a post with references, and all that came after it. */
   private final ArrayDeque<Command> held = new ArrayDeque<>();
 
-  /** The outcome of the first held command if it will not be sent; null if that is not known. */
-  private Outcome refusal;
+  /** The answer that refuses the first held command; null if there is none. */
+  private Found refusal;
 
   /** The number of commands that are ready, or sent and not answered. */
   private int unanswered;
@@ -44,6 +45,9 @@ public final class CommandLane {
 
     /** See {@link Entry#deed}. */
     Deed deed(Command command);
+
+    /** See {@link Entry#group}. */
+    GroupRef group(Command command);
   }
 
   /** Finds the users and posts that new posts refer to. */
@@ -64,8 +68,13 @@ public final class CommandLane {
    *
    * @param commands the first commands, completed with their references, ready to be sent
    * @param refusal the outcome of the command after these, if it must not be sent
+   * @param namedGroup makes the refusal one for {@link OutcomeListener#onGroupNamed}; else empty
    */
-  public record Found(List<Command> commands, Optional<Outcome> refusal) {}
+  public record Found(List<Command> commands, Optional<Outcome> refusal, String namedGroup) {
+    Found(List<Command> commands, Optional<Outcome> refusal) {
+      this(commands, refusal, "");
+    }
+  }
 
   CommandLane(
       CommandProducer producer, References references, Sender sender, OutcomeListener listener) {
@@ -125,7 +134,7 @@ public final class CommandLane {
             held.poll();
             makeReady(command);
           }
-          refusal = found.refusal().orElse(null);
+          refusal = found.refusal().isPresent() ? found : null;
           if (refusal == null && !held.isEmpty()) {
             findReferences();
           }
@@ -141,14 +150,18 @@ public final class CommandLane {
     if (refusal == null || unanswered > 0) {
       return;
     }
-    Outcome outcome = refusal;
+    Found why = refusal;
     refusal = null;
     Command refused = held.poll();
     producer.onRefused();
     if (!held.isEmpty()) {
       findReferences();
     }
-    listener.onOutcome(refused, outcome, 0);
+    if (why.namedGroup().isEmpty()) {
+      listener.onOutcome(refused, why.refusal().orElseThrow(), 0);
+    } else {
+      listener.onGroupNamed(refused, why.namedGroup());
+    }
   }
 
   /** Passes an outcome on to the listener: see {@link OutcomeListener#onOutcome}. */
@@ -166,7 +179,13 @@ public final class CommandLane {
   /** Returns the entry for the next command, which stays in the lane. */
   Entry peek(long producerId, long sequence) {
     Command next = ready.peek();
-    return new Entry(producerId, sequence, sender.isAuthenticated(next), sender.deed(next), next);
+    return new Entry(
+        producerId,
+        sequence,
+        sender.isAuthenticated(next),
+        sender.deed(next),
+        sender.group(next),
+        next);
   }
 
   Command poll() {

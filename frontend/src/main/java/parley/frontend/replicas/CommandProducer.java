@@ -14,6 +14,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.Outcome;
 
 /**
@@ -114,8 +115,8 @@ public final class CommandProducer {
   /**
    * Returns how many bytes of a submission this entry would take beyond the limit; 0 if it fits.
    */
-  public int excessBytes(Deed deed, Command command) {
-    Entry largest = new Entry(-1, Long.MAX_VALUE, true, deed, command);
+  public int excessBytes(Deed deed, GroupRef group, Command command) {
+    Entry largest = new Entry(-1, Long.MAX_VALUE, true, deed, group, command);
     return Math.max(0, EntryCodec.encode(List.of(largest)).length - submissionBytesMax);
   }
 

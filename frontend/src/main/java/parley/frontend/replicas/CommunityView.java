@@ -53,7 +53,8 @@ public record CommunityView(
       int people,
       long untilMs,
       int used,
-      long cluster) {}
+      long cluster,
+      List<String> groups) {}
 
   static CommunityView of(CommunityReply reply) {
     return new CommunityView(
@@ -81,6 +82,7 @@ public record CommunityView(
         told.getPeople(),
         told.getUntilMs(),
         told.getUsed(),
-        told.getCluster());
+        told.getCluster(),
+        told.getGroupsList());
   }
 }

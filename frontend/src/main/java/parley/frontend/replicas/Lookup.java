@@ -10,6 +10,7 @@ import parley.log.Command.React;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
@@ -31,6 +32,7 @@ public final class Lookup {
    * @param lengths by the keys in the calls of {@link Lookup#length}
    * @param commands commands by index, without removed ones and without reactions to removed posts
    * @param deeds the deeds of those commands that have one, by index
+   * @param groups the same for their groups
    * @param cutBehind the answer was too large, and lacks the commands behind this index; 0 if it
    *     has all
    * @param gaps the deleted replies that link other posts of a thread, each with the post that it
@@ -42,6 +44,7 @@ public final class Lookup {
       Map<Long, Integer> lengths,
       NavigableMap<Long, Command> commands,
       Map<Long, Deed> deeds,
+      Map<Long, GroupRef> groups,
       long cutBehind,
       Map<Long, Long> gaps,
       Map<Long, Long> roots) {
@@ -55,14 +58,19 @@ public final class Lookup {
       return lengths.get(key);
     }
 
+    /** Returns the group of the command at an index, or {@link GroupRef#NONE}. */
+    public GroupRef group(long index) {
+      return groups.getOrDefault(index, GroupRef.NONE);
+    }
+
     /** Returns the post that a user means by this index, which may be the index of a boost. */
     public PostPlace post(long index) {
       Command command = commands.get(index);
       if (command instanceof Command.Post post) {
-        return new PostPlace(index, post.author());
+        return new PostPlace(index, post.author(), group(index));
       }
       return command instanceof React react && react.kind() == React.Kind.BOOST && !react.isEnd()
-          ? new PostPlace(react.index(), react.author())
+          ? new PostPlace(react.index(), react.author(), group(index))
           : PostPlace.NONE;
     }
   }
@@ -183,6 +191,7 @@ public final class Lookup {
         .setCaller(reader.caller())
         .setViewer(reader.muting())
         .setWithMessages(reader.readsMessages())
+        .setWithGroups(reader.readsGroups())
         .setNowMs(nowMs)
         .build();
   }
@@ -194,11 +203,15 @@ public final class Lookup {
     }
     NavigableMap<Long, Command> commands = new TreeMap<>();
     Map<Long, Deed> deeds = new HashMap<>();
+    Map<Long, GroupRef> groups = new HashMap<>();
     for (var found : reply.getCommandsList()) {
       Entry entry = EntryCodec.entry(found.getEntry());
       commands.put(found.getIndex(), entry.command());
       if (!entry.deed().isNone()) {
         deeds.put(found.getIndex(), entry.deed());
+      }
+      if (!entry.group().isNone()) {
+        groups.put(found.getIndex(), entry.group());
       }
     }
     return new Found(
@@ -206,6 +219,7 @@ public final class Lookup {
         lengths,
         commands,
         deeds,
+        groups,
         reply.getCutBehind(),
         reply.getGapsMap(),
         reply.getRootsMap());

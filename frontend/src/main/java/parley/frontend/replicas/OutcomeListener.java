@@ -14,4 +14,11 @@ public interface OutcomeListener {
    *     lost and no replica remembers the index
    */
   void onOutcome(Command command, Outcome outcome, long index);
+
+  /**
+   * A post or an edit was not sent, because it names one of its author's groups and is not in it.
+   */
+  default void onGroupNamed(Command command, String group) {
+    onOutcome(command, Outcome.NOT_IN_GROUP, 0);
+  }
 }

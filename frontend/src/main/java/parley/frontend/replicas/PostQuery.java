@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import parley.log.GroupRef;
 import parley.proto.store.HistoryRequest;
 
 /**
@@ -67,6 +68,13 @@ public record PostQuery(
   /** All users. */
   public record Everybody() implements Whose {}
 
+  /**
+   * All who have posted in a group. It counts as an unknown user unless the reader may read it.
+   *
+   * @param tag only posts with this hashtag; empty for all
+   */
+  public record InGroup(GroupRef group, String tag) implements Whose {}
+
   /** One user. */
   public record Author(String name) implements Whose {}
 
@@ -82,6 +90,11 @@ public record PostQuery(
     public Followees(String reader, boolean sinceFollow, long asOfIndex) {
       this(reader, sinceFollow, asOfIndex, 0);
     }
+  }
+
+  /** Creates a query that finds what an author has just posted in a group, or outside groups. */
+  public static PostQuery newestNear(String author, GroupRef group, long upToIndex) {
+    return newest(group.isNone() ? new Author(author) : new InGroup(group, ""), upToIndex);
   }
 
   /** Creates a query for the newest posts up to an index. */
@@ -114,11 +127,14 @@ public record PostQuery(
             .setWithOwn(filter.withOwn())
             .setFewerReplies(filter.fewerReplies())
             .setCaller(reader.caller())
+            .setWithGroups(reader.readsGroups())
             .setViewer(reader.muting())
             .setNowMs(nowMs)
             .setListed(filter.listed());
     if (whose instanceof Author author) {
       request.setAuthor(author.name());
+    } else if (whose instanceof InGroup in) {
+      request.setGroup(in.group().id()).setTag(in.tag());
     } else if (whose instanceof Followees followees) {
       request
           .setReader(followees.reader())

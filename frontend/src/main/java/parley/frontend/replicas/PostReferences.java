@@ -1,20 +1,25 @@
 package parley.frontend.replicas;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.frontend.delivery.AppliedTimeline;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Standing;
@@ -61,27 +66,34 @@ public final class PostReferences {
         || !names(command).isEmpty();
   }
 
-  /** Returns the names that may be mentions. In a message they are only text. */
   private static List<String> names(Command command) {
+    return TextLinks.names(text(command));
+  }
+
+  /** Returns the text whose names may be mentions. In a message they are only text. */
+  private static String text(Command command) {
     if (command instanceof Command.Post post) {
-      return TextLinks.names(post.text());
+      return post.text();
     }
-    return command instanceof Command.EditPost edit ? TextLinks.names(edit.text()) : List.of();
+    return command instanceof Command.EditPost edit ? edit.text() : "";
   }
 
   /**
-   * Returns the references for one lane.
+   * Where the commands of a lane come from, and where they go.
    *
-   * @param host the host by which its client reaches this one. A name in a text may have it behind
-   *     it
+   * @param host the host by which the client reaches this one. A name in a text may end with it
+   * @param readsGroupsOf whether the client has proved to be this user, and has asked for groups
    */
-  public CommandLane.References of(String host) {
-    return (commands, isWanted, then) -> find(commands, host, isWanted, then);
+  public record Origin(String host, GroupRef group, Predicate<String> readsGroupsOf) {}
+
+  /** Returns the references for one lane. */
+  public CommandLane.References of(Origin origin) {
+    return (commands, isWanted, then) -> find(commands, origin, isWanted, then);
   }
 
   private void find(
       List<Command> commands,
-      String host,
+      Origin origin,
       BooleanSupplier isWanted,
       Consumer<CommandLane.Found> then) {
     reads.read(
@@ -95,7 +107,7 @@ public final class PostReferences {
             if (logFormat.getAsInt() < EntryCodec.CONVERSATION_FORMAT) {
               then.accept(new CommandLane.Found(commands, Optional.empty()));
             } else {
-              new Search(commands, host, isWanted, then).findUsers();
+              new Search(commands, origin, isWanted, then).findUsers();
             }
           }
 
@@ -106,10 +118,10 @@ public final class PostReferences {
         });
   }
 
-  /** Looks up the references of some commands: first users, then answered posts. */
+  /** Looks up the references of some commands: first users, then groups, then answered posts. */
   private final class Search {
     private final List<Command> commands;
-    private final String host;
+    private final Origin origin;
     private final BooleanSupplier isWanted;
     private final Consumer<CommandLane.Found> then;
     private final long asOf = timeline.appliedIndex();
@@ -120,13 +132,19 @@ public final class PostReferences {
      */
     private final Map<String, String> users = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
+    /** The same for the groups that the author is in, or has asked to join. */
+    private final Map<String, String> groups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    /** Those of the users who cannot be mentioned, because they are not in the lane's group. */
+    private final Set<String> outsiders = new HashSet<>();
+
     Search(
         List<Command> commands,
-        String host,
+        Origin origin,
         BooleanSupplier isWanted,
         Consumer<CommandLane.Found> then) {
       this.commands = commands;
-      this.host = host;
+      this.origin = origin;
       this.isWanted = isWanted;
       this.then = then;
     }
@@ -135,7 +153,7 @@ public final class PostReferences {
       List<String> names =
           commands.stream()
               .flatMap(command -> names(command).stream())
-              .flatMap(name -> TextLinks.local(name, host).stream())
+              .flatMap(name -> TextLinks.local(name, origin.host()).stream())
               .distinct()
               .toList();
       if (names.isEmpty()) {
@@ -152,6 +170,39 @@ public final class PostReferences {
                     found.stream()
                         .filter(user -> user.standing() != Standing.WAITING)
                         .forEach(user -> users.put(user.name(), user.name()));
+                    findGroups(names.stream().filter(name -> !users.containsKey(name)).toList());
+                  }));
+    }
+
+    private void findGroups(List<String> names) {
+      author()
+          .groups(asOf)
+          .find(
+              readsGroups() ? names : List.of(),
+              List.of(),
+              callback(
+                  found -> {
+                    found.items().stream()
+                        .filter(group -> group.own().role() != GroupRole.NONE)
+                        .forEach(group -> groups.put(group.ref().name(), group.ref().name()));
+                    findOutsiders();
+                  }));
+    }
+
+    private void findOutsiders() {
+      if (!origin.group().isNone()) {
+        outsiders.addAll(users.values());
+      }
+      author()
+          .groups(asOf)
+          .findMembers(
+              origin.group(),
+              List.copyOf(outsiders),
+              callback(
+                  found -> {
+                    found.items().stream()
+                        .filter(user -> user.role().isMember())
+                        .forEach(user -> outsiders.remove(user.profile().name()));
                     findAnswered();
                   }));
     }
@@ -176,7 +227,7 @@ public final class PostReferences {
                   found -> {
                     if (found.cutBehind() > 0 && commands.size() > 1) {
                       // The answered posts are too large for one answer. A single one always fits.
-                      find(commands.subList(0, 1), host, isWanted, then);
+                      find(commands.subList(0, 1), origin, isWanted, then);
                     } else {
                       complete(found::post);
                     }
@@ -186,15 +237,23 @@ public final class PostReferences {
     private void complete(LongFunction<PostPlace> answered) {
       List<Command> complete = new ArrayList<>();
       for (Command command : commands) {
+        Optional<String> named = otherGroupIn(text(command));
+        if (named.isPresent()) {
+          refuse(
+              command,
+              new CommandLane.Found(complete, Optional.of(Outcome.NOT_IN_GROUP), named.get()));
+          return;
+        }
+
         if (!(command instanceof Command.Post post)) {
           complete.add(command instanceof Command.EditPost edit ? withMentions(edit) : command);
           continue;
         }
         More more = More.decode(post.more());
         PostPlace place = answered.apply(more.replyTo());
-        if (more.isReply() && place.isNone()) {
-          refuse(
-              post, outcome -> then.accept(new CommandLane.Found(complete, Optional.of(outcome))));
+        // A thread never crosses a group's boundary.
+        if (more.isReply() && (place.isNone() || !place.group().equals(origin.group()))) {
+          refuse(post, new CommandLane.Found(complete, Optional.of(Outcome.NO_SUCH_POST)));
           return;
         }
         More placed = more.withReplyTo(place.index(), place.author());
@@ -202,16 +261,29 @@ public final class PostReferences {
             logFormat.getAsInt() < EntryCodec.SAFEGUARD_FORMAT
                 ? post
                 : post.withParent(place.index());
-        complete.add(fitting(linked, placed.withMentions(mentions(post.text()))));
+        complete.add(fitting(linked, placed.withMentions(mentions(post.text())), origin.group()));
       }
       then.accept(new CommandLane.Found(complete, Optional.empty()));
     }
 
     private List<String> mentions(String text) {
-      return TextLinks.mentions(
-          text,
-          name ->
-              TextLinks.local(name, host).flatMap(local -> Optional.ofNullable(users.get(local))));
+      return TextLinks.mentions(text, name -> lookUp(users, name)).stream()
+          .filter(user -> !outsiders.contains(user))
+          .toList();
+    }
+
+    private Optional<String> otherGroupIn(String text) {
+      if (groups.isEmpty()) {
+        return Optional.empty();
+      }
+      return TextLinks.in(text, name -> lookUp(users, name).or(() -> lookUp(groups, name))).stream()
+          .map(TextLinks.Link::user)
+          .filter(name -> groups.containsKey(name) && !name.equals(origin.group().name()))
+          .findFirst();
+    }
+
+    private Optional<String> lookUp(Map<String, String> known, String name) {
+      return TextLinks.local(name, origin.host()).map(known::get);
     }
 
     /** An edit names the answered post already, even if that was removed since. */
@@ -219,11 +291,11 @@ public final class PostReferences {
       More more = More.decode(edit.more()).withMentions(mentions(edit.text()));
       Command complete =
           new Command.EditPost(edit.author(), edit.index(), edit.text(), more, edit.readIndex());
-      return fits(complete) ? complete : edit;
+      return fits(complete, origin.group()) ? complete : edit;
     }
 
     /**
-     * Refuses a reply to a removed post, unless the reply itself was posted before. Example:
+     * Refuses a command, unless it was posted before. Example:
      *
      * <ol>
      *   <li>Alice's client posts a reply with sequence 5. It is committed, but the answer is lost.
@@ -233,20 +305,30 @@ public final class PostReferences {
      *       would be lost.
      * </ol>
      */
-    private void refuse(Command.Post reply, Consumer<Outcome> outcome) {
+    private void refuse(Command command, CommandLane.Found refusal) {
+      if (!(command instanceof Command.Post post)) {
+        then.accept(refusal);
+        return;
+      }
+      Consumer<Outcome> instead =
+          outcome -> then.accept(new CommandLane.Found(refusal.commands(), Optional.of(outcome)));
+      Consumer<FoundPosts> decide =
+          newest -> {
+            if (newest.posts().stream()
+                .map(IndexedPost::post)
+                .anyMatch(it -> it.author().equals(post.author()) && it.key().equals(post.key()))) {
+              instead.accept(Outcome.ALREADY_POSTED);
+            } else {
+              then.accept(refusal);
+            }
+          };
+      Outcome unknown = origin.group().isNone() ? Outcome.INVALID_USER : Outcome.NO_SUCH_GROUP;
       replicas
-          .as(Reader.HOST)
+          .as(Reader.HOST.withGroups())
           .posts(
-              PostQuery.newest(new PostQuery.Author(reply.author()), asOf),
+              PostQuery.newestNear(post.author(), origin.group(), asOf),
               NEWEST,
-              new ReplicaCallback<>(
-                  isWanted,
-                  newest ->
-                      outcome.accept(
-                          newest.posts().stream().anyMatch(p -> p.post().key().equals(reply.key()))
-                              ? Outcome.ALREADY_POSTED
-                              : Outcome.NO_SUCH_POST),
-                  () -> outcome.accept(Outcome.INVALID_USER)));
+              new ReplicaCallback<>(isWanted, decide, () -> instead.accept(unknown)));
     }
 
     /**
@@ -255,7 +337,12 @@ public final class PostReferences {
     private ReaderQuestions author() {
       Runnable refuse =
           () -> then.accept(new CommandLane.Found(List.of(), Optional.of(Outcome.NOT_PROVEN)));
-      return replicas.as(Reader.of(commands.get(0).user(), refuse));
+      Reader author = Reader.of(commands.get(0).user(), refuse);
+      return replicas.as(readsGroups() && !origin.group().isNone() ? author.withGroups() : author);
+    }
+
+    private boolean readsGroups() {
+      return origin.readsGroupsOf().test(commands.get(0).user());
     }
 
     private Stream<Command.Post> posts() {
@@ -272,17 +359,18 @@ public final class PostReferences {
    * text. Very long names, which operators may allow, can even leave no room for the answered
    * author.
    */
-  private Command.Post fitting(Command.Post post, More more) {
+  private Command.Post fitting(Command.Post post, More more, GroupRef group) {
     return Stream.of(more, more.withMentions(List.of()))
         .map(post::with)
-        .filter(this::fits)
+        .filter(complete -> fits(complete, group))
         .findFirst()
         .orElseGet(() -> post.with(more.withReplyTo(more.replyTo(), "").withMentions(List.of())));
   }
 
   /** Leaves room for the deed of an announcement. */
-  private boolean fits(Command command) {
-    Entry largest = new Entry(-1, Long.MAX_VALUE, true, new Deed(command.user(), 0), command);
+  private boolean fits(Command command, GroupRef group) {
+    Entry largest =
+        new Entry(-1, Long.MAX_VALUE, true, new Deed(command.user(), 0), group, command);
     return EntryCodec.encode(List.of(largest)).length <= submissionBytesMax;
   }
 }

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import parley.frontend.delivery.Followees;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.Picture;
 import parley.log.RecordKind;
 import parley.log.Standing;
@@ -120,9 +121,15 @@ public final class ReaderQuestions {
     return new IndexedPost(
         found.getIndex(),
         EntryCodec.post(found.getPost()),
+        GroupRef.of(found.getGroup()),
         found.hasBoost() ? Optional.of(EntryCodec.react(found.getBoost())) : Optional.empty(),
         new PostCounts(
             found.getReplies(), found.getLikes(), found.getBoosts(), found.getViewerReactions()));
+  }
+
+  /** Returns the same reader's queries for groups. */
+  public GroupQuestions groups(long asOfIndex) {
+    return new GroupQuestions(replicas, reader, asOfIndex);
   }
 
   /** Asks the posting index. */
@@ -463,7 +470,8 @@ public final class ReaderQuestions {
 
   private void profiles(
       ProfilesRequest.Builder which, ReplicaCallback<List<PublicProfile>> callback) {
-    ProfilesRequest request = which.setCaller(reader.caller()).build();
+    ProfilesRequest request =
+        which.setCaller(reader.caller()).setWithGroups(reader.readsGroups()).build();
     replicas.<ProfilesRequest, ProfilesReply>ask(
         replicas.reads,
         reader,

@@ -150,6 +150,10 @@ public final class ReplicaReader {
     return replicas.logFormat() >= EntryCodec.RECORD_FORMAT;
   }
 
+  boolean knowGroups() {
+    return replicas.logFormat() >= EntryCodec.GROUP_FORMAT;
+  }
+
   /** Drops questions for which nobody waits any more. Call it regularly. */
   public void dropUnwanted() {
     reads.waiting.removeIf(question -> !question.isWanted());

@@ -16,6 +16,10 @@ import parley.frontend.v1.community.CommunityMethods;
 import parley.frontend.v1.community.DeedsMethod;
 import parley.frontend.v1.community.InvitationMethods;
 import parley.frontend.v1.community.ReportMethods;
+import parley.frontend.v1.groups.ChoicesMethod;
+import parley.frontend.v1.groups.GroupDeletion;
+import parley.frontend.v1.groups.GroupMethods;
+import parley.frontend.v1.groups.MemberMethods;
 import parley.frontend.v1.notifications.AnnouncementsMethod;
 import parley.frontend.v1.notifications.NotificationMethods;
 import parley.frontend.v1.notifications.ThreadMuteMethods;
@@ -116,6 +120,10 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(SendMessageMethod.CALLS, s -> new SendMessageMethod(s.talks, s.sender)),
           new Feature<>(DeleteMessageMethod.CALLS, s -> new DeleteMessageMethod(s.talks)),
           new Feature<>(TalkMethods.CALLS, s -> new TalkMethods(s.talks, s.pages)),
+          new Feature<>(GroupMethods.CALLS, s -> new GroupMethods(s.pages)),
+          new Feature<>(GroupDeletion.CALLS, s -> new GroupDeletion()),
+          new Feature<>(MemberMethods.CALLS, s -> new MemberMethods(s.pages)),
+          new Feature<>(ChoicesMethod.CALLS, s -> new ChoicesMethod()),
           new Feature<>(CommunityMethods.CALLS, s -> new CommunityMethods(s.services, s.pushKeys)),
           new Feature<>(InvitationMethods.CALLS, s -> new InvitationMethods(s.services, s.pages)),
           new Feature<>(ReportMethods.CALLS, s -> new ReportMethods(s.pages, s.talks)),

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.proto.store.Entries;
@@ -100,6 +101,11 @@ class CommandProducerTest {
   }
 
   private record Stranger() implements CommandLane.Sender {
+    @Override
+    public GroupRef group(Command command) {
+      return GroupRef.NONE;
+    }
+
     @Override
     public boolean isRefused(Command command) {
       return false;

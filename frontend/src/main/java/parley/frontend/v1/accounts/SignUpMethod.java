@@ -57,7 +57,9 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
     Passwords.check("password", request.getPassword(), services.access().ownNamesOnly());
     // Each host must let in a person whom a link or a switch has admitted a moment ago.
     call.sync();
-    List<String> told = checkAdmission(call, user, request);
+    List<String> told =
+        CommunityReader.withManagers(
+            call, request.getInvitation(), checkAdmission(call, user, request));
     if (services.full().getAsBoolean()) {
       throw takenOr(call, user, ApiError.of(FrontendServices.NO_ROOM));
     }
@@ -135,7 +137,10 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
   private User useLink(Call call, NamedUser user, CreateUserRequest request) {
     call.requireFormat(EntryCodec.SAFEGUARD_FORMAT);
     ByteString link = CommunityReader.digest(call, request.getInvitation());
-    call.submitAs(SignInMethods.userNamed(user.name()), new Command.UseLink(user.name(), link, 0))
+    call.sync();
+    List<String> told = CommunityReader.withManagers(call, request.getInvitation(), List.of());
+    call.submitAs(
+            SignInMethods.userNamed(user.name()), new Command.UseLink(user.name(), link, told, 0))
         .failWith(notInvited(request), Outcome.NOT_INVITED)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
         .failWith(taken(user), Outcome.NOT_PROVEN)
@@ -154,7 +159,7 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
       case NAME_TOO_SIMILAR ->
           CallError.ofUser(
               ErrorReason.NAME_TOO_SIMILAR,
-              "the name '{name}' is already taken, with other capital letters",
+              "the name '{name}' is already taken, with other capital letters or by a group",
               user);
       case NOT_INVITED -> notInvited(request);
       case NOT_PROVEN -> Passwords.missing("password");

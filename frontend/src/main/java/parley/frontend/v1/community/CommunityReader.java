@@ -4,12 +4,16 @@ import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import parley.common.InvitationCode;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
+import parley.log.EntryCodec;
 
 /** Reads the community from a replica, and finds the links that people send. */
 public final class CommunityReader {
@@ -76,6 +80,30 @@ public final class CommunityReader {
   public static List<String> toTell(CommunityView view, String concerned) {
     return view.administrators().stream()
         .filter(name -> !name.equals(concerned))
+        .limit(Command.Report.TOLD_MAX)
+        .toList();
+  }
+
+  /**
+   * Returns the managers of the groups that a link names, and then as many others as a command can
+   * notify. The groups take turns, so each has at least one.
+   */
+  public static List<String> withManagers(Call call, String code, List<String> others) {
+    if (code.isEmpty() || !call.knows(EntryCodec.GROUP_FORMAT)) {
+      return others;
+    }
+    List<String> names =
+        readAsHost(call, code).ofLink().map(CommunityView.Invitation::groups).orElse(List.of());
+    List<GroupView> groups = call.groups(Reader.HOST, names, List.of());
+    Stream<String> managers =
+        IntStream.range(0, Command.Report.TOLD_MAX)
+            .boxed()
+            .flatMap(
+                turn ->
+                    groups.stream()
+                        .flatMap(group -> group.managers().stream().skip(turn).limit(1)));
+    return Stream.concat(managers, others.stream())
+        .distinct()
         .limit(Command.Report.TOLD_MAX)
         .toList();
   }

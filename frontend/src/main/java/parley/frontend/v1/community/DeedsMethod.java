@@ -46,7 +46,11 @@ public record DeedsMethod(Pages pages) {
         Deed.newBuilder()
             .setIndex(posting.index())
             .setBy(posting.deed().by())
-            .setText(text(posting.command(), user))
+            .setText(
+                text(posting.command(), user)
+                    + (posting.group().isNone()
+                        ? ""
+                        : " (group %s)".formatted(posting.group().name())))
             .setUser(user)
             .setRule(posting.deed().rule());
     if (posting.deed().timeMs() != 0) {
@@ -82,6 +86,14 @@ public record DeedsMethod(Pages pages) {
       return "deleted the account of " + user;
     } else if (command instanceof Command.SetProfile) {
       return "changed the profile of " + user;
+    } else if (command instanceof Command.SetGroup set) {
+      return set.deleted() ? "deleted the group" : "changed the settings";
+    } else if (command instanceof Command.SetMembership set) {
+      return switch (set.role()) {
+        case NONE, REQUESTED -> "removed " + user;
+        case MEMBER -> "made %s a member".formatted(user);
+        case MANAGER -> "made %s a manager".formatted(user);
+      };
     }
     return "posted an announcement";
   }
@@ -104,6 +116,9 @@ public record DeedsMethod(Pages pages) {
           case 1 -> "one person";
           default -> add.people() + " people";
         };
+    if (!add.groups().isEmpty()) {
+      people += ", to join " + String.join(" and ", add.groups());
+    }
     int links = add.digests().size();
     return links == 1
         ? "made a link for " + people

@@ -6,11 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import parley.common.InvitationCode;
 import parley.frontend.call.Audience;
+import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
@@ -18,9 +20,11 @@ import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.proto.v1.AddInvitationsRequest;
 import parley.proto.v1.AddInvitationsResponse;
@@ -48,12 +52,12 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
                   ParleyGrpc.getListInvitationsMethod(),
                   "GET /v1/invitations",
                   InvitationMethods::list)
-              .allow(Audience.ADMINISTRATORS),
+              .since(EntryCodec.COMMUNITY_FORMAT),
           Rpc.of(
                   ParleyGrpc.getRemoveInvitationMethod(),
                   "DELETE /v1/invitations/{index}",
                   InvitationMethods::remove)
-              .allow(Audience.ADMINISTRATORS));
+              .since(EntryCodec.COMMUNITY_FORMAT));
 
   private static final int MEMBER_DAYS = 7;
   private static final int PASSWORD_DAYS = 1;
@@ -91,10 +95,15 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
             wish.forUser(),
             wish.people(),
             untilMs,
-            services.timeline().cluster());
+            services.timeline().cluster(),
+            exactNames(call, request.getGroupsList()));
     call.submitIfFits("links", command)
         .failWith(CallError.noUser(new NamedUser("for_user", wish.forUser())), Outcome.INVALID_USER)
         .failWith(MANY_LINKS, Outcome.TOO_MANY)
+        .failWith(
+            new ApiError(ErrorReason.GROUP_NOT_FOUND, "one of the groups was just deleted")
+                .at("groups"),
+            Outcome.NO_SUCH_GROUP)
         .failWith(
             wish.forUser().isEmpty()
                 ? CallError.notAdministrator(call.caller())
@@ -119,7 +128,31 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     return response.build();
   }
 
+  private static List<String> exactNames(Call call, List<String> groups) {
+    if (!groups.isEmpty()) {
+      call.requireFormat(EntryCodec.GROUP_FORMAT);
+    }
+    List<String> found =
+        call.groups(call.reader(), groups, List.of()).stream()
+            .map(group -> group.ref().name())
+            .distinct()
+            .toList();
+    for (String name : groups) {
+      if (found.stream().noneMatch(name::equalsIgnoreCase)) {
+        throw GroupAccess.noGroup("groups", name);
+      }
+    }
+    return found;
+  }
+
   private Wish wish(AddInvitationsRequest request) {
+    InputRules.checkCount(
+        "groups",
+        request.getGroupsCount(),
+        Command.AddLinks.GROUPS_MAX,
+        "groups",
+        "for an invitation");
+    request.getGroupsList().forEach(name -> services.rules().checkAsked("groups", name));
     checkNumber("links", request.getLinks(), Command.AddLinks.LINKS_MAX);
     checkNumber("people", request.getPeople(), Integer.MAX_VALUE);
     checkNumber("days", request.getDays(), DAYS_MAX);
@@ -133,6 +166,10 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
             request.hasDays() ? request.getDays() : usualDays);
     if (!forUser.isEmpty()) {
       services.rules().checkAsked("for_user", forUser);
+      if (request.getGroupsCount() > 0) {
+        throw new InvalidInput(
+            "groups", "a link for a new password can't name groups: leave them out");
+      }
       if (wish.links() != 1 || wish.people() != 1) {
         throw new InvalidInput(
             "for_user", "a new password takes one link for one person: leave out links and people");
@@ -148,12 +185,22 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   }
 
   private ListInvitationsResponse list(Call call, ListInvitationsRequest request) {
+    String group =
+        request.getGroup().isEmpty()
+            ? ""
+            : GroupAccess.manage(call, "", GroupAccess.find(call, request.getGroup()))
+                .group()
+                .name();
+    if (group.isEmpty() && !administers(call)) {
+      throw CallError.notAdministrator(call.caller());
+    }
     int size = PageSize.of(request.getPageSize());
     Stretch stretch = pages.range(call, ResumeToken.INVITATIONS, request.getPageToken());
     List<CommunityView.Invitation> rest =
         call.community().invitations().stream()
             .filter(one -> one.cluster() == services.timeline().cluster())
             .filter(one -> one.index() <= stretch.upTo())
+            .filter(one -> group.isEmpty() || one.groups().contains(group))
             .toList();
     return ListInvitationsResponse.newBuilder()
         .addAllInvitations(rest.stream().limit(size).map(InvitationMethods::encode).toList())
@@ -163,13 +210,37 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
 
   private RemoveInvitationResponse remove(Call call, RemoveInvitationRequest request) {
     long index = request.getIndex();
+    Destination to = administers(call) ? Destination.COMMUNITY : asManager(call, index);
     InputRules.checkIndex("index", index);
     ApiError gone = CallError.nothingAt(ErrorReason.INVITATION_NOT_FOUND, "invitation", index);
-    call.submit(new Command.RemoveLinks(index))
+    call.submitTo(to, "index", new Command.RemoveLinks(index))
+        .in(to.group())
         .asAdministrator()
         .failWith(gone, Outcome.NO_SUCH_POST)
         .check();
     return RemoveInvitationResponse.getDefaultInstance();
+  }
+
+  /** Also knows of a promotion that was committed a moment ago. */
+  private static boolean administers(Call call) {
+    if (!call.caller().administers()) {
+      call.sync();
+    }
+    return call.caller().administers();
+  }
+
+  /** Fails unless the invitation names a group that the caller manages. */
+  private static Destination asManager(Call call, long index) {
+    List<String> named =
+        call.community().invitations().stream()
+            .filter(one -> one.index() == index)
+            .flatMap(one -> one.groups().stream())
+            .toList();
+    return call.groups(call.reader(), named, List.of()).stream()
+        .filter(GroupView::isManager)
+        .map(group -> new Destination(group.ref(), true))
+        .findFirst()
+        .orElseThrow(() -> CallError.notAdministrator(call.caller()));
   }
 
   private static Invitation encode(CommunityView.Invitation invitation) {
@@ -188,7 +259,10 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   /** Encodes what anybody may learn who has one of the links. */
   static Invitation encodeForInvited(CommunityView.Invitation invitation) {
     Invitation.Builder encoded =
-        Invitation.newBuilder().setBy(invitation.by()).setForUser(invitation.forUser());
+        Invitation.newBuilder()
+            .setBy(invitation.by())
+            .setForUser(invitation.forUser())
+            .addAllGroups(invitation.groups());
     if (invitation.untilMs() != 0) {
       encoded.setEndTime(PostMapping.time(invitation.untilMs()));
     }

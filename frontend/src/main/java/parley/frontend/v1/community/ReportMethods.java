@@ -1,5 +1,6 @@
 package parley.frontend.v1.community;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Ints;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PrivateAccount;
@@ -28,6 +30,7 @@ import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkReader;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.log.Standing;
@@ -111,7 +114,7 @@ public record ReportMethods(Pages pages, TalkReader talks) {
             : new Lookup(call.asOf());
     named.forEach(lookup::command);
     Map<Long, Command.TalkMessage> messages = talks.readForReport(call, user, account, lookup);
-    Map<Long, Command> found = new HashMap<>(call.commands(Reader.HOST, named));
+    Map<Long, Command> found = new HashMap<>(findPosts(call, user, named));
     found.putAll(messages);
     ReportEvidence evidence = ReportEvidence.of(reported.name(), named, found);
     boolean hasOnlyIndexes =
@@ -125,6 +128,26 @@ public record ReportMethods(Pages pages, TalkReader talks) {
       throw new InvalidInput("posts", ErrorReason.REQUEST_TOO_LARGE, text);
     }
     return evidence.withNewest(messages);
+  }
+
+  /**
+   * Ignores blocks, but not groups. Otherwise an administrator could read any post by reporting it.
+   */
+  private static Map<Long, Command> findPosts(Call call, NamedUser user, List<Long> named) {
+    if (!call.readerAs(user.name()).readsGroups()) {
+      return call.commands(Reader.HOST, named);
+    }
+    Lookup lookup = new Lookup(call.asOf());
+    named.forEach(lookup::command);
+    Lookup.Found found = call.lookUp(Reader.HOST.withGroups(), lookup);
+    List<Integer> ids = found.groups().values().stream().map(GroupRef::id).distinct().toList();
+    List<GroupRef> own =
+        call.groups(call.reader(), List.of(), ids).stream()
+            .filter(GroupView::isMember)
+            .map(GroupView::ref)
+            .toList();
+    return Maps.filterKeys(
+        found.commands(), index -> found.group(index).isNone() || own.contains(found.group(index)));
   }
 
   private static PublicProfile findReported(Call call, AddReportRequest request) {
@@ -182,7 +205,10 @@ public record ReportMethods(Pages pages, TalkReader talks) {
 
   private static Report encode(long index, Command.Report report) {
     Stream<IndexedPost> copies =
-        Streams.zip(report.posts().stream(), report.copied().stream(), IndexedPost::new);
+        Streams.zip(
+            report.posts().stream(),
+            report.copied().stream(),
+            (at, post) -> new IndexedPost(at, post, GroupRef.NONE));
     return withoutPosts(index, report)
         .addAllPosts(copies.map(PostMapping::encode).toList())
         .addAllMessages(report.copiedMessages())

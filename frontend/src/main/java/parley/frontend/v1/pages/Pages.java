@@ -14,8 +14,11 @@ import parley.frontend.call.Principal;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReaderQuestions;
+import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.log.Command;
@@ -172,8 +175,16 @@ public final class Pages {
         new PostQuery.Details(
             services.timeline().appliedIndex(), viewer.name(), viewer.mayActAs(), withUsers);
     ReaderQuestions questions = services.replicas().as(reader);
+    Runnable unknown =
+        () ->
+            call.fail(
+                query.whose() instanceof PostQuery.InGroup in
+                    ? GroupAccess.notMember(in.group())
+                    : CallError.noUser(user));
     PostPage.Source source =
-        (rest, limit, page) -> questions.page(rest, limit, wanted, user.callback(call, page));
+        (rest, limit, page) ->
+            questions.page(
+                rest, limit, wanted, new ReplicaCallback<>(call::isPending, page, unknown));
     Consumer<TimelinePage> found =
         page -> {
           if (page.readIndex().isPresent()) {
@@ -192,7 +203,9 @@ public final class Pages {
     // Blocks hide posts from a signed-in user, even if the request names no viewer.
     boolean mayMeetBlocks =
         call.caller() instanceof Principal.SignedIn
-            && (query.whose() instanceof PostQuery.Everybody || query.filter().withBoosts());
+            && (query.whose() instanceof PostQuery.Everybody
+                || query.whose() instanceof PostQuery.InGroup
+                || query.filter().withBoosts());
     boolean leavesOut = query.filter().leavesOut() || !reader.muting().isEmpty() || mayMeetBlocks;
     new PostPage(size, leavesOut, source, decoder, found).read(query);
   }

@@ -124,6 +124,9 @@ public final class PostMapping {
     for (int bits = placed.counts().viewerReactions(); bits != 0; bits &= bits - 1) {
       encoded.addViewerReactionsValue(Integer.numberOfTrailingZeros(bits));
     }
+    if (!placed.group().isNone()) {
+      encoded.setGroup(placed.group().name()).setGroupId(placed.group().id() + 1L);
+    }
     if (post.timeMs() != 0) {
       encoded.setCreateTime(time(post.timeMs()));
     }

@@ -19,6 +19,7 @@ import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.Command.React;
 import parley.log.Deed;
+import parley.log.GroupRef;
 import parley.proto.v1.Post;
 
 /**
@@ -40,7 +41,13 @@ public final class PostingPage {
    * @param root the first post of that post's thread, if the lookup is {@link Lookup#withRoots}
    */
   public record Posting(
-      long index, Deed deed, Command command, Optional<Post> post, long root, Source source) {
+      long index,
+      Deed deed,
+      GroupRef group,
+      Command command,
+      Optional<Post> post,
+      long root,
+      Source source) {
     /** Returns the user who acts, or whom a deed concerns. */
     public String user() {
       return command.user();
@@ -188,7 +195,8 @@ public final class PostingPage {
         Deed deed = found.deeds().getOrDefault(index, Deed.NONE);
         Optional<Post> post = post(index, command, found);
         long root = found.root(post.map(Post::getIndex).orElse(0L));
-        Posting posting = new Posting(index, deed, command, post, root, source(index, found));
+        Posting posting =
+            new Posting(index, deed, found.group(index), command, post, root, source(index, found));
         if (selection.isShown().test(posting)) {
           if (postings.size() == selection.size() || bytes >= selection.bytesMax()) {
             return postings.get(postings.size() - 1).index();
@@ -215,7 +223,7 @@ public final class PostingPage {
   private static Optional<Post> post(long index, Command command, Lookup.Found found) {
     long at = command instanceof React react ? react.index() : index;
     return (at == index ? command : found.commands().get(at)) instanceof Command.Post post
-        ? Optional.of(PostMapping.encode(new IndexedPost(at, post)))
+        ? Optional.of(PostMapping.encode(new IndexedPost(at, post, found.group(at))))
         : Optional.empty();
   }
 

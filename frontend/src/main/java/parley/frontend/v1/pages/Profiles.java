@@ -59,7 +59,8 @@ public final class Profiles {
     return profiles.stream().map(Profiles::encode).toList();
   }
 
-  static User encode(PublicProfile publicProfile) {
+  /** Does the same for one user. */
+  public static User encode(PublicProfile publicProfile) {
     User.Builder user =
         User.newBuilder()
             .setName(publicProfile.name())

@@ -23,6 +23,12 @@ public enum ResumeToken {
   MUTED("m1", 2),
   /** For ListBlocked: see {@link #FOLLOWERS}. */
   BLOCKED("k1", 2),
+  /** For ListGroups: see {@link #FOLLOWERS}. */
+  GROUPS("q1", 2),
+  /** For ListGroupMembers: see {@link #FOLLOWERS}. */
+  GROUP_MEMBERS("x1", 2),
+  /** For ListGroupPosts: see {@link #POSTS}. */
+  GROUP_POSTS("y1", 1, true),
   /** For ListPosts: the next page has posts before this index. */
   POSTS("p1", 1, true),
   /** For ListPublicTimeline: see {@link #POSTS}. */

@@ -13,6 +13,7 @@ import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
@@ -80,7 +81,7 @@ public record RelationshipMethods() {
     NamedUser other = call.user("other", request.getOther());
     InputRules.checkChars("note", request.getNote(), NOTE_CHARS_MAX);
     OwnRecords<StringValue> notes = NOTES.open(call, user);
-    OwnRecords<Int64Value> alerts = notes.of(ALERTS);
+
     Reader reader = call.readerAs(user.name());
     long key =
         call.profile(reader, other.name(), user.name())
@@ -94,11 +95,9 @@ public record RelationshipMethods() {
             "follow '{name}' first to be notified of each post",
             other);
       }
-      alerts.makeRoom(
-          key, all -> all.keySet().stream().filter(id -> !all.get(id).equals(follows.get(id))));
-      alerts.update(key, "notify", old -> follows.get(key));
+      setAlert(call, user, key, follows.get(key).getValue());
     } else if (request.hasNotify()) {
-      alerts.drop(key);
+      setAlert(call, user, key, 0);
     }
     if (!request.getNote().isBlank()) {
       notes.makeRoom(key, all -> unreachable(call, reader, all.keySet()));
@@ -130,5 +129,27 @@ public record RelationshipMethods() {
       follows.put((long) followees.ids()[i], Int64Value.of(followees.since()[i]));
     }
     return follows;
+  }
+
+  /**
+   * Sets or removes the alert for the user or group with this internal id.
+   *
+   * @param sinceIndex the index of the follow or membership with which the alert ends; 0 removes it
+   */
+  public static void setAlert(Call call, NamedUser user, long id, long sinceIndex) {
+    OwnRecords<Int64Value> alerts = ALERTS.open(call, user);
+    if (sinceIndex == 0) {
+      alerts.drop(id);
+      return;
+    }
+    alerts.makeRoom(
+        id,
+        all -> {
+          Map<Long, Int64Value> follows = follows(call, user);
+          Set<Long> groups = GroupAccess.ownIds(call, call.readerAs(user.name()));
+          return all.keySet().stream()
+              .filter(key -> !groups.contains(key) && !all.get(key).equals(follows.get(key)));
+        });
+    alerts.update(id, "notify", old -> Int64Value.of(sinceIndex));
   }
 }

@@ -3,12 +3,14 @@ package parley.frontend.v1.pictures;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import parley.frontend.call.Destination;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CommandResult;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.proto.v1.ErrorReason;
@@ -37,7 +39,7 @@ final class PictureDeletion {
 
   private int posts;
 
-  /** Counts reports and messages. The caller does not learn their number. */
+  /** Counts reports, messages and the posts of groups. The caller does not learn their number. */
   private int others;
 
   PictureDeletion(Call call, ByteString file, int rule) {
@@ -51,7 +53,7 @@ final class PictureDeletion {
     for (long upTo = call.asOf(); upTo > 0; ) {
       Lookup uses =
           new Lookup(call.asOf()).list(PostingKind.picture(file)).part(0, upTo, false, AT_ONCE);
-      Lookup.Found found = call.lookUp(Reader.HOST.withMessages(), uses);
+      Lookup.Found found = call.lookUp(Reader.HOST.withMessages().withGroups(), uses);
       List<Long> indexes = found.lists().get(0);
       submit(removals(indexes, found));
       upTo = indexes.size() < AT_ONCE ? 0 : indexes.get(AT_ONCE - 1) - 1;
@@ -70,9 +72,14 @@ final class PictureDeletion {
     for (long index : indexes) {
       Command use = found.commands().get(index);
       if (use instanceof Command.Post post && UploadedPictures.isPostWith(post, file)) {
-        removals.add(
-            Command.RemovePost.of(post, index, false, call.services().logFormat().getAsInt()));
-        posts++;
+        Command removal =
+            Command.RemovePost.of(post, index, false, call.services().logFormat().getAsInt());
+        if (found.group(index).isNone()) {
+          removals.add(removal);
+          posts++;
+        } else {
+          removeInGroup(found.group(index), removal);
+        }
       } else if (use instanceof Command.Report report
           && report.copied().stream().anyMatch(copy -> UploadedPictures.isPostWith(copy, file))) {
         removals.add(new Command.CloseReport(index));
@@ -95,6 +102,11 @@ final class PictureDeletion {
     }
 
     return removals;
+  }
+
+  private void removeInGroup(GroupRef group, Command removal) {
+    call.submitAll(new Destination(group, true), List.of(removal), rule).get(0).asAdministrator();
+    others++;
   }
 
   private List<Command> uploadRemovals() {

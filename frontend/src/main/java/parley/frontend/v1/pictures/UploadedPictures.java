@@ -72,7 +72,7 @@ public final class UploadedPictures {
       }
       lookup.list(PostingKind.picture(add.picture().file()));
     }
-    Lookup.Found found = call.lookUp(Reader.HOST, lookup);
+    Lookup.Found found = call.lookUp(host(call), lookup);
     List<Upload> uploads = new ArrayList<>();
     for (int i = 0; i < ids.size(); i++) {
       List<Command> uses =
@@ -148,12 +148,17 @@ public final class UploadedPictures {
   static boolean isPosted(Call call, int user, ByteString file) {
     Predicate<Lookup.Found> showsIt =
         found -> found.commands().values().stream().anyMatch(use -> isPostWith(use, file));
-    Lookup.Found uses = call.lookUp(Reader.HOST, call.newest(PostingKind.picture(file), USES));
+    Lookup.Found uses = call.lookUp(host(call), call.newest(PostingKind.picture(file), USES));
     if (showsIt.test(uses) || uses.commands().keySet().containsAll(uses.lists().get(0))) {
       return showsIt.test(uses);
     }
-    return showsIt.test(
-        call.lookUp(Reader.HOST, call.newest(PostingKind.POSTS.key(user), SEARCHED_POSTS)));
+    Lookup posts = call.newest(PostingKind.POSTS.key(user), SEARCHED_POSTS);
+    return showsIt.test(call.lookUp(host(call), posts.list(PostingKind.groupPosts(user))));
+  }
+
+  /** Only a picture's own user may learn that a post in a group shows it. */
+  private static Reader host(Call call) {
+    return call.caller().readsGroups() ? Reader.HOST.withGroups() : Reader.HOST;
   }
 
   /**

@@ -3,10 +3,12 @@ package parley.frontend.v1.posts;
 import com.google.common.base.CharMatcher;
 import com.google.protobuf.util.Timestamps;
 import java.util.List;
+import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.Viewer;
@@ -19,6 +21,7 @@ import parley.frontend.v1.steps.PostSender;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
@@ -62,20 +65,21 @@ public record EditMethod(Pages pages, PostSender sender) {
     More wanted = PostMapping.readMore("", request);
     call.sync();
     Viewer viewer = new Viewer(author.name(), call.actAs(author).id(), true);
-    Post post =
-        PostMapping.encode(
-            new IndexedPost(request.getIndex(), edit(call, author, request, wanted)));
+    Post post = PostMapping.encode(edit(call, author, request, wanted));
     return pages.detailed(call, viewer, List.of(post)).get(0);
   }
 
-  private Command.Post edit(Call call, NamedUser author, UpdatePostRequest request, More wanted) {
+  private IndexedPost edit(Call call, NamedUser author, UpdatePostRequest request, More wanted) {
     long index = request.getIndex();
     String text = request.getText();
     ApiError gone = CallError.noPost("index", author.name(), index);
     while (true) {
       long readIndex = call.knows(EntryCodec.SAFEGUARD_FORMAT) ? call.asOf() : 0;
-      Command found = call.commands(call.readerAs(author.name()), List.of(index)).get(index);
-      if (!(found instanceof Command.Post post && post.author().equals(author.name()))) {
+      Lookup.Found found =
+          call.lookUp(call.readerAs(author.name()), new Lookup(call.asOf()).command(index));
+      GroupRef group = found.group(index);
+      if (!(found.commands().get(index) instanceof Command.Post post
+          && post.author().equals(author.name()))) {
         throw gone;
       }
       More before = More.decode(post.more());
@@ -84,7 +88,7 @@ public record EditMethod(Pages pages, PostSender sender) {
       More more = wanted.withPictures(shown).withPlaceOf(before);
       // The command's lane adds the mentions later.
       if (post.text().equals(text) && before.withMentions(List.of()).equals(more)) {
-        return post;
+        return new IndexedPost(index, post, group);
       }
       checkVersion(request, post);
       if (CharMatcher.whitespace().matchesAllOf(text) && shown.isEmpty()) {
@@ -92,10 +96,14 @@ public record EditMethod(Pages pages, PostSender sender) {
         throw new InvalidInput("text", ErrorReason.FIELD_EMPTY, why);
       }
       CommandResult edit =
-          sender.submit(call, new Command.EditPost(post.author(), index, text, more, readIndex));
+          sender.submit(
+              call,
+              Destination.of(group),
+              new Command.EditPost(post.author(), index, text, more, readIndex));
       if (edit.failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
+          .in(group)
           .check(Outcome.OUT_OF_SEQUENCE)) {
-        return post.after((Command.EditPost) edit.command());
+        return new IndexedPost(index, post.after((Command.EditPost) edit.command()), group);
       }
       call.sync();
     }

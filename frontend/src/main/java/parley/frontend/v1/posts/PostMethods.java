@@ -2,6 +2,8 @@ package parley.frontend.v1.posts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.Principal;
@@ -9,6 +11,7 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
@@ -17,6 +20,7 @@ import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.Handlers;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.PostSender;
@@ -25,9 +29,11 @@ import parley.frontend.v1.steps.RequestIds;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
+import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.DeletePostRequest;
 import parley.proto.v1.DeletePostResponse;
@@ -35,7 +41,10 @@ import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
-/** Answers CreatePost and DeletePost. Each request_id stands for a writer that posts only once. */
+/**
+ * Answers CreatePost, CreateGroupPost and DeletePost. Each request_id stands for a writer that
+ * posts only once.
+ */
 public record PostMethods(
     FrontendServices services,
     PersonalRulesCache personal,
@@ -49,6 +58,11 @@ public record PostMethods(
               ParleyGrpc.getCreatePostMethod(),
               "POST /v1/users/{author}/posts",
               PostMethods::create),
+          Rpc.onLoop(
+                  ParleyGrpc.getCreateGroupPostMethod(),
+                  "POST /v1/groups/{group}/posts",
+                  PostMethods::createInGroup)
+              .since(EntryCodec.GROUP_FORMAT),
           Rpc.of(
               ParleyGrpc.getDeletePostMethod(),
               "DELETE /v1/users/{author}/posts/{index}",
@@ -57,6 +71,19 @@ public record PostMethods(
   private static final long SEQUENCE = 1;
 
   void create(UnaryCall<?, Post> call, CreatePostRequest request) {
+    create(call, request, Optional.empty());
+  }
+
+  private void createInGroup(UnaryCall<?, Post> call, CreateGroupPostRequest request) {
+    services.rules().checkAsked("group", request.getGroup());
+    create(
+        call,
+        request.getPost().toBuilder().setUnlisted(false).build(),
+        Optional.of(request.getGroup()));
+  }
+
+  private void create(
+      UnaryCall<?, Post> call, CreatePostRequest request, Optional<String> groupName) {
     services.rules().checkAsked("author", request.getAuthor());
     services.rules().checkPost("", request.getText(), request.getWarning());
     RequestIds.check(request.getRequestId());
@@ -71,8 +98,8 @@ public record PostMethods(
             RequestIds.writer(request.getRequestId()),
             SEQUENCE);
     UploadedPictures.checkShown(request.getPicturesList());
-    if (request.getPicturesCount() == 0) {
-      submit(call, post, more, request);
+    if (request.getPicturesCount() == 0 && groupName.isEmpty()) {
+      submit(call, new Destination(GroupRef.NONE, request.getAnnounce()), post, more, request);
       return;
     }
     NamedUser author = new NamedUser("author", post.author());
@@ -81,49 +108,60 @@ public record PostMethods(
         request,
         false,
         blocking -> {
+          GroupRef group = GroupRef.NONE;
+          if (groupName.isPresent()) {
+            // The log checks the membership, so that a former member's retry still finds its post.
+            GroupAccess.requireReader(blocking, author.name());
+            group = GroupAccess.find(blocking, groupName.get()).ref();
+          }
+          Destination to = new Destination(group, request.getAnnounce());
           List<Picture> shown =
               UploadedPictures.findShown(blocking, author, request.getPicturesList(), List.of());
-          submit(call, post, more.withPictures(shown), request);
+          if (groupName.isPresent()) {
+            services.checkFits("text", call.caller(), to, post.with(more.withPictures(shown)));
+          }
+          submit(call, to, post, more.withPictures(shown), request);
         });
   }
 
   private void submit(
-      UnaryCall<?, Post> call, Command.Post bare, More more, CreatePostRequest request) {
+      UnaryCall<?, Post> call,
+      Destination to,
+      Command.Post bare,
+      More more,
+      CreatePostRequest request) {
     personal.read(
         bare.author(),
         call::isPending,
-        rules ->
-            submit(
-                call,
-                bare,
-                PostMapping.withDefaults(more, request, rules.defaults()),
-                request.getAnnounce()));
+        rules -> send(call, to, bare, PostMapping.withDefaults(more, request, rules.defaults())));
   }
 
-  private void submit(UnaryCall<?, Post> call, Command.Post bare, More more, boolean announces) {
+  private void send(UnaryCall<?, Post> call, Destination to, Command.Post bare, More more) {
     Command.Post post = bare.with(more);
-    if (announces) {
-      readings.whenCurrent(call, EntryCodec.TALK_FORMAT, () -> announce(call, post));
+    if (to.isDeed() && to.group().isNone()) {
+      readings.whenCurrent(call, EntryCodec.TALK_FORMAT, () -> announce(call, to, post));
     } else {
-      OutcomeListener answer = (sent, outcome, index) -> onOutcome(call, sent, outcome, index);
-      readings.whenKnown(call, more.format(), () -> sender.send(call, post, answer));
+      OutcomeListener answer =
+          (sent, outcome, index) -> onOutcome(call, to.group(), sent, outcome, index);
+      readings.whenKnown(call, more.format(), () -> sender.send(call, to, post, answer));
     }
   }
 
-  private void announce(UnaryCall<?, Post> call, Command.Post post) {
+  private void announce(UnaryCall<?, Post> call, Destination to, Command.Post post) {
     OutcomeListener answer =
         (sent, outcome, index) -> {
           if (outcome == Outcome.NOT_PROVEN) {
             call.fail(mayNotAnnounce(call.caller(), post.author()));
           } else {
-            onOutcome(call, sent, outcome, index);
+            onOutcome(call, to.group(), sent, outcome, index);
           }
         };
-    sender.announce(call, post, answer);
+    sender.send(call, to, post, answer);
   }
 
-  private void onOutcome(UnaryCall<?, Post> call, Command sent, Outcome outcome, long index) {
-    IndexedPost post = new IndexedPost(index, (Command.Post) sent);
+  private void onOutcome(
+      UnaryCall<?, Post> call, GroupRef group, Command sent, Outcome outcome, long index) {
+    IndexedPost post = new IndexedPost(index, (Command.Post) sent, group);
     if (outcome == Outcome.INVALID_USER) {
       call.fail(CallError.noUser(new NamedUser("author", post.post().author())));
     } else if (outcome == Outcome.NOT_PROVEN) {
@@ -131,7 +169,7 @@ public record PostMethods(
     } else if (outcome == Outcome.NO_SUCH_POST) {
       call.fail(CallError.noPostToAnswer("reply_to", post.post()));
     } else if (outcome != Outcome.DONE && outcome != Outcome.ALREADY_POSTED) {
-      call.fail(CallError.unexpected(outcome));
+      call.fail(GroupAccess.refusal(group, outcome).orElseGet(() -> CallError.unexpected(outcome)));
     } else if (post.index() > 0) {
       call.reply(PostMapping.encode(post));
     } else {
@@ -147,6 +185,7 @@ public record PostMethods(
     resentPostLookup.find(
         call,
         post.author(),
+        unplaced.group(),
         post.key().writer(),
         () -> Long.MAX_VALUE,
         found -> call.reply(PostMapping.encode(found.getOrDefault(SEQUENCE, unplaced))));
@@ -175,15 +214,15 @@ public record PostMethods(
     if (index > call.asOf()) {
       throw gone;
     }
-    // Administrators also remove the posts of users whom they block.
-    Reader reader = call.caller().administers() ? Reader.HOST : call.reader();
-    PostQuery query = PostQuery.newest(new PostQuery.Author(author.name()), index);
-    FoundPosts newest = call.ask(reader, author, (replica, then) -> replica.posts(query, 1, then));
-    if (newest.posts().isEmpty() || newest.posts().get(0).index() != index) {
-      throw gone;
-    }
-    Command.Post post = newest.posts().get(0).post();
-    boolean moderates = call.caller().administers() && !call.caller().mayActAs(post.author());
+    IndexedPost found =
+        findInGroup(call, author, index)
+            .or(() -> findPublic(call, author, index))
+            .orElseThrow(() -> gone);
+    Command.Post post = found.post();
+    boolean moderates =
+        found.group().isNone()
+            ? call.caller().administers() && !call.caller().mayActAs(post.author())
+            : !call.caller().proves(post.author());
     List<Command> commands = new ArrayList<>();
     if (request.getKeepPictures() && !moderates) {
       // Hosts remove pictures that nothing shows, unless they are added again first.
@@ -193,10 +232,49 @@ public record PostMethods(
     }
     commands.add(
         Command.RemovePost.of(post, index, !commands.isEmpty(), services.logFormat().getAsInt()));
-    call.submitAll(commands, request.getRule())
+    call.submitAll(new Destination(found.group(), moderates), commands, request.getRule())
         .get(commands.size() - 1)
         .failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
+        .in(found.group())
         .check();
     return DeletePostResponse.getDefaultInstance();
+  }
+
+  private static Optional<IndexedPost> findPublic(Call call, NamedUser author, long index) {
+    // Administrators also remove the posts of users whom they block.
+    Reader reader = call.caller().administers() ? Reader.HOST : call.reader();
+    PostQuery query = PostQuery.newest(new PostQuery.Author(author.name()), index);
+    FoundPosts newest = call.ask(reader, author, (replica, then) -> replica.posts(query, 1, then));
+    return newest.posts().stream().filter(post -> post.index() == index).findFirst();
+  }
+
+  /**
+   * Finds a group's post for its author, for a manager, and for an administrator if an open report
+   * has it. Fails for other members who can read it.
+   */
+  private static Optional<IndexedPost> findInGroup(Call call, NamedUser author, long index) {
+    Principal caller = call.caller();
+    if (!call.knows(EntryCodec.GROUP_FORMAT) || !caller.readsGroups() && !caller.administers()) {
+      return Optional.empty();
+    }
+    Lookup.Found found =
+        call.lookUp(Reader.HOST.withGroups(), new Lookup(call.asOf()).command(index));
+    GroupRef group = found.group(index);
+    if (group.isNone()
+        || !(found.commands().get(index) instanceof Command.Post post)
+        || !post.author().equals(author.name())) {
+      return Optional.empty();
+    }
+    boolean hasRole =
+        caller.readsGroups()
+            && call.groups(call.reader(), List.of(), List.of(group.id())).stream()
+                .anyMatch(it -> it.isManager() || it.isMember() && caller.proves(author.name()));
+    if (hasRole || caller.administers() && call.isReported(index)) {
+      return Optional.of(new IndexedPost(index, post, group));
+    }
+    if (call.commands(call.reader(), List.of(index)).containsKey(index)) {
+      throw GroupAccess.notManager(group);
+    }
+    return Optional.empty();
   }
 }

@@ -13,12 +13,14 @@ import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OpeningStream;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.proto.v1.ParleyGrpc;
@@ -180,6 +182,15 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
   }
 
   @Override
+  public void onGroupNamed(Command command, String group) {
+    services.budget().release((Command.Post) command);
+    if (state() == State.OPEN) {
+      refuse(GroupAccess.namedInText("post.text", group));
+      loop.atEndOfTurn(acknowledge);
+    }
+  }
+
+  @Override
   protected void onEnd() {
     services.budget().removeStream();
   }
@@ -227,6 +238,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
       resentPostLookup.find(
           this,
           author,
+          GroupRef.NONE,
           writer,
           // Without this limit, the stream's own new posts could hide the earlier ones.
           acknowledgements::mustFindBefore,

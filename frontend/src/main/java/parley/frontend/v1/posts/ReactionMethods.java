@@ -3,6 +3,7 @@ package parley.frontend.v1.posts;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -30,6 +31,7 @@ import parley.log.Outcome;
 import parley.log.PostingKind;
 import parley.proto.v1.AddReactionRequest;
 import parley.proto.v1.AddReactionResponse;
+import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListReactedPostsRequest;
 import parley.proto.v1.ListReactedPostsResponse;
 import parley.proto.v1.ListReactorsRequest;
@@ -78,20 +80,28 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
         past -> {
           if (past.post().isNone()) {
             call.fail(CallError.noPost("index", request.getIndex()));
+          } else if (past.kind() == React.Kind.BOOST && !past.post().group().isNone()) {
+            call.fail(
+                new InvalidInput(
+                    "reaction",
+                    ErrorReason.GROUP_POST_NOT_BOOSTABLE,
+                    "only the members of its group read this post, so it can't be boosted"));
           } else if (!past.lasting().isEmpty()) {
             call.reply(added(false, past.lasting().get(0)));
           } else {
-            begin(call, user, past.next(), request.getIndex());
+            begin(call, user, past, request.getIndex());
           }
         });
   }
 
   private void begin(
-      UnaryCall<?, AddReactionResponse> call, NamedUser user, React react, long post) {
+      UnaryCall<?, AddReactionResponse> call, NamedUser user, PastReactions past, long post) {
     Runnable gone = () -> call.fail(CallError.noPost("index", post));
     services.submit(
         call,
-        List.of(react),
+        0,
+        Destination.of(past.post().group()),
+        List.of(past.next()),
         (command, outcome, index) -> {
           switch (outcome) {
             case DONE, ALREADY_POSTED -> call.reply(added(outcome == Outcome.DONE, index));
@@ -109,9 +119,11 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
     PastReactions past =
         call.await(then -> find(call, user, request.getReactionValue(), request.getIndex(), then));
     boolean changed = false;
-    for (CommandResult end : call.submitAll(past.ends(), 0)) {
+    for (CommandResult end : call.submitAll(Destination.of(past.post().group()), past.ends(), 0)) {
       changed =
-          end.failWith(CallError.noUser(user), Outcome.INVALID_USER).check(Outcome.NO_SUCH_POST);
+          end.failWith(CallError.noUser(user), Outcome.INVALID_USER)
+              .in(past.post().group())
+              .check(Outcome.NO_SUCH_POST);
     }
     return RemoveReactionResponse.newBuilder().setChanged(changed).build();
   }
@@ -210,6 +222,11 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
             size,
             Integer.MAX_VALUE);
     Stretch stretch = pages.range(call, ResumeToken.REACTORS, request.getPageToken());
+    if (call.knows(EntryCodec.GROUP_FORMAT)
+        && call.commands(call.reader(), List.of(request.getIndex())).isEmpty()) {
+      // Even a page token would reveal a hidden post.
+      return ListReactorsResponse.getDefaultInstance();
+    }
     Pages.Postings page = pages.postings(call, selection, stretch, Map.of());
     List<String> names = page.entries().stream().map(PostingPage.Posting::user).toList();
     return ListReactorsResponse.newBuilder()

@@ -14,10 +14,11 @@ import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
+import parley.log.GroupRef;
 
 /**
- * Finds the earlier posts of one writer among the newest posts of its author. Clients need them
- * when they repeat a post that was already committed. Owned by the loop.
+ * Finds the earlier posts of one writer among the newest posts of its author, or of its group.
+ * Clients need them when they repeat a post that was already committed. Owned by the loop.
  */
 public final class ResentPostLookup {
   /** The number of the author's posts to search. */
@@ -43,25 +44,27 @@ public final class ResentPostLookup {
   void find(
       PendingCall call,
       String author,
+      GroupRef group,
       long writer,
       LongSupplier before,
       Consumer<Map<Long, IndexedPost>> then) {
     ReplicaCallback<FoundPosts> answer =
         new NamedUser("author", author)
-            .callback(call, recent -> then.accept(bySequence(recent.posts(), writer)));
+            .callback(call, recent -> then.accept(bySequence(recent.posts(), author, writer)));
     readings.whenCurrent(
         call,
         () -> {
           long upTo = Math.min(services.timeline().appliedIndex(), before.getAsLong() - 1);
-          PostQuery query = PostQuery.newest(new PostQuery.Author(author), upTo);
-          services.replicas().as(Reader.HOST).posts(query, NEWEST, answer);
+          PostQuery query = PostQuery.newestNear(author, group, upTo);
+          services.replicas().as(Reader.HOST.withGroups()).posts(query, NEWEST, answer);
         });
   }
 
-  private static Map<Long, IndexedPost> bySequence(List<IndexedPost> posts, long writer) {
+  private static Map<Long, IndexedPost> bySequence(
+      List<IndexedPost> posts, String author, long writer) {
     Map<Long, IndexedPost> found = new HashMap<>();
     for (IndexedPost post : posts) {
-      if (post.post().key().writer() == writer) {
+      if (post.post().key().writer() == writer && post.post().author().equals(author)) {
         found.put(post.post().key().sequence(), post);
       }
     }

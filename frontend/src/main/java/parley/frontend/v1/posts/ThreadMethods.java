@@ -23,6 +23,7 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.proto.v1.GetPostRequest;
 import parley.proto.v1.GetThreadRequest;
@@ -57,6 +58,14 @@ public record ThreadMethods(Pages pages) {
       FoundPosts found = call.ask(call.reader(), (replica, then) -> replica.posts(query, 1, then));
       if (!found.posts().isEmpty()) {
         return PostMapping.encode(found.posts().get(0));
+      }
+    }
+    if (index <= call.asOf()
+        && call.caller().readsGroups()
+        && call.knows(EntryCodec.GROUP_FORMAT)) {
+      Lookup.Found found = call.lookUp(call.reader(), new Lookup(call.asOf()).command(index));
+      if (found.commands().get(index) instanceof Command.Post post) {
+        return PostMapping.encode(new IndexedPost(index, post, found.group(index)));
       }
     }
     throw CallError.noPost("index", index);
@@ -177,7 +186,9 @@ public record ThreadMethods(Pages pages) {
     for (Map.Entry<Long, Command> command :
         around.commands().headMap(post, false).descendingMap().entrySet()) {
       if (bytes < PageSize.BYTES_MAX && command.getValue() instanceof Command.Post ancestor) {
-        Post encoded = PostMapping.encode(new IndexedPost(command.getKey(), ancestor));
+        Post encoded =
+            PostMapping.encode(
+                new IndexedPost(command.getKey(), ancestor, around.group(command.getKey())));
         nearestFirst.add(encoded);
         bytes += encoded.getSerializedSize();
       }

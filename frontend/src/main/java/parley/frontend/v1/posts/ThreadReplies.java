@@ -38,7 +38,7 @@ record ThreadReplies(List<Post> posts, long next) {
     long last = 0;
     for (long index : order) {
       if (found.commands().get(index) instanceof Command.Post command) {
-        Post reply = PostMapping.encode(new IndexedPost(index, command));
+        Post reply = PostMapping.encode(new IndexedPost(index, command, found.group(index)));
         if (reply.getReplyTo() == post) {
           begins = posts.size();
           last = index;

@@ -55,7 +55,9 @@ record ThreadSlice(List<Post> ancestors, List<Post> replies, Optional<Position> 
           Position next = new Position(above.getKey() - 1, 0, from.asOf);
           return new ThreadSlice(ancestors, List.of(), Optional.of(next));
         }
-        Post ancestor = PostMapping.encode(new IndexedPost(above.getKey(), command));
+        Post ancestor =
+            PostMapping.encode(
+                new IndexedPost(above.getKey(), command, found.group(above.getKey())));
         ancestors.add(ancestor);
         bytes += ancestor.getSerializedSize();
       }
@@ -66,7 +68,7 @@ record ThreadSlice(List<Post> ancestors, List<Post> replies, Optional<Position> 
     for (; position < order.size() && bytes < PageSize.BYTES_MAX; position++) {
       long index = order.get(position);
       if (found.commands().get(index) instanceof Command.Post command) {
-        Post reply = PostMapping.encode(new IndexedPost(index, command));
+        Post reply = PostMapping.encode(new IndexedPost(index, command, found.group(index)));
         replies.add(reply);
         bytes += reply.getSerializedSize();
       } else if (found.cutBehind() != 0 && index > found.cutBehind() && bytes > 0) {

@@ -1,5 +1,6 @@
 package parley.frontend.v1.steps;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
@@ -18,6 +20,7 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.Coroutine;
 import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PrivateAccount;
@@ -40,6 +43,9 @@ import parley.proto.v1.ErrorReason;
  * first one.
  */
 public final class Call implements PendingCall {
+  /** This many reports of any length fit into one answer of a replica. */
+  private static final int REPORTS_AT_ONCE = 100;
+
   private final FrontendServices services;
   private final ReadBarrier barrier;
   private final UnaryCall<?, ?> unary;
@@ -213,6 +219,21 @@ public final class Call implements PendingCall {
     return profiles(reader, List.of(name), List.of(), viewer).stream().findFirst();
   }
 
+  /** Reads those groups that exist, by names in any case and by ids. */
+  public List<GroupView> groups(Reader reader, List<String> names, List<Integer> ids) {
+    GroupView.Page<GroupView> found =
+        ask(reader, (replica, then) -> replica.groups(asOf()).find(names, ids, then));
+    return found.items();
+  }
+
+  /** Returns whether an open report that the caller may read has a copy of this post or message. */
+  public boolean isReported(long index) {
+    List<Long> later = community().reports().stream().filter(at -> at > index).toList();
+    return Lists.partition(later, REPORTS_AT_ONCE).stream()
+        .flatMap(reports -> commands(reader(), reports).values().stream())
+        .anyMatch(it -> it instanceof Command.Report report && report.posts().contains(index));
+  }
+
   /** Reads as much of the community as the caller may know. */
   public CommunityView community() {
     return ask(reader(), (replica, then) -> replica.community(ByteString.EMPTY, asOf(), then));
@@ -244,9 +265,21 @@ public final class Call implements PendingCall {
 
   /** Sends commands in order, and waits for all outcomes. */
   public List<CommandResult> submitAll(List<? extends Command> commands, int rule) {
+    return submitAll(Destination.COMMUNITY, commands, rule);
+  }
+
+  /** Sends a command that may act in a group. If it is too large, the error names this field. */
+  public CommandResult submitTo(Destination to, String field, Command command) {
+    services.checkFits(field, caller(), to, command);
+    return submitAll(to, List.of(command), 0).get(0);
+  }
+
+  /** Sends commands that may act in a group, in order. */
+  public List<CommandResult> submitAll(Destination to, List<? extends Command> commands, int rule) {
     return commands.isEmpty()
         ? List.of()
-        : outcomes(commands.size(), listener -> services.submit(unary, rule, commands, listener));
+        : outcomes(
+            commands.size(), listener -> services.submit(unary, rule, to, commands, listener));
   }
 
   List<CommandResult> outcomes(int count, Consumer<OutcomeListener> send) {

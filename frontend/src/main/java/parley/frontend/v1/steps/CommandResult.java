@@ -1,9 +1,11 @@
 package parley.frontend.v1.steps;
 
 import java.util.List;
+import java.util.Optional;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.Outcome;
 
 /**
@@ -16,6 +18,15 @@ public record CommandResult(Principal caller, Command command, Outcome outcome, 
   public CommandResult failWith(ApiError error, Outcome... outcomes) {
     if (List.of(outcomes).contains(outcome)) {
       throw error;
+    }
+    return this;
+  }
+
+  /** Throws if the group is gone, or the caller lacks the role in it. */
+  public CommandResult in(GroupRef group) {
+    Optional<ApiError> refusal = GroupAccess.refusal(group, outcome);
+    if (refusal.isPresent()) {
+      throw refusal.get();
     }
     return this;
   }

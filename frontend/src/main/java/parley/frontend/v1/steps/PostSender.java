@@ -1,6 +1,6 @@
 package parley.frontend.v1.steps;
 
-import java.util.function.Function;
+import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.OpenCalls;
 import parley.frontend.call.UnaryCall;
@@ -8,6 +8,7 @@ import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.OutcomeListener;
 import parley.log.Command;
+import parley.log.Outcome;
 
 /**
  * Sends the single commands that carry a text, so that all of them count as posts in their author's
@@ -24,32 +25,18 @@ public final class PostSender {
     this.services = services;
   }
 
-  /** Sends a command in the caller's name. Ends the call instead if a limit is reached. */
-  public void send(UnaryCall<?, ?> call, Command command, OutcomeListener listener) {
-    send(
-        call, command, counted -> services.commands(call.caller(), call.host(), counted), listener);
-  }
-
   /** Sends the command of a request with a field {@code text}, and waits for its outcome. */
-  public CommandResult submit(Call call, Command command) {
-    services.checkFits("text", call.caller(), command);
-    return call.outcomes(1, listener -> send(call.unary(), command, listener)).get(0);
+  public CommandResult submit(Call call, Destination to, Command command) {
+    services.checkFits("text", call.caller(), to, command);
+    return call.outcomes(1, listener -> send(call.unary(), to, command, listener)).get(0);
   }
 
-  /** Sends a post that is an announcement. */
-  public void announce(UnaryCall<?, ?> call, Command.Post post, OutcomeListener listener) {
-    send(
-        call,
-        post,
-        counted -> services.announcements(call.caller(), call.host(), counted),
-        listener);
-  }
-
-  private void send(
-      UnaryCall<?, ?> call,
-      Command command,
-      Function<OutcomeListener, CommandLane> lanes,
-      OutcomeListener listener) {
+  /**
+   * Sends a command in the caller's name. Ends the call instead if a limit is reached, or if the
+   * text seems meant for another group.
+   */
+  public void send(
+      UnaryCall<?, ?> call, Destination to, Command command, OutcomeListener listener) {
     if (underWay == UNDER_WAY_MAX) {
       call.fail(OpenCalls.TOO_MANY);
       return;
@@ -62,12 +49,21 @@ public final class PostSender {
     }
     services.fairRateLimit().takePost(command.user(), call.address());
     underWay++;
-    CommandLane lane =
-        lanes.apply(
-            (sent, outcome, index) -> {
-              underWay--;
-              listener.onOutcome(sent, outcome, index);
-            });
+    OutcomeListener counted =
+        new OutcomeListener() {
+          @Override
+          public void onOutcome(Command sent, Outcome outcome, long index) {
+            underWay--;
+            listener.onOutcome(sent, outcome, index);
+          }
+
+          @Override
+          public void onGroupNamed(Command sent, String group) {
+            underWay--;
+            call.fail(GroupAccess.namedInText("text", group));
+          }
+        };
+    CommandLane lane = services.commands(call.caller(), call.host(), to, counted);
     lane.add(command);
     call.onGone(() -> underWay -= lane.withdraw());
   }

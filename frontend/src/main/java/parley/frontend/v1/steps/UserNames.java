@@ -52,6 +52,7 @@ public final class UserNames {
           "blocked",
           "other",
           "people",
+          "member",
           "for_user");
 
   /** In other requests, a field of this name is a text. */

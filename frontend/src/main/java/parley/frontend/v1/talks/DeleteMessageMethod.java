@@ -1,6 +1,5 @@
 package parley.frontend.v1.talks;
 
-import com.google.common.collect.Lists;
 import java.util.List;
 import parley.frontend.call.InputRules;
 import parley.frontend.error.ApiError;
@@ -39,7 +38,7 @@ public record DeleteMessageMethod(TalkReader talks) {
         CallError.nothingAt(
             ErrorReason.MESSAGE_NOT_FOUND, "message by " + ApiError.quote(author.name()), index);
     // An administrator learns of no message, unless an open report has it.
-    if (moderates && !isReported(call, index)) {
+    if (moderates && !call.isReported(index)) {
       throw gone;
     }
     Reader reader = moderates ? Reader.HOST.withMessages() : talks.reader(call, author);
@@ -56,17 +55,5 @@ public record DeleteMessageMethod(TalkReader talks) {
         .failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
         .check();
     return DeleteMessageResponse.getDefaultInstance();
-  }
-
-  private static boolean isReported(Call call, long index) {
-    List<Long> later = call.community().reports().stream().filter(at -> at > index).toList();
-    for (List<Long> reports : Lists.partition(later, TalkMethods.AT_ONCE)) {
-      for (Command command : call.commands(call.reader(), reports).values()) {
-        if (command instanceof Command.Report report && report.copiedMessages().contains(index)) {
-          return true;
-        }
-      }
-    }
-    return false;
   }
 }

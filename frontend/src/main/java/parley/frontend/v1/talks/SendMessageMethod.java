@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
@@ -113,7 +114,11 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
         if (post.isNone()) {
           return originalOr(CallError.noPost("reply_to", index));
         }
-        more = more.withReplyTo(post.index(), post.author());
+        // The recipients may be outside the post's group.
+        more =
+            post.group().isNone()
+                ? more.withReplyTo(post.index(), post.author())
+                : more.withReplyTo(0, "");
       }
       Optional<ApiError> obstacle = findObstacle();
       if (obstacle.isPresent()) {
@@ -135,7 +140,10 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
       long id = talk.map(FoundTalks.Talk::id).orElse(0L);
       List<String> others = talk.map(FoundTalks.Talk::others).orElse(people);
       CommandResult sent =
-          sender.submit(call, new Command.TalkMessage(author.name(), id, others, text, more, key));
+          sender.submit(
+              call,
+              Destination.COMMUNITY,
+              new Command.TalkMessage(author.name(), id, others, text, more, key));
       return switch (sent.outcome()) {
         case DONE, ALREADY_POSTED ->
             encode(sent, talk.map(FoundTalks.Talk::hidden).orElse(List.of()));

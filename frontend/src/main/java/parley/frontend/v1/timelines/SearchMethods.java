@@ -21,7 +21,6 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.PostingKind;
 import parley.log.SearchQuery;
-import parley.log.TextLinks;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -134,7 +133,7 @@ public record SearchMethods(FrontendServices services, Pages pages) {
 
     static Wish of(SearchPostsRequest request) {
       List<String> tags = new ArrayList<>();
-      tags.add(tag("tag", request.getTag()));
+      tags.add(InputRules.tag("tag", request.getTag()));
       tags.addAll(tags("or_tags", request.getOrTagsList()));
       return new Wish(
           tags,
@@ -150,20 +149,9 @@ public record SearchMethods(FrontendServices services, Pages pages) {
       InputRules.checkCount(field, named.size(), TAGS_MAX, "tags", "in " + field);
       List<String> tags = new ArrayList<>();
       for (String one : named) {
-        tags.add(tag(field, one));
+        tags.add(InputRules.tag(field, one));
       }
       return tags;
-    }
-
-    private static String tag(String field, String named) {
-      return TextLinks.asTag(named)
-          .orElseThrow(
-              () ->
-                  new InvalidInput(
-                      field,
-                      ErrorReason.INVALID_TAG,
-                      "the tag '{tag}' is no hashtag: use letters, digits and '_'",
-                      named));
     }
 
     List<String> from(String me) {

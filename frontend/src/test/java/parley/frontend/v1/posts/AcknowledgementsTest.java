@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import parley.frontend.replicas.IndexedPost;
 import parley.log.Command;
+import parley.log.GroupRef;
 
 /** Acknowledgements keep the order of the posts, whatever is known first. */
 class AcknowledgementsTest {
@@ -19,7 +20,7 @@ class AcknowledgementsTest {
   }
 
   private static IndexedPost at(long index) {
-    return new IndexedPost(index, new Command.Post("a", "", 0, 0, false));
+    return new IndexedPost(index, new Command.Post("a", "", 0, 0, false), GroupRef.NONE);
   }
 
   @Test

@@ -20,6 +20,7 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.replicas.PostPlace;
 import parley.log.Command.React;
+import parley.log.GroupRef;
 import parley.proto.v1.AddReactionResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Reaction;
@@ -151,7 +152,8 @@ class ReactionMethodsTest {
   void theKeyOfALikeIsFixed() {
     // Two frontends, also of different releases, must find the same.
     PastReactions none =
-        new PastReactions("bob", 8, React.Kind.LIKE, new PostPlace(4_711, "ann"), List.of(), 0);
+        new PastReactions(
+            "bob", 8, React.Kind.LIKE, new PostPlace(4_711, "ann", GroupRef.NONE), List.of(), 0);
     assertThat(none.next())
         .isEqualTo(new React("bob", "ann", 4_711, React.Kind.LIKE, 0, -530404542360610735L, 0));
   }

@@ -1,0 +1,74 @@
+package parley.frontend.replicas;
+
+import java.util.List;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
+import parley.proto.store.Group;
+
+/**
+ * A group as one reader may know it.
+ *
+ * @param settingsIndex the index of the command that made the settings
+ * @param requests 0 except for managers, administrators and hosts
+ * @param managers those whom a command notifies. Non-members must not learn them
+ */
+public record GroupView(
+    GroupRef ref,
+    String displayName,
+    String about,
+    boolean closed,
+    boolean managersOnly,
+    long settingsIndex,
+    long createdMs,
+    int members,
+    int requests,
+    List<String> managers,
+    Membership own) {
+  /**
+   * The reader's role and choices.
+   *
+   * @param sinceIndex the index at which the reader joined or asked
+   */
+  public record Membership(
+      GroupRole role,
+      long sinceIndex,
+      boolean notifies,
+      boolean hidesFromHome,
+      long readIndex,
+      int unread) {}
+
+  /** A user with a role in a group. */
+  public record Member(PublicProfile profile, GroupRole role) {}
+
+  /** A page of groups or members. If there are {@code more}, they begin at {@code next}. */
+  public record Page<T>(List<T> items, int next, boolean more) {}
+
+  public boolean isMember() {
+    return own.role.isMember();
+  }
+
+  public boolean isManager() {
+    return own.role == GroupRole.MANAGER;
+  }
+
+  static GroupView of(Group group) {
+    return new GroupView(
+        new GroupRef(group.getId(), group.getName()),
+        group.getDisplayName(),
+        group.getAbout(),
+        group.getClosed(),
+        group.getManagersOnly(),
+        group.getSettingsIndex(),
+        group.getCreatedMs(),
+        group.getMembers(),
+        group.getRequests(),
+        group.getManagersList(),
+        new Membership(
+            GroupRole.of(group.getRoleValue()),
+            group.getSince(),
+            group.getNotify(),
+            group.getHideFromHome(),
+            group.getReadIndex(),
+            group.getUnread()));
+  }
+}

@@ -1,0 +1,85 @@
+package parley.frontend.v1.groups;
+
+import java.util.List;
+import parley.frontend.call.Destination;
+import parley.frontend.replicas.FoundPosts;
+import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReaderQuestions;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CommandResult;
+import parley.frontend.v1.steps.GroupAccess;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.Outcome;
+import parley.proto.v1.DeleteGroupRequest;
+import parley.proto.v1.DeleteGroupResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.UpdateGroupRequest;
+
+/**
+ * Answers DeleteGroup. Each call stops members from posting, and deletes some posts. The call that
+ * finds no further post deletes the group with its memberships. So any host can continue after a
+ * failure.
+ */
+public record GroupDeletion() {
+  public static final List<Rpc<GroupDeletion>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getDeleteGroupMethod(),
+                  "DELETE /v1/groups/{group}",
+                  GroupDeletion::delete)
+              .since(EntryCodec.GROUP_FORMAT));
+
+  static final int POSTS_PER_CALL = 500;
+
+  private DeleteGroupResponse delete(Call call, DeleteGroupRequest request) {
+    UpdateGroupRequest frozen =
+        UpdateGroupRequest.newBuilder()
+            .setUser(request.getUser())
+            .setGroup(request.getGroup())
+            .setManagersOnly(true)
+            .build();
+    GroupRef group = GroupMethods.change(call, frozen, false);
+    int format = call.services().logFormat().getAsInt();
+    List<Command> removals =
+        newestPosts(call, group).stream()
+            .<Command>map(it -> Command.RemovePost.of(it.post(), it.index(), false, format))
+            .toList();
+    for (CommandResult removal : call.submitAll(new Destination(group, true), removals, 0)) {
+      removal
+          .in(group)
+          .failWith(GroupAccess.notManager(group), Outcome.NOT_PROVEN)
+          .check(Outcome.NO_SUCH_POST, Outcome.INVALID_USER);
+    }
+    boolean isEmpty = newestPosts(call, group).isEmpty();
+    if (isEmpty) {
+      GroupMethods.change(call, frozen, true);
+    }
+    return DeleteGroupResponse.newBuilder().setDone(isEmpty).build();
+  }
+
+  /** Reads as the host, because no block may keep a post from being erased. */
+  private static List<IndexedPost> newestPosts(Call call, GroupRef group) {
+    call.sync();
+    ReaderQuestions host = call.services().replicas().as(Reader.HOST.withGroups());
+    Runnable gone = () -> call.fail(GroupAccess.noGroup("group", group.name()));
+    for (long upTo = call.asOf(); upTo > 0; ) {
+      PostQuery query = PostQuery.newest(new PostQuery.InGroup(group, ""), upTo);
+      FoundPosts found =
+          call.await(
+              then ->
+                  host.posts(
+                      query, POSTS_PER_CALL, new ReplicaCallback<>(call::isPending, then, gone)));
+      if (!found.posts().isEmpty()) {
+        return found.posts();
+      }
+      upTo = found.goOnAt();
+    }
+    return List.of();
+  }
+}

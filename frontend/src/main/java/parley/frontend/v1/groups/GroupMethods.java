@@ -1,0 +1,240 @@
+package parley.frontend.v1.groups;
+
+import com.google.common.primitives.Ints;
+import java.util.List;
+import parley.frontend.call.Destination;
+import parley.frontend.call.InputRules;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.PostQuery;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.pages.Stretch;
+import parley.frontend.v1.pages.TimelinePage;
+import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.GroupAccess;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.Outcome;
+import parley.proto.v1.CreateGroupRequest;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.GetGroupRequest;
+import parley.proto.v1.Group;
+import parley.proto.v1.ListGroupPostsRequest;
+import parley.proto.v1.ListGroupsRequest;
+import parley.proto.v1.ListGroupsResponse;
+import parley.proto.v1.ListPostsResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.UpdateGroupRequest;
+
+/** Creates, finds and changes groups, and lists their posts. */
+public record GroupMethods(Pages pages) {
+  public static final List<Rpc<GroupMethods>> CALLS =
+      List.of(
+          Rpc.of(ParleyGrpc.getCreateGroupMethod(), "POST /v1/groups", GroupMethods::create)
+              .since(EntryCodec.GROUP_FORMAT),
+          Rpc.of(ParleyGrpc.getGetGroupMethod(), "GET /v1/groups/{group}", GroupMethods::get),
+          Rpc.of(ParleyGrpc.getListGroupsMethod(), "GET /v1/groups", GroupMethods::list),
+          Rpc.of(
+                  ParleyGrpc.getUpdateGroupMethod(),
+                  "PATCH /v1/groups/{group}",
+                  GroupMethods::update)
+              .since(EntryCodec.GROUP_FORMAT),
+          Rpc.of(
+              ParleyGrpc.getListGroupPostsMethod(),
+              "GET /v1/groups/{group}/posts",
+              GroupMethods::listPosts));
+
+  private Group create(Call call, CreateGroupRequest request) {
+    String name = request.getGroup();
+    call.rules().checkName("group", name);
+    call.rules().checkProfile(request.getDisplayName(), request.getAbout());
+    String user = GroupAccess.requireUser(call, request.getUser());
+    call.requireRoom("groups");
+    ApiError taken =
+        new ApiError(
+                ErrorReason.NAME_TAKEN,
+                "the name '{name}' is already taken by a user or a group",
+                name)
+            .at("group");
+    ApiError tooMany =
+        new ApiError(
+            ErrorReason.GROUP_LIMIT_REACHED,
+            "you are in too many groups to create '{group}': leave one first",
+            name);
+    call.submitIfFits(
+            "about",
+            new Command.CreateGroup(
+                user, name, request.getDisplayName(), request.getAbout(), request.getClosed(), 0))
+        .failWith(taken, Outcome.USER_EXISTS, Outcome.USER_REMOVED, Outcome.NAME_TOO_SIMILAR)
+        .failWith(tooMany, Outcome.TOO_MANY)
+        .failWith(CallError.noUser(new NamedUser("user", user)), Outcome.INVALID_USER)
+        .check();
+    return current(call, name);
+  }
+
+  private Group get(Call call, GetGroupRequest request) {
+    if (!request.getGroup().isEmpty() || request.getId() == 0) {
+      return current(call, request.getGroup());
+    }
+    return byIds(call, List.of(request.getId())).stream()
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new ApiError(
+                        ErrorReason.GROUP_NOT_FOUND, "no group has the id {id}", request.getId())
+                    .at("id"));
+  }
+
+  private ListGroupsResponse list(Call call, ListGroupsRequest request) {
+    int size = PageSize.of(request.getPageSize());
+    call.rules().checkText("query", request.getQuery());
+    InputRules.checkCount("ids", request.getIdsCount(), PageSize.MAX, "groups", "for one call");
+    ListGroupsResponse.Builder page = ListGroupsResponse.newBuilder();
+    if (request.getIdsCount() > 0) {
+      return page.addAllGroups(byIds(call, request.getIdsList())).build();
+    }
+    long from = pages.resume(call, ResumeToken.GROUPS, request.getPageToken());
+    GroupView.Page<GroupView> found =
+        call.ask(
+            call.reader(),
+            (replica, then) ->
+                replica
+                    .groups(call.asOf())
+                    .list(request.getMine(), request.getQuery(), from, size, then));
+    found.items().forEach(group -> page.addGroups(encode(group)));
+    return page.setNextPageToken(nextToken(call, ResumeToken.GROUPS, found)).build();
+  }
+
+  static String nextToken(Call call, ResumeToken kind, GroupView.Page<?> page) {
+    return page.more() ? kind.of(call.cluster(), page.next(), call.asOf()) : "";
+  }
+
+  private static List<Group> byIds(Call call, List<Long> ids) {
+    call.sync();
+    // Ids begin with 1 in this interface, and with 0 inside.
+    List<Integer> inside =
+        ids.stream().filter(id -> id > 0).map(id -> Ints.saturatedCast(id - 1)).toList();
+    return call.groups(call.reader(), List.of(), inside).stream()
+        .map(GroupMethods::encode)
+        .toList();
+  }
+
+  private Group update(Call call, UpdateGroupRequest request) {
+    call.rules().checkProfile(request.getDisplayName(), request.getAbout());
+    change(call, request, false);
+    return current(call, request.getGroup());
+  }
+
+  /**
+   * Applies a request to the current settings, again if another call has changed them meanwhile.
+   */
+  static GroupRef change(Call call, UpdateGroupRequest request, boolean deletes) {
+    while (true) {
+      GroupView group = GroupAccess.find(call, request.getGroup());
+      Destination to = GroupAccess.manage(call, request.getUser(), group);
+      if (group.closed() && request.hasClosed() && !request.getClosed()) {
+        String text =
+            "'{group}' can't be opened, because its posts were written for a closed group: create"
+                + " another one";
+        throw CallError.unmet(
+            "GROUP",
+            "closed",
+            new ApiError(ErrorReason.GROUP_STAYS_CLOSED, text, group.ref().name()));
+      }
+      String sender = to.isDeed() ? "" : call.reader().caller();
+      Command wanted = settings(sender, group, request, deletes);
+      if (wanted.equals(settings(sender, group, UpdateGroupRequest.getDefaultInstance(), false))
+          || call.submitTo(to, "about", wanted)
+              .in(group.ref())
+              .failWith(GroupAccess.notManager(group.ref()), Outcome.NOT_PROVEN)
+              .check(Outcome.OUT_OF_SEQUENCE)) {
+        return group.ref();
+      }
+    }
+  }
+
+  private static Command settings(
+      String sender, GroupView group, UpdateGroupRequest change, boolean deletes) {
+    return new Command.SetGroup(
+        sender,
+        change.hasDisplayName() ? change.getDisplayName() : group.displayName(),
+        change.hasAbout() ? change.getAbout() : group.about(),
+        change.getClosed() || group.closed(),
+        change.hasManagersOnly() ? change.getManagersOnly() : group.managersOnly(),
+        deletes,
+        group.settingsIndex());
+  }
+
+  private ListPostsResponse listPosts(Call call, ListGroupPostsRequest request) {
+    int size = PageSize.of(request.getPageSize());
+    Viewer.check(call.rules(), request.getViewer());
+    call.rules().checkText("query", request.getQuery());
+    String tag = request.getTag().isEmpty() ? "" : InputRules.tag("tag", request.getTag());
+    Stretch stretch =
+        pages.range(call, ResumeToken.GROUP_POSTS, request.getPageToken(), request.getRange());
+    GroupView group = GroupAccess.find(call, request.getGroup());
+    GroupAccess.requireReader(call, "");
+    if (!group.isMember()) {
+      throw GroupAccess.notMember(group.ref());
+    }
+    Viewer viewer = Viewer.find(call, request.getViewer());
+    PostQuery query =
+        stretch.query(
+            new PostQuery.InGroup(group.ref(), tag),
+            request.getQuery().isBlank()
+                ? PostQuery.Filter.POSTS
+                : PostQuery.Filter.search(request.getQuery(), true));
+    TimelinePage page =
+        call.await(
+            then ->
+                pages.read(
+                    call,
+                    NamedUser.NOBODY,
+                    viewer,
+                    viewer.reader(call),
+                    query,
+                    size,
+                    request.getWithUsers(),
+                    then));
+    return ListPostsResponse.newBuilder()
+        .addAllPosts(page.posts())
+        .addAllUsers(page.users())
+        .setNextPageToken(stretch.token(page.next()))
+        .build();
+  }
+
+  static Group current(Call call, String name) {
+    return encode(GroupAccess.find(call, name));
+  }
+
+  private static Group encode(GroupView group) {
+    GroupView.Membership own = group.own();
+    Group.Builder encoded =
+        Group.newBuilder()
+            .setName(group.ref().name())
+            .setId(group.ref().id() + 1L)
+            .setDisplayName(group.displayName())
+            .setAbout(group.about())
+            .setClosed(group.closed())
+            .setManagersOnly(group.managersOnly())
+            .setMemberCount(group.members())
+            .setRequestCount(group.requests())
+            .setRoleValue(own.role().ordinal())
+            .setNotify(own.notifies())
+            .setHideFromHome(own.hidesFromHome())
+            .setReadIndex(own.readIndex())
+            .setUnreadCount(own.unread());
+    if (group.createdMs() != 0) {
+      encoded.setCreateTime(PostMapping.time(group.createdMs()));
+    }
+    return encoded.build();
+  }
+}

@@ -1,0 +1,212 @@
+package parley.frontend.v1.groups;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import parley.frontend.call.Destination;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Principal;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.PublicProfile;
+import parley.frontend.v1.community.CommunityReader;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
+import parley.frontend.v1.steps.GroupAccess;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.GroupRole;
+import parley.log.Outcome;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.Group;
+import parley.proto.v1.JoinGroupRequest;
+import parley.proto.v1.ListGroupMembersRequest;
+import parley.proto.v1.ListGroupMembersResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.RemoveGroupMemberRequest;
+import parley.proto.v1.RemoveGroupMemberResponse;
+import parley.proto.v1.SetGroupMemberRequest;
+import parley.proto.v1.SetGroupMemberResponse;
+
+/** Lets users join and leave groups, and managers add, promote and remove them. */
+public record MemberMethods(Pages pages) {
+  public static final List<Rpc<MemberMethods>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getJoinGroupMethod(),
+                  "POST /v1/groups/{group}/members",
+                  MemberMethods::join)
+              .since(EntryCodec.GROUP_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getSetGroupMemberMethod(),
+                  "PUT /v1/groups/{group}/members/{member}",
+                  MemberMethods::set)
+              .since(EntryCodec.GROUP_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getRemoveGroupMemberMethod(),
+                  "DELETE /v1/groups/{group}/members/{member}",
+                  MemberMethods::remove)
+              .since(EntryCodec.GROUP_FORMAT),
+          Rpc.of(
+              ParleyGrpc.getListGroupMembersMethod(),
+              "GET /v1/groups/{group}/members",
+              MemberMethods::list));
+
+  private Group join(Call call, JoinGroupRequest request) {
+    String code = request.getInvitation();
+    CommunityReader.checkCode(code);
+    GroupView group = GroupAccess.find(call, request.getGroup());
+    String user = GroupAccess.requireUser(call, request.getUser());
+    if (!group.isMember()) {
+      call.requireRoom("members to groups");
+      // An open group does not use the link up.
+      ByteString link = CommunityReader.digest(call, group.closed() ? code : "");
+      GroupRole role = group.closed() && code.isEmpty() ? GroupRole.REQUESTED : GroupRole.MEMBER;
+      List<String> told = group.closed() ? group.managers() : List.of();
+      CommandResult sent =
+          call.submitTo(
+              Destination.of(group.ref()),
+              "group",
+              new Command.SetMembership(user, user, role, true, link, told, 0));
+      if (sent.outcome() == Outcome.NOT_INVITED && !group.closed()) {
+        // The group was closed meanwhile, which happens only once.
+        return join(call, request);
+      }
+      check(
+          sent.failWith(CallError.linkRefused(code), Outcome.NOT_INVITED),
+          group,
+          new NamedUser("user", user));
+    }
+    return GroupMethods.current(call, request.getGroup());
+  }
+
+  private SetGroupMemberResponse set(Call call, SetGroupMemberRequest request) {
+    NamedUser member = call.user("member", request.getMember());
+    GroupRole role =
+        switch (request.getRole()) {
+          case GROUP_ROLE_UNSPECIFIED, GROUP_MEMBER -> GroupRole.MEMBER;
+          case MANAGER -> GroupRole.MANAGER;
+          case REQUESTED, UNRECOGNIZED ->
+              throw new InvalidInput("role", "the role must be GROUP_MEMBER or MANAGER");
+        };
+    GroupView group = GroupAccess.find(call, request.getGroup());
+    Destination to = GroupAccess.manage(call, request.getUser(), group);
+    boolean isNew = !roleOf(call, group, member).isMember();
+    if (isNew) {
+      checkNewMember(call, member);
+    }
+    List<String> told = isNew && to.isDeed() ? group.managers() : List.of();
+    boolean keepsHigher = request.getRoleValue() == 0;
+    Command command =
+        new Command.SetMembership(
+            sender(call, to, member), member.name(), role, keepsHigher, ByteString.EMPTY, told, 0);
+    return SetGroupMemberResponse.newBuilder()
+        .setChanged(check(call.submitTo(to, "member", command), group, member))
+        .build();
+  }
+
+  private static GroupRole roleOf(Call call, GroupView group, NamedUser user) {
+    GroupView.Page<GroupView.Member> found =
+        call.ask(
+            call.reader(),
+            (replica, then) ->
+                replica.groups(call.asOf()).findMembers(group.ref(), List.of(user.name()), then));
+    return found.items().isEmpty() ? GroupRole.NONE : found.items().get(0).role();
+  }
+
+  private static void checkNewMember(Call call, NamedUser member) {
+    PublicProfile profile = requireVisible(call, member);
+    if (profile.blockedByViewer()) {
+      throw CallError.blocked(member);
+    }
+    if (!profile.hasPassword()) {
+      throw CallError.unmet(
+          ErrorReason.USER_HAS_NO_PASSWORD,
+          "'{name}' has no password, so anybody could read the group in this name: ask an operator"
+              + " to set one",
+          member);
+    }
+    call.requireRoom("members to groups");
+  }
+
+  private static PublicProfile requireVisible(Call call, NamedUser member) {
+    String viewer = call.caller() instanceof Principal.SignedIn user ? user.name() : "";
+    return call.profile(call.reader(), member.name(), viewer)
+        .orElseThrow(() -> CallError.noUser(member));
+  }
+
+  private RemoveGroupMemberResponse remove(Call call, RemoveGroupMemberRequest request) {
+    NamedUser member = call.user("member", request.getMember());
+    GroupView group = GroupAccess.find(call, request.getGroup());
+    boolean leaves =
+        call.caller().proves(member.name())
+            && GroupAccess.requireUser(call, request.getUser()).equals(member.name());
+    Destination to =
+        leaves ? Destination.of(group.ref()) : GroupAccess.manage(call, request.getUser(), group);
+    if (!leaves && roleOf(call, group, member) == GroupRole.NONE) {
+      requireVisible(call, member);
+    }
+    Command command =
+        new Command.SetMembership(sender(call, to, member), member.name(), GroupRole.NONE);
+    return RemoveGroupMemberResponse.newBuilder()
+        .setChanged(check(call.submitTo(to, "member", command), group, member))
+        .build();
+  }
+
+  private static String sender(Call call, Destination to, NamedUser member) {
+    return to.isDeed() ? member.name() : call.reader().caller();
+  }
+
+  /** Throws if the log has refused a change of role. Returns whether the role has changed. */
+  private static boolean check(CommandResult sent, GroupView group, NamedUser member) {
+    String name = group.ref().name();
+    ApiError last =
+        new ApiError(
+            ErrorReason.LAST_GROUP_MANAGER,
+            "'{group}' would have no manager: make another member a manager first",
+            name);
+    ApiError full =
+        new ApiError(
+            ErrorReason.GROUP_LIMIT_REACHED,
+            "'{group}' has too many members or requests, or '{name}' is in too many groups",
+            name,
+            member.name());
+    return sent.in(group.ref())
+        .failWith(CallError.unmet("GROUP", member.field(), last), Outcome.LAST_MANAGER)
+        .failWith(full, Outcome.TOO_MANY)
+        .failWith(CallError.noUser(member), Outcome.INVALID_USER)
+        .check(Outcome.ALREADY_FOLLOWING);
+  }
+
+  private ListGroupMembersResponse list(Call call, ListGroupMembersRequest request) {
+    int size = PageSize.of(request.getPageSize());
+    long from = pages.resume(call, ResumeToken.GROUP_MEMBERS, request.getPageToken());
+    GroupView group = GroupAccess.find(call, request.getGroup());
+    if (request.getRequests()) {
+      GroupAccess.manage(call, "", group);
+    } else if (!group.isMember() && !call.caller().administers()) {
+      throw GroupAccess.notMember(group.ref());
+    }
+    GroupView.Page<GroupView.Member> found =
+        call.ask(
+            call.reader(),
+            (replica, then) ->
+                replica
+                    .groups(call.asOf())
+                    .listMembers(group.ref(), request.getRequests(), from, size, then));
+    ListGroupMembersResponse.Builder page = ListGroupMembersResponse.newBuilder();
+    for (GroupView.Member member : found.items()) {
+      page.addMembersBuilder()
+          .setUser(Profiles.encode(member.profile()))
+          .setRoleValue(member.role().ordinal());
+    }
+    return page.setNextPageToken(GroupMethods.nextToken(call, ResumeToken.GROUP_MEMBERS, found))
+        .build();
+  }
+}

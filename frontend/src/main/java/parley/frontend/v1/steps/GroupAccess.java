@@ -1,0 +1,123 @@
+package parley.frontend.v1.steps;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import parley.frontend.call.Destination;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Principal;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.Reader;
+import parley.log.GroupRef;
+import parley.log.Outcome;
+import parley.proto.v1.ErrorReason;
+
+/**
+ * Finds the group of a request, checks the caller's rights in it, and creates the errors. The state
+ * machine checks each command again.
+ */
+public final class GroupAccess {
+  private static final int GROUPS_PER_USER = 1_000;
+
+  private GroupAccess() {}
+
+  /** Reads the current state of the group in a request's field {@code group}, as the caller. */
+  public static GroupView find(Call call, String name) {
+    call.rules().checkAsked("group", name);
+    call.sync();
+    return call.groups(call.reader(), List.of(name), List.of()).stream()
+        .findFirst()
+        .orElseThrow(() -> noGroup("group", name));
+  }
+
+  /** Returns the ids of the groups in which the reader has a role. */
+  public static Set<Long> ownIds(Call call, Reader reader) {
+    GroupView.Page<GroupView> all =
+        call.ask(
+            reader.withoutGroups(),
+            (replica, then) ->
+                replica.groups(call.asOf()).list(true, "", 0, GROUPS_PER_USER, then));
+    return all.items().stream().map(group -> (long) group.ref().id()).collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns the caller's name. Fails without a token of this user, or of any user for an empty
+   * name.
+   */
+  public static String requireUser(Call call, String user) {
+    if (call.caller() instanceof Principal.SignedIn caller
+        && (user.isEmpty() || caller.proves(user))) {
+      return caller.name();
+    }
+    if (call.caller() == Principal.OPERATOR) {
+      throw new ApiError(
+          ErrorReason.WRONG_USER, "an operator's key does not act as a user in groups: sign in");
+    }
+    throw user.isEmpty()
+        ? new ApiError(ErrorReason.SIGN_IN_REQUIRED, "sign in to use groups")
+        : CallError.mayNotActAs(call.caller(), user);
+  }
+
+  /** Does the same for a call that reads or writes posts, and so also needs the header. */
+  public static void requireReader(Call call, String user) {
+    requireUser(call, user);
+    if (!call.caller().readsGroups()) {
+      throw new ApiError(
+          ErrorReason.GROUPS_HEADER_REQUIRED,
+          "send the header 'parley-features: groups' to read or write the posts of groups");
+    }
+  }
+
+  /**
+   * Returns the destination for a change of members or settings. It is a deed unless the caller is
+   * a manager. Fails unless the caller is a manager, an administrator or an operator.
+   */
+  public static Destination manage(Call call, String user, GroupView group) {
+    if (call.caller() != Principal.OPERATOR || !user.isEmpty()) {
+      requireUser(call, user);
+    }
+    if (!group.isManager() && !call.caller().administers()) {
+      throw notManager(group.ref());
+    }
+    return new Destination(group.ref(), !group.isManager());
+  }
+
+  /** Returns the error for an outcome that any command in a group can have. */
+  public static Optional<ApiError> refusal(GroupRef group, Outcome outcome) {
+    return switch (outcome) {
+      case NO_SUCH_GROUP -> Optional.of(noGroup("group", group.name()));
+      case NOT_IN_GROUP -> Optional.of(notMember(group));
+      case NOT_MANAGER -> Optional.of(notManager(group));
+      default -> Optional.empty();
+    };
+  }
+
+  public static ApiError noGroup(String field, String name) {
+    return new ApiError(ErrorReason.GROUP_NOT_FOUND, "there is no group named '{group}'", name)
+        .at(field);
+  }
+
+  public static ApiError notMember(GroupRef group) {
+    return new ApiError(
+        ErrorReason.NOT_GROUP_MEMBER,
+        "only members of '{group}' can do this: join the group first",
+        group.name());
+  }
+
+  public static ApiError notManager(GroupRef group) {
+    return new ApiError(
+        ErrorReason.NOT_GROUP_MANAGER, "only managers of '{group}' can do this", group.name());
+  }
+
+  /** The text names one of its author's groups, and would be posted outside it. */
+  public static ApiError namedInText(String field, String group) {
+    return new InvalidInput(
+        field,
+        ErrorReason.GROUP_NAMED_IN_TEXT,
+        "the text names your group '{group}', but people outside it could read it: post it in the"
+            + " group, or leave out the @",
+        group);
+  }
+}
