@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import parley.proto.records.StoredList;
@@ -18,12 +19,14 @@ import parley.proto.records.StoredTags;
  */
 public final class TimelineSettings {
   /** The kinds of these records. */
-  public static final List<RecordKind> KINDS = List.of(RecordKind.LIST, RecordKind.FOLLOWED_TAGS);
+  public static final List<RecordKind> KINDS =
+      List.of(RecordKind.LIST, RecordKind.FOLLOWED_TAGS, RecordKind.HIDDEN_GROUP);
 
   private static final long ENTRY_BYTES = 112;
 
   private final int owner;
   private final Map<Long, ListRule> lists = new TreeMap<>();
+  private final Set<Long> hiddenGroups = new TreeSet<>();
 
   /** For each followed tag, the index after which the follow counts. */
   private Map<String, Long> tags = Map.of();
@@ -70,6 +73,12 @@ public final class TimelineSettings {
                         StoredTags.FollowedTag::getName,
                         StoredTags.FollowedTag::getSinceIndex,
                         Math::min));
+      } else if (update.kind == RecordKind.HIDDEN_GROUP.number()) {
+        if (update.value.isEmpty()) {
+          hiddenGroups.remove(update.key);
+        } else {
+          hiddenGroups.add(update.key);
+        }
       } else if (update.value.isEmpty()) {
         lists.remove(update.key);
       } else {
@@ -103,6 +112,11 @@ public final class TimelineSettings {
     return !lists.isEmpty() && lists.values().stream().anyMatch(list -> list.hidesFromHome(user));
   }
 
+  /** Returns whether the owner keeps a group out of the home timeline. */
+  public boolean hidesGroup(int group) {
+    return hiddenGroups.contains((long) group);
+  }
+
   /** Returns the followed tags. */
   public Set<String> tags() {
     return tags.keySet();
@@ -128,6 +142,6 @@ public final class TimelineSettings {
     return lists.values().stream()
             .mapToLong(list -> ENTRY_BYTES + Integer.BYTES * list.members().count())
             .sum()
-        + 2 * ENTRY_BYTES * tags.size();
+        + ENTRY_BYTES * (2L * tags.size() + hiddenGroups.size());
   }
 }

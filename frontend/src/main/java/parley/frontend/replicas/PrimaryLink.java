@@ -13,6 +13,7 @@ import parley.common.StatusWords;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.presence.PresenceStream;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.proto.store.Claim;
 import parley.proto.store.ConfirmRead;
@@ -311,6 +312,7 @@ public final class PrimaryLink {
                         .setProducerId(producerId)
                         .addAllNames(names.subList(from, to))
                         .setComplete(to == names.size())
+                        .setFormat(EntryCodec.FORMAT)
                         .setRegister(!registered)
                         .setReplaces(replaces))
                 .build());

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import parley.common.StatusWords;
 import parley.frontend.delivery.AppliedRun;
 import parley.frontend.loop.FrontendLoop;
+import parley.log.EntryCodec;
 import parley.proto.store.Applied;
 import parley.proto.store.FollowRequest;
 import parley.proto.store.StoreGrpc;
@@ -42,7 +43,9 @@ final class TailStream extends LoopCall<FollowRequest, Applied> {
 
   void open(Replicas replicas) {
     StoreGrpc.newStub(replicas.channel(host))
-        .follow(FollowRequest.newBuilder().setFromIndex(nextIndex).build(), this);
+        .follow(
+            FollowRequest.newBuilder().setFromIndex(nextIndex).setFormat(EntryCodec.FORMAT).build(),
+            this);
   }
 
   int host() {

@@ -12,9 +12,11 @@ import parley.log.Command;
 import parley.log.More;
 import parley.log.RecordKind;
 import parley.log.SearchQuery;
+import parley.log.TextLinks;
 import parley.log.TimelineSettings;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
+import parley.timelineservice.state.Groups;
 import parley.timelineservice.state.Records;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
@@ -22,8 +24,8 @@ import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.timelineservice.state.Visibility;
 
 /**
- * Answers one request for posts: by one author, by the users whom a reader follows, or by
- * everybody. For one thread and one request.
+ * Answers one request for posts: by one author, by the users whom a reader follows, in one group,
+ * or by everybody. For one thread and one request.
  */
 final class HistoryQuery {
 
@@ -65,10 +67,15 @@ final class HistoryQuery {
   HistoryReply.Builder answer() {
     String me = request.getViewer().isEmpty() ? request.getCaller() : request.getViewer();
     List<String> from = search.map(query -> query.authors(me)).orElse(List.of());
-    if (!from.isEmpty() && (request.getEverybody() || visibility.knows(user))) {
+    if (request.hasGroup()
+        && (!visibility.role(request.getGroup()).isMember()
+            || graph.groups().find(request.getGroup()).isEmpty())) {
+      return HistoryReply.newBuilder().setUnknownUser(true);
+    }
+    if (!from.isEmpty() && (isByAnybody() || visibility.knows(user))) {
       return posts(Optional.of(namedAuthor(from)));
     }
-    if (request.getEverybody()) {
+    if (isByAnybody()) {
       return posts(Optional.empty());
     }
     if (!visibility.knows(user)) {
@@ -77,9 +84,13 @@ final class HistoryQuery {
     return posts(Optional.of(authors())).setHasPassword(graph.account(user).hasPassword());
   }
 
+  private boolean isByAnybody() {
+    return request.getEverybody() || request.hasGroup();
+  }
+
   /** Returns the user whom all names and the request agree on, even a muted one; or nobody. */
   private SocialGraph.Followees namedAuthor(List<String> names) {
-    int id = request.getEverybody() ? graph.idInAnyCase(names.get(0)) : user;
+    int id = isByAnybody() ? graph.idInAnyCase(names.get(0)) : user;
     boolean isFound =
         visibility.knows(id)
             && visibility.mayRead(graph.name(id))
@@ -100,7 +111,8 @@ final class HistoryQuery {
             request.getWithBoosts(),
             filter(authors),
             search,
-            request.getList() == 0 ? settings.tags() : Set.of());
+            request.getList() == 0 ? settings.tags() : Set.of(),
+            sources());
     TimelineReads.Found found = reads.posts(wanted);
     return page.flatMap(details -> details.answer(found))
         .orElseGet(() -> StoreCodec.toProto(found, request.getOldest(), BYTES_MAX));
@@ -124,14 +136,46 @@ final class HistoryQuery {
     for (int i = withUser ? -1 : 0; i < followees.ids().length; i++) {
       int id = i < 0 ? user : followees.ids()[i];
       long follow = i < 0 ? 0 : followees.since()[i];
-      boolean isInTime =
-          request.getFollowedByIndex() == 0 || follow <= request.getFollowedByIndex();
-      if (isInTime && isSelected(id) && visibility.shows(id)) {
+      if (isInTime(follow) && isSelected(id) && visibility.shows(id)) {
         ids[count] = id;
         since[count++] = Math.max(request.getSinceFollow() ? follow : 0, request.getBehindIndex());
       }
     }
     return new SocialGraph.Followees(Arrays.copyOf(ids, count), Arrays.copyOf(since, count));
+  }
+
+  private boolean isInTime(long follow) {
+    return request.getFollowedByIndex() == 0 || follow <= request.getFollowedByIndex();
+  }
+
+  /**
+   * Groups appear in a home timeline and in a search among everybody, but never in a list, a
+   * profile or the public timeline.
+   */
+  private TimelineReads.Sources sources() {
+    if (request.hasGroup()) {
+      return TimelineReads.Sources.only(request.getGroup());
+    }
+    boolean isHome = request.hasReader() && request.getList() == 0 && search.isEmpty();
+    if (!isHome && !(request.getEverybody() && search.isPresent())) {
+      return TimelineReads.Sources.PUBLIC;
+    }
+    List<Groups.Membership> groups =
+        visibility.groupsOf(isHome ? user : graph.id(request.getCaller()));
+    int[] ids = new int[groups.size()];
+    long[] since = new long[ids.length];
+    int count = 0;
+    for (Groups.Membership own : groups) {
+      if (isInTime(own.since())
+          && (request.getWithHiddenGroups() || !settings.hidesGroup(own.group().id()))) {
+        ids[count] = own.group().id();
+        since[count++] = request.getSinceFollow() ? own.since() : 0;
+      }
+    }
+    return new TimelineReads.Sources(
+        true,
+        new SocialGraph.Followees(Arrays.copyOf(ids, count), Arrays.copyOf(since, count)),
+        false);
   }
 
   private void readSettings(SocialGraph.Followees followees) {
@@ -166,12 +210,26 @@ final class HistoryQuery {
     filters.add(visibility::mayRead);
     search.ifPresent(query -> filters.add(post -> query.matches(post.post())));
     if (search.isPresent() && authors.isPresent() && !request.getWithBoosts()) {
-      // The search index proposes recently edited posts of any author.
+      // Groups and recent edits bring candidates of any author.
       filters.add(
           post ->
               Arrays.stream(authors.get().ids())
                   .anyMatch(id -> id == graph.id(post.post().author())));
     }
+    Predicate<IndexedPost> ifPublic = publicFilter(authors);
+    filters.add(post -> post.group().isNone() ? ifPublic.test(post) : isWantedInGroup(post.post()));
+    return filters.stream().reduce(Predicate::and);
+  }
+
+  private boolean isWantedInGroup(Command.Post post) {
+    return !(visibility.hasMutes() && visibility.isMuted(graph.idEver(post.author())))
+        && (request.getWithOwn() || !post.author().equals(request.getReader()))
+        && (request.getTag().isEmpty()
+            || TextLinks.tags(post.text()).contains(TextLinks.tag(request.getTag())));
+  }
+
+  private Predicate<IndexedPost> publicFilter(Optional<SocialGraph.Followees> authors) {
+    List<Predicate<IndexedPost>> filters = new ArrayList<>();
     if (request.getListed()) {
       filters.add(post -> isListed(post.post()));
     }
@@ -190,7 +248,7 @@ final class HistoryQuery {
       filters.add(post -> visibility.shows(graph.idEver(post.post().author())));
       filters.add(post -> post.boost().map(this::isShown).orElse(true));
     }
-    return filters.stream().reduce(Predicate::and);
+    return filters.stream().reduce(Predicate::and).orElse(post -> true);
   }
 
   private boolean isShown(Command.React boost) {

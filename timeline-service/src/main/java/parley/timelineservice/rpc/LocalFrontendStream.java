@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.proto.store.FrontendMessage;
@@ -23,7 +24,7 @@ import parley.timelineservice.replica.Replica;
  * A frontend's stream to this replica as primary. Messages go in only as fast as the replica's loop
  * takes them, and out only as fast as the frontend reads. It closes the stream of a frontend that
  * leaves too many answers unread. It also does so if the frontend does not begin with a complete
- * Hello, or speaks for another one.
+ * Hello, speaks for another one, or does not know the log's format.
  */
 final class LocalFrontendStream implements FrontendStream, StreamObserver<FrontendMessage> {
 
@@ -43,6 +44,7 @@ final class LocalFrontendStream implements FrontendStream, StreamObserver<Fronte
   private final Executor timer;
   private final Set<Integer> hosts;
   private final ClusterClock clock;
+  private final IntSupplier logFormat;
   private final ServerCallStreamObserver<PrimaryMessage> frontend;
   private final SendBuffer<PrimaryMessage> sendBuffer;
   private final Consumer<StatusUpdate> onStatus = this::send;
@@ -52,6 +54,7 @@ final class LocalFrontendStream implements FrontendStream, StreamObserver<Fronte
   private int host;
   private long producerId;
   private boolean introduced;
+  private int format;
   // Runs everything that goes out, and the end of the stream, one after the other.
   private final SynchronizationContext serial = new SynchronizationContext(this::onBroken);
 
@@ -61,12 +64,14 @@ final class LocalFrontendStream implements FrontendStream, StreamObserver<Fronte
       Executor timer,
       Set<Integer> hosts,
       ClusterClock clock,
+      IntSupplier logFormat,
       ServerCallStreamObserver<PrimaryMessage> frontend) {
     this.replica = replica;
     this.publisher = publisher;
     this.timer = timer;
     this.hosts = hosts;
     this.clock = clock;
+    this.logFormat = logFormat;
     this.frontend = frontend;
     this.sendBuffer = new SendBuffer<>(frontend, MAX_UNREAD, MAX_UNREAD_BYTES);
   }
@@ -144,6 +149,8 @@ final class LocalFrontendStream implements FrontendStream, StreamObserver<Fronte
     try {
       FromFrontend message = StoreCodec.fromProto(proto, clock);
       refuseStrangers(message);
+      format = Math.max(format, proto.getHello().getFormat());
+      RpcErrors.requireFormat(format, logFormat.getAsInt());
       replica.onStreamMessage(this, message).whenComplete((done, failure) -> onTaken());
     } catch (RuntimeException e) {
       serial.execute(() -> end(RpcErrors.of(e)));

@@ -12,8 +12,10 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.PostingKind;
 import parley.proto.store.IndexedEntry;
@@ -21,6 +23,7 @@ import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
 import parley.proto.store.Postings;
 import parley.proto.store.Talk;
+import parley.timelineservice.state.Groups;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.Visibility;
@@ -53,6 +56,7 @@ final class LookupQuery {
   private final TimelineReads reads;
   private final Visibility visibility;
   private final ThreadQuery threads;
+  private final VisibleLists visible;
 
   /** The commands of the answer, by index. If not all fit, those with the lowest indexes stay. */
   private final NavigableMap<Long, IndexedEntry> commands = new TreeMap<>();
@@ -66,6 +70,7 @@ final class LookupQuery {
     this.request = request;
     this.reads = reads;
     this.visibility = visibility;
+    visible = new VisibleLists(request, reads, visibility);
     threads = new ThreadQuery(request.toBuilder().setLimit(limit(request)).build(), reads);
   }
 
@@ -102,8 +107,8 @@ final class LookupQuery {
       reply.addLists(Postings.newBuilder().addAllIndexes(list));
       listed.addAll(list.subList(Math.min(request.getThreadStart(), list.size()), list.size()));
     }
-    long[] counted = request.getCountedKeysList().stream().mapToLong(key -> key).toArray();
-    Arrays.stream(reads.lengths(counted, request.getUpToIndex())).forEach(reply::addLengths);
+
+    Arrays.stream(visible.lengths(request.getCountedKeysList())).forEach(reply::addLengths);
     addSingleCommands();
     if (request.getWithMessages() && request.hasTalks()) {
       addTalks(reply);
@@ -140,14 +145,14 @@ final class LookupQuery {
 
   private List<List<Long>> lists() {
     if (!request.getWithThreads()) {
-      return lists(request.getKeysList());
+      return visible.lists(request.getKeysList());
     }
     return request.getKeysList().stream()
         .map(
             key ->
-                PostingKind.REPLIES.has(key)
+                PostingKind.REPLIES.has(key) && visible.mayRead(key)
                     ? threads.below(PostingKind.behind(key))
-                    : lists(List.of(key)).get(0))
+                    : visible.lists(List.of(key)).get(0))
         .toList();
   }
 
@@ -159,14 +164,16 @@ final class LookupQuery {
         .getPostAlertsMap()
         .forEach(
             (author, since) -> {
-              long followed =
-                  viewer == SocialGraph.UNKNOWN ? 0 : reads.graph().followsSince(viewer, author);
+              long followed = followsSince(viewer, author);
               long after = Math.max(since, request.getBehindIndex());
               if (followed > 0
                   && followed < since
                   && after < request.getUpToIndex()
                   && visibility.shows(author)) {
-                long[] key = {PostingKind.POSTS.key(author)};
+                long[] key = {
+                  (reads.graph().isGroup(author) ? PostingKind.GROUP : PostingKind.POSTS)
+                      .key(author)
+                };
                 posts.addAll(
                     reads
                         .lists(
@@ -183,14 +190,13 @@ final class LookupQuery {
     return posts.subList(0, Math.min(posts.size(), request.getLimit()));
   }
 
-  private List<List<Long>> lists(List<Long> keys) {
-    return reads.lists(
-        new TimelineReads.Lists(
-            keys.stream().mapToLong(key -> key).toArray(),
-            request.getBehindIndex(),
-            request.getUpToIndex(),
-            request.getLimit(),
-            request.getOldest()));
+  /** Returns the index at which the viewer followed a user or joined a group; 0 for neither. */
+  private long followsSince(int viewer, int followed) {
+    Groups.Membership own = reads.graph().groups().of(viewer, followed);
+    if (own.role().isMember() && visibility.readsGroupsOf(viewer)) {
+      return own.since();
+    }
+    return viewer == SocialGraph.UNKNOWN ? 0 : reads.graph().followsSince(viewer, followed);
   }
 
   // ------------------------------------------------------------------ commands
@@ -234,19 +240,54 @@ final class LookupQuery {
         some.add(left.next());
       }
       for (TimelineReads.IndexedEntry found : reads.commands(some.headSet(cutAt))) {
-        Entry entry = found.entry();
-        leadTo.add(next.applyAsLong(entry.command()));
+        Entry entry = asSeen(found);
+        if (visibility.isIn(entry.group())) {
+          leadTo.add(next.applyAsLong(entry.command()));
+        }
         if (found.index() < cutAt
             && isAskedFor(entry)
             && (evenMuted
                 ? visibility.mayRead(found.index(), entry)
                 : visibility.shows(found.index(), entry))) {
-          add(found);
+          add(new TimelineReads.IndexedEntry(found.index(), entry));
         }
       }
     }
     leadTo.remove(0L);
     return leadTo;
+  }
+
+  /**
+   * A manager sees a sign-up by a link only as the membership that it brought, because the entry
+   * itself has a password hash.
+   */
+  private Entry asSeen(TimelineReads.IndexedEntry found) {
+    Entry entry = found.entry();
+    if (entry.group().isNone()
+        && entry.command() instanceof Command.Joining joining
+        && joining.told().contains(request.getCaller())) {
+      String user = joining.user();
+      for (Groups.Membership joined : reads.graph().groups().of(reads.graph().id(user))) {
+        if (joined.since() == found.index()
+            && visibility.role(joined.group().id()) == GroupRole.MANAGER) {
+          return new Entry(
+              entry.producerId(),
+              entry.sequence(),
+              true,
+              Deed.NONE,
+              joined.group(),
+              new Command.SetMembership(
+                  user,
+                  user,
+                  GroupRole.MEMBER,
+                  true,
+                  joining.link(),
+                  joining.told(),
+                  joining.timeMs()));
+        }
+      }
+    }
+    return entry;
   }
 
   /** A question for posts never brings a message, whichever index it names. */

@@ -11,6 +11,10 @@ import parley.proto.store.CommunityReply;
 import parley.proto.store.CommunityRequest;
 import parley.proto.store.FolloweesReply;
 import parley.proto.store.FolloweesRequest;
+import parley.proto.store.GroupMembersReply;
+import parley.proto.store.GroupMembersRequest;
+import parley.proto.store.GroupsReply;
+import parley.proto.store.GroupsRequest;
 import parley.proto.store.HistoriesReply;
 import parley.proto.store.HistoriesRequest;
 import parley.proto.store.HistoryReply;
@@ -79,6 +83,19 @@ class QueryService extends StoreGrpc.StoreImplBase {
   @Override
   public void records(RecordsRequest request, StreamObserver<RecordsReply> responses) {
     answer((ServerCallStreamObserver<RecordsReply>) responses, () -> queries.records(request));
+  }
+
+  @Override
+  public void groups(GroupsRequest request, StreamObserver<GroupsReply> responses) {
+    answer((ServerCallStreamObserver<GroupsReply>) responses, () -> queries.groups(request));
+  }
+
+  @Override
+  public void groupMembers(
+      GroupMembersRequest request, StreamObserver<GroupMembersReply> responses) {
+    answer(
+        (ServerCallStreamObserver<GroupMembersReply>) responses,
+        () -> queries.groupMembers(request));
   }
 
   /** Computes one answer on a reader thread. */

@@ -6,6 +6,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.StatusWords;
+import parley.log.EntryCodec;
 import parley.timelineservice.pictures.PictureStore;
 import parley.timelineservice.state.TimelineReads;
 
@@ -71,6 +72,17 @@ final class RpcErrors {
             "Host %d has applied the timeline up to index %d, not yet up to %d"
                 .formatted(host, appliedIndex, upToIndex))
         .asRuntimeException();
+  }
+
+  /** Refuses a frontend that could take private entries of the log for public ones. */
+  static void requireFormat(int frontendFormat, int logFormat) {
+    if (logFormat >= EntryCodec.GROUP_FORMAT && frontendFormat < logFormat) {
+      throw Status.FAILED_PRECONDITION
+          .withDescription(
+              "The log has format %d, which this frontend does not know; upgrade its host"
+                  .formatted(logFormat))
+          .asRuntimeException();
+    }
   }
 
   static StatusRuntimeException notOperator(int host) {

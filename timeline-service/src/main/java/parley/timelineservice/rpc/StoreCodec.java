@@ -193,7 +193,7 @@ final class StoreCodec {
             .setIndex(indexed.index())
             .setPost(EntryCodec.message(indexed.post()));
     indexed.boost().map(EntryCodec::message).ifPresent(post::setBoost);
-    return post;
+    return indexed.group().isNone() ? post : post.setGroup(indexed.group().message());
   }
 
   /** Converts the public facts of a user. Leaves out those that depend on a viewer. */
@@ -222,6 +222,7 @@ final class StoreCodec {
         .setPeople(invitation.command().people())
         .setUntilMs(invitation.command().untilMs())
         .setUsed(invitation.used())
+        .addAllGroups(invitation.command().groups())
         .setCluster(invitation.command().cluster())
         .build();
   }

@@ -103,7 +103,13 @@ final class StoreService extends QueryService implements AutoCloseable {
     if (now.serving()) {
       LocalFrontendStream stream =
           new LocalFrontendStream(
-              replica, publisher, threads.timer(), settings.addresses().keySet(), clock, frontend);
+              replica,
+              publisher,
+              threads.timer(),
+              settings.addresses().keySet(),
+              clock,
+              reads::format,
+              frontend);
       stream.open();
       return stream;
     }
@@ -143,7 +149,9 @@ final class StoreService extends QueryService implements AutoCloseable {
     ServerCallStreamObserver<Applied> receiver = (ServerCallStreamObserver<Applied>) responses;
     PacedStream<Applied> stream =
         new PacedStream<>(
-            receiver, new TimelineSource(reads, runs, request.getFromIndex()), readers);
+            receiver,
+            new TimelineSource(reads, runs, request.getFromIndex(), request.getFormat()),
+            readers);
     Runnable onChange = stream::wake;
     Runnable leave = () -> publisher.removeChangeListener(onChange);
     receiver.setOnReadyHandler(stream::wake);

@@ -107,7 +107,7 @@ final class ThreadQuery {
     deletedLeft -= deleted.size();
     for (long index : list(PostingKind.REPLY_REMOVALS, post, deletedLeft)) {
       deletedLeft--;
-      Command.RemovePost removal = (Command.RemovePost) reads.withoutTexts(index);
+      Command.RemovePost removal = (Command.RemovePost) reads.withoutTexts(index).command();
       if (removal.parent() == post && removal.index() > request.getBehindIndex()) {
         deleted.add(removal.index());
       }
@@ -166,7 +166,8 @@ final class ThreadQuery {
   }
 
   private long parentOfDeleted(long post) {
-    if (reads.withoutTexts(post) instanceof Command.RemovedPost removed && removed.parent() != 0) {
+    if (reads.withoutTexts(post).command() instanceof Command.RemovedPost removed
+        && removed.parent() != 0) {
       return removed.parent();
     }
     long[] key = {PostingKind.REPLY_REMOVALS.key(post)};
@@ -175,7 +176,7 @@ final class ThreadQuery {
             .lists(new TimelineReads.Lists(key, 0, request.getUpToIndex(), deletedLeft, true))
             .get(0)) {
       deletedLeft--;
-      if (reads.withoutTexts(index) instanceof Command.RemovePost removal
+      if (reads.withoutTexts(index).command() instanceof Command.RemovePost removal
           && removal.index() == post) {
         return removal.parent();
       }

@@ -2,16 +2,20 @@ package parley.timelineservice.rpc;
 
 import io.grpc.StatusRuntimeException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.log.GroupRole;
 import parley.log.LinkDigest;
 import parley.log.SearchQuery;
 import parley.log.Standing;
@@ -23,6 +27,10 @@ import parley.proto.store.CommunityReply;
 import parley.proto.store.CommunityRequest;
 import parley.proto.store.FolloweesReply;
 import parley.proto.store.FolloweesRequest;
+import parley.proto.store.GroupMembersReply;
+import parley.proto.store.GroupMembersRequest;
+import parley.proto.store.GroupsReply;
+import parley.proto.store.GroupsRequest;
 import parley.proto.store.HistoriesReply;
 import parley.proto.store.HistoriesRequest;
 import parley.proto.store.HistoryReply;
@@ -37,6 +45,7 @@ import parley.proto.store.RecordsRequest;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
 import parley.timelineservice.state.Community;
+import parley.timelineservice.state.Groups;
 import parley.timelineservice.state.Mutes;
 import parley.timelineservice.state.Phones;
 import parley.timelineservice.state.SocialGraph;
@@ -103,14 +112,21 @@ final class TimelineQueries {
         request.hasDetails()
             ? Optional.of(
                 new PageQuery(
-                    details, reads, encoder, admit(request.getCaller(), "", request.getNowMs())))
+                    details,
+                    reads,
+                    encoder,
+                    admit(request.getCaller(), "", request.getNowMs(), request.getWithGroups())))
             : Optional.empty();
     HistoryQuery query =
         new HistoryQuery(
             request,
             reads,
             page,
-            admit(request.getCaller(), request.getViewer(), request.getNowMs()));
+            admit(
+                request.getCaller(),
+                request.getViewer(),
+                request.getNowMs(),
+                request.getWithGroups()));
     if (request.getWords().isBlank()) {
       return query.answer().build();
     }
@@ -128,7 +144,13 @@ final class TimelineQueries {
     LookupQuery.requireBounds(request);
     requireApplied(Math.max(request.getAppliedIndex(), request.getUpToIndex()));
     return new LookupQuery(
-            request, reads, admit(request.getCaller(), request.getViewer(), request.getNowMs()))
+            request,
+            reads,
+            admit(
+                request.getCaller(),
+                request.getViewer(),
+                request.getNowMs(),
+                request.getWithGroups()))
         .answer();
   }
 
@@ -199,7 +221,9 @@ final class TimelineQueries {
     }
     requireApplied(request.getAppliedIndex());
     SocialGraph graph = reads.graph();
-    Visibility visibility = admit(request.getCaller(), request.getViewer(), request.getNowMs());
+    Visibility visibility =
+        admit(
+            request.getCaller(), request.getViewer(), request.getNowMs(), request.getWithGroups());
     ToIntFunction<String> ids = request.getAnyCase() ? graph::idInAnyCase : graph::id;
     List<Integer> found =
         IntStream.concat(
@@ -270,7 +294,7 @@ final class TimelineQueries {
     FolloweesReply.Builder reply = FolloweesReply.newBuilder().setIndex(reads.appliedIndex());
     SocialGraph graph = reads.graph();
     int user = graph.id(request.getUser());
-    Visibility visibility = admit(request.getCaller(), "", 0);
+    Visibility visibility = admit(request.getCaller(), "", 0, request.getWithGroups());
     if (!visibility.knows(user)) {
       return reply.setUnknownUser(true).build();
     }
@@ -288,6 +312,13 @@ final class TimelineQueries {
       Mutes mutes = graph.mutes(user);
       Arrays.stream(mutes.ids()).forEach(reply::addMuted);
       Arrays.stream(mutes.untilMs()).forEach(reply::addMutedUntilMs);
+      for (Groups.Membership own : visibility.groupsOf(user)) {
+        reply
+            .addGroupsBuilder()
+            .setGroup(own.group().message())
+            .setRole(own.role().message())
+            .setSince(own.since());
+      }
       if (visibility.isOwn(request.getUser())) {
         reply.addAllBlocked(ids(graph.community().blockedBy(request.getUser())));
         reply.addAllBlockedBy(ids(graph.community().blockersOf(request.getUser())));
@@ -341,17 +372,44 @@ final class TimelineQueries {
           .sorted()
           .forEach(id -> reply.addAdministrators(graph.name(id)));
     }
-    if (visibility.administers()) {
-      community
-          .invitations()
-          .working(request.getNowMs())
+    Set<String> managed = managedGroups(request.getCaller());
+    if (visibility.administers() || !managed.isEmpty()) {
+      community.invitations().working(request.getNowMs()).stream()
+          .filter(
+              one ->
+                  visibility.administers()
+                      || !Collections.disjoint(managed, one.command().groups()))
           .forEach(one -> reply.addInvitations(StoreCodec.toProto(one)));
+    }
+    if (visibility.administers()) {
       reply
           .addAllReports(community.reportsFor(request.getCaller(), MAX_REPORTS))
           .setWaiting(community.users(Standing.WAITING).size())
           .setSuspended(community.users(Standing.SUSPENDED).size());
     }
     return reply.build();
+  }
+
+  private Set<String> managedGroups(String user) {
+    return reads.graph().groups().of(reads.graph().id(user)).stream()
+        .filter(own -> own.role() == GroupRole.MANAGER)
+        .map(own -> own.group().name())
+        .collect(Collectors.toSet());
+  }
+
+  GroupsReply groups(GroupsRequest request) {
+    requireApplied(request.getAppliedIndex());
+    String caller = request.getCaller();
+    return new GroupsQuery(reads, caller, admit(caller, caller, request.getNowMs(), true))
+        .answer(request);
+  }
+
+  GroupMembersReply groupMembers(GroupMembersRequest request) {
+    requireApplied(request.getAppliedIndex());
+    String caller = request.getCaller();
+    Visibility visibility = admit(caller, "", 0, true);
+    return new GroupsQuery(reads, caller, visibility)
+        .answer(request, ids -> profiles(ids, caller, visibility));
   }
 
   RecordsReply records(RecordsRequest request) {
@@ -362,7 +420,11 @@ final class TimelineQueries {
 
   /** Returns the rule for a question, or refuses a caller who may read nothing. */
   private Visibility admit(String caller, String viewer, long nowMs) {
-    Visibility visibility = Visibility.of(reads.graph(), caller, viewer, nowMs);
+    return admit(caller, viewer, nowMs, false);
+  }
+
+  private Visibility admit(String caller, String viewer, long nowMs, boolean withGroups) {
+    Visibility visibility = Visibility.of(reads.graph(), caller, viewer, nowMs, withGroups);
     if (!visibility.admits()) {
       throw RpcErrors.notMember();
     }

@@ -9,10 +9,12 @@ final class TimelineSource implements PacedStream.Source<Applied> {
 
   private final TimelineReads reads;
   private final EncodedRunCache runs;
+  private final int frontendFormat;
   // Every command below this index was yielded.
   private long nextIndex;
 
-  TimelineSource(TimelineReads reads, EncodedRunCache runs, long fromIndex) {
+  TimelineSource(TimelineReads reads, EncodedRunCache runs, long fromIndex, int frontendFormat) {
+    this.frontendFormat = frontendFormat;
     this.reads = reads;
     this.runs = runs;
     this.nextIndex = fromIndex;
@@ -20,6 +22,13 @@ final class TimelineSource implements PacedStream.Source<Applied> {
 
   @Override
   public Optional<Applied> next() {
+    Optional<Applied> run = read();
+    // After the read, because the format may rise during it.
+    RpcErrors.requireFormat(frontendFormat, reads.format());
+    return run;
+  }
+
+  private Optional<Applied> read() {
     long appliedIndex = reads.appliedIndex();
     if (nextIndex > appliedIndex) {
       return Optional.empty();

@@ -139,18 +139,23 @@ public final class SqlMain implements Callable<Integer> {
         new TemporaryFolder(Path.of(System.getProperty("java.io.tmpdir")))) {
       copyTo(copy.path());
       try (Connection connection = new DatabaseFile(copy.path()).open()) {
-        hideTalks(connection);
+        hideParticipants(connection);
         run(new Statements(connection, out, values, csv));
       }
       return 0;
     }
   }
 
-  /** Empties the tables of the copy that tell who has written in a talk, or takes part in one. */
-  private static void hideTalks(Connection copy) throws SQLException {
+  /**
+   * Empties the tables of the copy that tell who has written or reacted in a talk or a group, or
+   * takes part in one.
+   */
+  private static void hideParticipants(Connection copy) throws SQLException {
     try (Statement statement = copy.createStatement()) {
       statement.execute("TRUNCATE TABLE seats");
       statement.execute("TRUNCATE TABLE writers");
+      statement.execute("TRUNCATE TABLE memberships");
+      statement.execute("TRUNCATE TABLE reaction_keys");
     }
   }
 

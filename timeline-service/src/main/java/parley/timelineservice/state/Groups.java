@@ -152,11 +152,7 @@ public final class Groups {
 
   /** Returns a user's membership, which has no role if the user is not in the group. */
   public Membership of(int user, int group) {
-    return among(of(user), group);
-  }
-
-  /** Finds a group in a result of {@link #of(int)}. */
-  static Membership among(List<Membership> own, int group) {
+    List<Membership> own = of(user);
     int position = position(own, group);
     return position < 0 ? Membership.NONE : own.get(position);
   }

@@ -2,6 +2,7 @@ package parley.timelineservice.state;
 
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.GroupRole;
 
 /**
  * Decides which commands of the timeline still count for readers. Later commands remove or end
@@ -39,8 +40,14 @@ public final class LastingCommands {
                 == index;
   }
 
-  /** Returns the same for an entry. A deed outlasts its users and its texts. */
+  /**
+   * Returns the same for an entry. A deed outlasts its users and its texts. A request to join lasts
+   * until it is answered.
+   */
   public boolean has(long index, Entry entry) {
+    if (entry.command() instanceof Command.SetMembership set && set.role() == GroupRole.REQUESTED) {
+      return graph.groups().of(graph.id(set.member()), entry.group().id()).since() == index;
+    }
     return entry.isAdministration() || has(index, entry.command());
   }
 

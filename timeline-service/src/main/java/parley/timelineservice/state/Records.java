@@ -6,9 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import parley.log.Command;
+import parley.log.RecordKind;
 
 /**
  * The records of all users: the {@link Command.Put} commands in force. The replica's loop changes
@@ -36,6 +38,11 @@ public final class Records {
   /** Returns an owner's records of a kind, ordered by key. */
   public synchronized List<Stored> of(String owner, int kind) {
     return List.copyOf(range(owner, kind, kind));
+  }
+
+  /** Finds one record. */
+  public synchronized Optional<Stored> find(String owner, RecordKind kind, long key) {
+    return Optional.ofNullable(byOwner.get(new Id(owner, kind.number(), key)));
   }
 
   /** Returns the first owners after a name who have a record with this kind and key. */

@@ -1,5 +1,6 @@
 package parley.timelineservice.state;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -7,6 +8,7 @@ import java.util.SortedSet;
 import java.util.function.Predicate;
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.GroupRef;
 import parley.log.SearchQuery;
 
 /**
@@ -17,6 +19,9 @@ public interface TimelineReads {
 
   /** Returns the index of the last command that took effect; 0 if none. It only grows. */
   long appliedIndex();
+
+  /** Returns the format of the log. It is at least that of every entry that was read before. */
+  int format();
 
   /**
    * Returns a count of removed texts, removed users and edits. It only grows. Data that was read at
@@ -46,10 +51,43 @@ public interface TimelineReads {
    *
    * @param boost the boost at this index, if the post itself is elsewhere
    */
-  record IndexedPost(long index, Command.Post post, Optional<Command.React> boost) {
+  record IndexedPost(long index, Command.Post post, Optional<Command.React> boost, GroupRef group) {
+    /** Creates a public post. */
+    public IndexedPost(long index, Command.Post post, Optional<Command.React> boost) {
+      this(index, post, boost, GroupRef.NONE);
+    }
+
     /** Creates a post that stands at its own index. */
     public IndexedPost(long index, Command.Post post) {
       this(index, post, Optional.empty());
+    }
+  }
+
+  /**
+   * Where posts may come from.
+   *
+   * @param groups ordered by id; of each, only posts after an index count
+   * @param withAllGroups for a scan by the search indexer
+   */
+  record Sources(boolean withPublic, SocialGraph.Followees groups, boolean withAllGroups) {
+    private static final SocialGraph.Followees NO_GROUPS =
+        new SocialGraph.Followees(new int[0], new long[0]);
+
+    public static final Sources PUBLIC = new Sources(true, NO_GROUPS, false);
+    public static final Sources ALL = new Sources(true, NO_GROUPS, true);
+
+    /** Names one group, with all its posts. */
+    public static Sources only(int group) {
+      return new Sources(false, SocialGraph.Followees.only(group), false);
+    }
+
+    /** Returns whether a post at an index is among them. */
+    public boolean have(long index, GroupRef group) {
+      if (group.isNone()) {
+        return withPublic;
+      }
+      int position = Arrays.binarySearch(groups.ids(), group.id());
+      return withAllGroups || position >= 0 && index > groups.since()[position];
     }
   }
 
@@ -65,6 +103,8 @@ public interface TimelineReads {
    * @param filter only posts that pass; empty for all
    * @param search a query that the filter implies, so that the search index can propose candidates
    * @param tags with authors: also the posts of anybody in the posting lists of these tags
+   * @param sources in their groups, {@code authors} apply only to a search, whose filter must check
+   *     them
    */
   record Selection(
       Optional<SocialGraph.Followees> authors,
@@ -75,8 +115,9 @@ public interface TimelineReads {
       boolean withBoosts,
       Optional<Predicate<IndexedPost>> filter,
       Optional<SearchQuery> search,
-      Set<String> tags) {
-    /** Chooses posts without regard to tags. */
+      Set<String> tags,
+      Sources sources) {
+    /** Chooses public posts without regard to tags. */
     public Selection(
         Optional<SocialGraph.Followees> authors,
         long behindIndex,
@@ -86,7 +127,17 @@ public interface TimelineReads {
         boolean withBoosts,
         Optional<Predicate<IndexedPost>> filter,
         Optional<SearchQuery> search) {
-      this(authors, behindIndex, upToIndex, limit, oldest, withBoosts, filter, search, Set.of());
+      this(
+          authors,
+          behindIndex,
+          upToIndex,
+          limit,
+          oldest,
+          withBoosts,
+          filter,
+          search,
+          Set.of(),
+          Sources.PUBLIC);
     }
 
     /** Chooses posts without the search index. */
@@ -176,8 +227,8 @@ public interface TimelineReads {
    */
   List<IndexedEntry> commands(SortedSet<Long> indexes);
 
-  /** Returns the command at an applied index without its texts, even if it was removed. */
-  Command withoutTexts(long index);
+  /** Returns the entry at an applied index without its texts, even if it was removed. */
+  Entry withoutTexts(long index);
 
   /**
    * A read needs a part of the posting index that is being rebuilt. Another replica can answer, or

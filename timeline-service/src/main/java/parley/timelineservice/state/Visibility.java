@@ -1,10 +1,13 @@
 package parley.timelineservice.state;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
 import parley.log.ReadRule;
 import parley.log.RecordKind;
 import parley.log.Scope;
@@ -24,6 +27,7 @@ public final class Visibility {
   private final String viewer;
   private final Mutes mutes;
   private final long nowMs;
+  private final boolean withGroups;
 
   private final UserFacts callerFacts;
 
@@ -33,8 +37,10 @@ public final class Visibility {
   /** Whether the viewer's blocks count. They are secret, and a request may name any viewer. */
   private final boolean isViewerOwn;
 
-  private Visibility(SocialGraph graph, String caller, String viewer, long nowMs) {
+  private Visibility(
+      SocialGraph graph, String caller, String viewer, long nowMs, boolean withGroups) {
     this.graph = graph;
+    this.withGroups = withGroups;
     this.caller = caller;
     this.viewer = viewer;
     this.nowMs = nowMs;
@@ -56,7 +62,36 @@ public final class Visibility {
    *     unknown, so that none has
    */
   public static Visibility of(SocialGraph graph, String caller, String viewer, long nowMs) {
-    return new Visibility(graph, caller, viewer, nowMs);
+    return of(graph, caller, viewer, nowMs, false);
+  }
+
+  /** Returns the same rule. Unless {@code withGroups}, the caller is in no group. */
+  public static Visibility of(
+      SocialGraph graph, String caller, String viewer, long nowMs, boolean withGroups) {
+    return new Visibility(graph, caller, viewer, nowMs, withGroups);
+  }
+
+  /** Returns the caller's role in a group. A host reads as a manager. */
+  public GroupRole role(int group) {
+    return callerFacts.role(group);
+  }
+
+  /** Returns whether the caller may read in a group, or outside groups, before blocks apply. */
+  public boolean isIn(GroupRef group) {
+    return group.isNone() || role(group.id()).isMember();
+  }
+
+  /** Returns whether the caller may learn what a user does in groups. */
+  public boolean readsGroupsOf(int user) {
+    return withGroups
+        && (Deed.isHost(caller) || user == callerFacts.id && community.standing(caller).isMember());
+  }
+
+  /** Returns the groups that a user is a member of, by id; none unless {@link #readsGroupsOf}. */
+  public List<Groups.Membership> groupsOf(int user) {
+    return readsGroupsOf(user)
+        ? graph.groups().of(user).stream().filter(own -> own.role().isMember()).toList()
+        : List.of();
   }
 
   /**
@@ -119,13 +154,17 @@ public final class Visibility {
 
   /** Returns whether the caller may read what this user, or a removed one, has done. */
   public boolean mayRead(String user) {
-    return ReadRule.mayRead(Scope.PUBLIC, user, callerFacts)
-        && ReadRule.mayRead(Scope.PUBLIC, user, viewerFacts);
+    return mayRead(Scope.PUBLIC, user);
+  }
+
+  private boolean mayRead(Scope scope, String user) {
+    return ReadRule.mayRead(scope, user, callerFacts)
+        && (viewerFacts == callerFacts || ReadRule.mayRead(Scope.PUBLIC, user, viewerFacts));
   }
 
   /** Returns whether the caller may read a post, and its boost if it has one. */
   public boolean mayRead(TimelineReads.IndexedPost found) {
-    return mayRead(found.post().author())
+    return mayRead(found.group().scope(), found.post().author())
         && (found.boost().isEmpty() || mayRead(found.boost().get().name()));
   }
 
@@ -137,14 +176,19 @@ public final class Visibility {
     Command command = entry.command();
     Scope scope = Scope.of(index, entry);
     if (!ReadRule.mayRead(scope, command.user(), callerFacts)) {
-      return isRemovalOfOwnPost(command);
+      // Managers also read whom an administrator has added.
+      return command instanceof Command.SetMembership
+          ? role(entry.group().id()) == GroupRole.MANAGER
+          : isRemovalOfOwnPost(command) && isIn(entry.group());
     }
     if (scope.equals(Scope.ADMINISTRATORS)) {
       return !isWithheld(command);
     }
     boolean isAboutHidden =
-        command instanceof Command.React react && !mayRead(react.author()) && !isOwn(react.name());
-    return ReadRule.mayRead(Scope.PUBLIC, command.user(), viewerFacts) && !isAboutHidden;
+        command instanceof Command.React react
+            && !mayRead(scope, react.author())
+            && !isOwn(react.name());
+    return mayRead(scope, command.user()) && !isAboutHidden;
   }
 
   /** Returns whether the caller may read the viewer's records of a kind. */
@@ -182,6 +226,7 @@ public final class Visibility {
     return mayRead(index, entry)
         && (!hasMutes()
             || Scope.of(index, entry).equals(Scope.ADMINISTRATORS)
+            || entry.command() instanceof Command.SetMembership
             || !isMuted(graph.idEver(entry.command().user())));
   }
 
@@ -202,23 +247,39 @@ public final class Visibility {
 
   private final class UserFacts implements ReadRule.Facts<String> {
     private final String user;
+    private final int id;
     private final Set<String> blocked;
     private final Set<String> blockers;
 
     UserFacts(String user) {
       this.user = user;
+      id = graph.id(user);
       blocked = new LinkedHashSet<>(community.blockedBy(user));
       blockers = new LinkedHashSet<>(community.blockersOf(user));
     }
 
     @Override
     public boolean hasSeat(long talk) {
-      return Deed.isHost(user) || graph.talks().hasSeat(graph.id(user), talk);
+      return Deed.isHost(user) || graph.talks().hasSeat(id, talk);
+    }
+
+    /** Asks each time, so that the role is never older than the entry that it is checked for. */
+    @Override
+    public GroupRole role(int group) {
+      if (!withGroups) {
+        return GroupRole.NONE;
+      }
+      if (Deed.isHost(user)) {
+        return GroupRole.MANAGER;
+      }
+      return community.standing(user).isMember()
+          ? graph.groups().of(id, group).role()
+          : GroupRole.NONE;
     }
 
     @Override
     public boolean administers() {
-      return Deed.isHost(user) || community.standing(user) == Standing.ADMINISTRATOR;
+      return community.administers(user);
     }
 
     @Override
@@ -236,7 +297,12 @@ public final class Visibility {
     }
 
     boolean knows(String other) {
-      return blocks(other) || ReadRule.mayRead(Scope.PUBLIC, other, this);
+      return blocks(other) || ReadRule.mayRead(Scope.PUBLIC, other, this) || manages(other);
+    }
+
+    private boolean manages(String other) {
+      return graph.groups().of(graph.id(other)).stream()
+          .anyMatch(own -> role(own.group().id()) == GroupRole.MANAGER);
     }
   }
 }

@@ -74,13 +74,7 @@ final class CommandReader {
     return ENTRY_BYTES + post.contentBytes();
   }
 
-  /** Returns the command at an applied index, or null if it was removed. */
-  Command at(long index) {
-    Entry entry = entryAt(index);
-    return entry == null ? null : entry.command();
-  }
-
-  /** Returns the entry of that command. */
+  /** Returns the entry at an applied index, or null if it was removed. */
   Entry entryAt(long index) {
     CachedPost cached = posts.getIfPresent(index);
     if (cached != null && cached.changes == changes) {

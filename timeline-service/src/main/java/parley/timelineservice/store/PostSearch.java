@@ -8,6 +8,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.GroupRef;
 import parley.timelineservice.state.Removals;
 import parley.timelineservice.state.TimelineReads.Found;
 import parley.timelineservice.state.TimelineReads.IndexedPost;
@@ -66,7 +67,9 @@ final class PostSearch {
   }
 
   private Found scan(Candidates ofAuthors, long behind, long upTo) {
-    return wanted.authors().isEmpty() ? byEverybody(behind, upTo) : among(ofAuthors, behind, upTo);
+    return wanted.authors().isEmpty() && wanted.sources().withPublic()
+        ? byEverybody(behind, upTo)
+        : among(ofAuthors, behind, upTo);
   }
 
   /** Checks the candidates of the search index up to {@code indexedUpTo}, and scans the rest. */
@@ -98,7 +101,7 @@ final class PostSearch {
           boolean mayBeWanted =
               command instanceof Command.Post || wanted.withBoosts() && isBoost(command);
           if (mayBeWanted && commands.isThere(index, command)) {
-            offer(index, command);
+            offer(index, command, entry.group());
           }
           index += up ? 1 : -1;
         }
@@ -133,7 +136,10 @@ final class PostSearch {
         if (isFull()) {
           return found(0);
         }
-        offer(index, commands.at(index));
+        Entry entry = commands.entryAt(index);
+        if (entry != null) {
+          offer(index, entry.command(), entry.group());
+        }
         behind = up ? index : behind;
         upTo = up ? upTo : index - 1;
       }
@@ -152,12 +158,19 @@ final class PostSearch {
   }
 
   /** Offers a post, or the post that this command boosts. */
-  private void offer(long index, Command command) {
+  private void offer(long index, Command command, GroupRef group) {
+    if (!wanted.sources().have(index, group)) {
+      return;
+    }
     if (command instanceof Command.Post post) {
-      offer(new IndexedPost(index, post));
-    } else if (command instanceof Command.React boost
-        && boosted.at(boost.index()) instanceof Command.Post post) {
-      offer(new IndexedPost(index, post, Optional.of(boost)));
+      offer(new IndexedPost(index, post, Optional.empty(), group));
+    } else if (command instanceof Command.React boost) {
+      Entry original = boosted.entryAt(boost.index());
+      if (original != null
+          && original.group().isNone()
+          && original.command() instanceof Command.Post post) {
+        offer(new IndexedPost(index, post, Optional.of(boost)));
+      }
     }
   }
 

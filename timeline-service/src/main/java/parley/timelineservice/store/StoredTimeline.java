@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
+import org.agrona.collections.LongArrayList;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
@@ -59,6 +61,7 @@ public final class StoredTimeline implements TimelineReads {
 
   private volatile long appliedSlot;
   private volatile long appliedIndex;
+  private volatile int format;
 
   /** Begins with the slots that the database has applied. */
   StoredTimeline(ReplicaDatabase database) {
@@ -70,6 +73,7 @@ public final class StoredTimeline implements TimelineReads {
     edited = new EditedPosts(database);
     appliedSlot = database.stored().progress().appliedSlot();
     appliedIndex = database.stored().progress().appliedIndex();
+    format = database.stored().progress().logFormat();
     changes = new PendingChanges(appliedIndex);
   }
 
@@ -103,6 +107,7 @@ public final class StoredTimeline implements TimelineReads {
     if (slot.slot() != appliedSlot + 1) {
       throw new IllegalStateException("slot " + slot.slot() + " applied after " + appliedSlot);
     }
+    format = slot.format();
     if (slot.count() > 0) {
       postings.add(slot.keys());
       for (Change change : slot.changes()) {
@@ -131,6 +136,11 @@ public final class StoredTimeline implements TimelineReads {
   @Override
   public long appliedIndex() {
     return appliedIndex;
+  }
+
+  @Override
+  public int format() {
+    return format;
   }
 
   @Override
@@ -214,8 +224,18 @@ public final class StoredTimeline implements TimelineReads {
                 wanted,
                 candidates ->
                     newSearch(wanted)
-                        .search(candidates::offer, candidates.indexedUpTo(), ofAuthors));
+                        .search(
+                            (behind, upTo, into) ->
+                                candidates.offer(
+                                    behind, upTo, index -> isFrom(wanted.sources(), index), into),
+                            candidates.indexedUpTo(),
+                            ofAuthors));
     return found.orElseGet(() -> newSearch(wanted).scan(ofAuthors));
+  }
+
+  private boolean isFrom(Sources sources, long index) {
+    Entry entry = newReader().entryAt(index);
+    return entry != null && sources.have(index, entry.group());
   }
 
   private PostSearch newSearch(Selection wanted) {
@@ -223,15 +243,23 @@ public final class StoredTimeline implements TimelineReads {
   }
 
   private void offerPosts(Selection wanted, long behindIndex, long upToIndex, TopIndexes into) {
-    SocialGraph.Followees authors = wanted.authors().orElseThrow();
-    int count = authors.ids().length;
-    long[] keys = new long[wanted.withBoosts() ? 2 * count : count];
-    long[] behind = new long[keys.length];
-    for (int i = 0; i < keys.length; i++) {
-      keys[i] = (i < count ? PostingKind.POSTS : PostingKind.BOOSTED).key(authors.ids()[i % count]);
-      behind[i] = Math.max(behindIndex, authors.since()[i % count]);
+    LongArrayList keys = new LongArrayList();
+    LongArrayList behind = new LongArrayList();
+    BiConsumer<PostingKind, SocialGraph.Followees> addLists =
+        (kind, owners) -> {
+          for (int i = 0; i < owners.ids().length; i++) {
+            keys.addLong(kind.key(owners.ids()[i]));
+            behind.addLong(Math.max(behindIndex, owners.since()[i]));
+          }
+        };
+    if (wanted.sources().withPublic()) {
+      addLists.accept(PostingKind.POSTS, wanted.authors().orElseThrow());
+      if (wanted.withBoosts()) {
+        addLists.accept(PostingKind.BOOSTED, wanted.authors().orElseThrow());
+      }
     }
-    postings.parts().search(keys, behind, upToIndex, position -> into);
+    addLists.accept(PostingKind.GROUP, wanted.sources().groups());
+    postings.parts().search(keys.toLongArray(), behind.toLongArray(), upToIndex, position -> into);
     if (!wanted.tags().isEmpty()) {
       long[] tags = wanted.tags().stream().mapToLong(PostingKind::tag).toArray();
       lists(new Lists(tags, behindIndex, upToIndex, into.limit(), wanted.oldest()))
@@ -335,9 +363,9 @@ public final class StoredTimeline implements TimelineReads {
   }
 
   @Override
-  public Command withoutTexts(long index) {
+  public Entry withoutTexts(long index) {
     requireApplied(index);
-    return slotsFrom(index, true, 0).get(0).withoutTexts(index).entryAt(index).command();
+    return slotsFrom(index, true, 0).get(0).withoutTexts(index).entryAt(index);
   }
 
   private CommandReader newReader() {

@@ -31,8 +31,8 @@ public final class TimelineFunctions {
   private TimelineFunctions() {}
 
   /**
-   * Returns all posts: idx, slot, author, text, posted_at by the author's own clock, created_at by
-   * the cluster's.
+   * Returns all public posts: idx, slot, author, text, posted_at by the author's own clock,
+   * created_at by the cluster's.
    */
   public static ResultSet posts(Connection connection) throws SQLException {
     return postColumns(StoredRows.commands(connection, TimelineFunctions::postRow));
@@ -53,7 +53,7 @@ public final class TimelineFunctions {
 
   /**
    * Returns all commands that took effect: idx, slot, kind, name, other, text, posted_at,
-   * created_at. Of a record or a command in a talk, it shows only the kind.
+   * created_at. Of a record or a command in a talk or a group, it shows only the kind.
    */
   public static ResultSet timeline(Connection connection) throws SQLException {
     SimpleResultSet rows =
@@ -167,20 +167,18 @@ public final class TimelineFunctions {
   }
 
   private static Object[] postRow(long index, long slot, Entry entry) {
-    return entry.command() instanceof Command.Post post
+    return entry.command() instanceof Command.Post post && entry.group().isNone()
         ? new Object[] {index, slot, post.author(), post.text(), time(post), came(post.timeMs())}
         : null;
   }
 
   private static Object[] commandRow(long index, long slot, Entry entry) {
     Command command = entry.command();
-    return command instanceof Command.Post post
+    return command instanceof Command.Post post && entry.group().isNone()
         ? new Object[] {
           index, slot, kind(post), post.author(), null, post.text(), time(post), came(post.timeMs())
         }
-        : new Object[] {
-          index, slot, kind(command), name(command), other(command), null, null, null
-        };
+        : new Object[] {index, slot, kind(command), name(entry), other(entry), null, null, null};
   }
 
   private static Object[] deedRow(long index, long slot, Entry entry) {
@@ -190,7 +188,13 @@ public final class TimelineFunctions {
     return deed.isNone()
         ? null
         : new Object[] {
-          index, deed.by(), rule, kind(command), name(command), other(command), came(deed.timeMs())
+          index,
+          entry.group().isNone() ? deed.by() : null,
+          rule,
+          kind(command),
+          name(entry),
+          other(entry),
+          came(deed.timeMs())
         };
   }
 
@@ -200,18 +204,18 @@ public final class TimelineFunctions {
         : lowerCase(command.getClass().getSimpleName().replaceAll("(?=\\B[A-Z])", " "));
   }
 
-  /** Returns null if the command has no user, or belongs to a talk or a record. */
-  private static String name(Command command) {
-    return command.users().isEmpty()
-            || command.revealsTalk()
-            || command instanceof Command.RecordWrite
+  /** Returns null if the command has no user, or belongs to a talk, a group or a record. */
+  private static String name(Entry entry) {
+    Command command = entry.command();
+    return command.users().isEmpty() || isPrivate(entry) || command instanceof Command.RecordWrite
         ? null
         : command.user();
   }
 
   /** Returns the second user, or what else the command is about; null if there is nothing. */
-  private static String other(Command command) {
-    if (command.revealsTalk()) {
+  private static String other(Entry entry) {
+    Command command = entry.command();
+    if (isPrivate(entry)) {
       return null;
     } else if (command instanceof Command.EditPost edit) {
       return Long.toString(edit.index());
@@ -237,6 +241,10 @@ public final class TimelineFunctions {
     }
     List<String> users = command.users();
     return users.size() > 1 ? users.get(1) : null;
+  }
+
+  private static boolean isPrivate(Entry entry) {
+    return entry.command().revealsTalk() || !entry.group().isNone();
   }
 
   private static String lowerCase(String words) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import parley.log.EntryCodec;
 import parley.proto.store.Entries;
 import parley.proto.store.Entry;
 import parley.proto.store.FrontendHello;
@@ -92,6 +93,7 @@ final class StoreClient {
     return FrontendMessage.newBuilder()
         .setHello(
             FrontendHello.newBuilder()
+                .setFormat(EntryCodec.FORMAT)
                 .setHost(host)
                 .setProducerId(incarnation)
                 .setRegister(register)

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import parley.log.EntryCodec;
 import parley.proto.store.Entries;
 import parley.proto.store.Entry;
 import parley.proto.store.FrontendHello;
@@ -102,6 +103,7 @@ final class Strangers implements AutoCloseable {
   private void speak(ClientCall<FrontendMessage, ?> line, long next) {
     FrontendHello self =
         FrontendHello.newBuilder()
+            .setFormat(EntryCodec.FORMAT)
             .setHost(HOSTS[random.nextInt(HOSTS.length)])
             .setProducerId(random.nextInt(5))
             .setComplete(random.nextInt(5) > 0)

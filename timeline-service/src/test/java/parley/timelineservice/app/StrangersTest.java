@@ -88,7 +88,7 @@ class StrangersTest {
         askAndNeverRead(
             stranger,
             StoreGrpc.getFollowMethod(),
-            FollowRequest.newBuilder().setFromIndex(1).build());
+            FollowRequest.newBuilder().setFormat(EntryCodec.FORMAT).setFromIndex(1).build());
       }
       UnknownFieldSet.Builder unknown = UnknownFieldSet.newBuilder();
       for (int field = 0; field < UNKNOWN_FIELDS; field++) {

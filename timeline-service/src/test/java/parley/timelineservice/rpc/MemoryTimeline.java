@@ -20,6 +20,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.PostingKeys;
 import parley.log.PostingKind;
 import parley.log.TimelineSettings;
@@ -153,6 +154,7 @@ public final class MemoryTimeline {
             entry.sequence(),
             entry.authenticated(),
             entry.deed(),
+            entry.group(),
             post.after(edit));
   }
 
@@ -232,9 +234,12 @@ public final class MemoryTimeline {
         goOnAt = wanted.oldest() ? index - 1 : index;
         break;
       }
-      if (since.isEmpty()
-          || since.get().getOrDefault(actor(index), index) < index
-          || hasTag(index, wanted.tags())) {
+      GroupRef group = entries.get((int) index - 1).group();
+      if (wanted.sources().have(index, group)
+          && (since.isEmpty()
+              || !group.isNone()
+              || since.get().getOrDefault(actor(index), index) < index
+              || hasTag(index, wanted.tags()))) {
         post(index, wanted.withBoosts())
             .filter(wanted.filter().orElse(any -> true))
             .ifPresent(found::add);
@@ -270,7 +275,8 @@ public final class MemoryTimeline {
    */
   private Optional<TimelineReads.IndexedPost> post(long index, boolean withBoosts) {
     if (entry(index).command() instanceof Command.Post post) {
-      return Optional.of(new TimelineReads.IndexedPost(index, post));
+      return Optional.of(
+          new TimelineReads.IndexedPost(index, post, Optional.empty(), entry(index).group()));
     }
     return withBoosts
             && command(index) instanceof Command.React boost
@@ -346,6 +352,13 @@ public final class MemoryTimeline {
     }
 
     @Override
+    public int format() {
+      synchronized (MemoryTimeline.this) {
+        return state.format();
+      }
+    }
+
+    @Override
     public long removals() {
       synchronized (MemoryTimeline.this) {
         return state.removals().count() + edits;
@@ -387,8 +400,8 @@ public final class MemoryTimeline {
     }
 
     @Override
-    public Command withoutTexts(long index) {
-      return MemoryTimeline.withoutTexts(entry(index)).command();
+    public Entry withoutTexts(long index) {
+      return MemoryTimeline.withoutTexts(entry(index));
     }
 
     @Override

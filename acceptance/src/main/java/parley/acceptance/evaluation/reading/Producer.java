@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import parley.client.ServerAddress;
+import parley.log.EntryCodec;
 import parley.proto.store.Entries;
 import parley.proto.store.Entry;
 import parley.proto.store.FrontendHello;
@@ -51,6 +52,7 @@ final class Producer implements Dataset.Log, AutoCloseable {
   void register(int host) throws IOException, InterruptedException {
     FrontendHello.Builder hello =
         FrontendHello.newBuilder()
+            .setFormat(EntryCodec.FORMAT)
             .setHost(host)
             .setProducerId(id)
             .setComplete(true)

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.agrona.collections.LongArrayList;
 import org.apache.lucene.document.LongPoint;
 import org.apache.lucene.index.LeafReaderContext;
@@ -52,9 +53,19 @@ public final class Candidates {
     return indexedUpTo;
   }
 
-  /** Offers the candidates after one log index, up to another. Blocks on the disk. */
-  public void offer(long afterIndex, long upToIndex, TopIndexes into) {
-    into.offer(edited, edited.length, afterIndex, upToIndex);
+  /**
+   * Offers the candidates after one log index, up to another. Blocks on the disk.
+   *
+   * @param isInSources checks recently edited posts, which the query has not filtered. Otherwise
+   *     they would use up the search's bound, and its continuation would reveal them
+   */
+  public void offer(long afterIndex, long upToIndex, LongPredicate isInSources, TopIndexes into) {
+    for (int i = 0; i < edited.length; i++) {
+      long post = edited[into.isLowest() ? i : edited.length - 1 - i];
+      if (post > afterIndex && post <= upToIndex && into.wants(post) && isInSources.test(post)) {
+        into.offer(post);
+      }
+    }
     try {
       Weight weight =
           searcher.createWeight(searcher.rewrite(query), ScoreMode.COMPLETE_NO_SCORES, 1);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import parley.timelineservice.state.TimelineReads;
 
@@ -112,10 +113,14 @@ final class LogFollower {
                 POSTS_PER_STEP,
                 true,
                 false,
-                Optional.empty()));
+                Optional.empty(),
+                Optional.empty(),
+                Set.of(),
+                TimelineReads.Sources.ALL));
     for (TimelineReads.IndexedPost one : found.posts()) {
       index.add(
-          PostSchema.document(one.index(), reads.graph().idEver(one.post().author()), one.post()));
+          PostSchema.document(
+              one.index(), reads.graph().idEver(one.post().author()), one.post(), one.group()));
     }
     return found;
   }

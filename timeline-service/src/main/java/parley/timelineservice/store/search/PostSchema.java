@@ -1,6 +1,7 @@
 package parley.timelineservice.store.search;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +21,10 @@ import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.PrefixQuery;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.search.TermQuery;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.SearchQuery;
 import parley.log.TextFolding;
@@ -39,6 +42,8 @@ final class PostSchema {
 
   private static final String TIME = "time";
   private static final String TEXT = "text";
+  private static final String GROUP = "group";
+  private static final Term IN_GROUP = new Term("flag", "group");
   private static final Term MEDIA = new Term("flag", "media");
   private static final Term REPLY = new Term("flag", "reply");
   private static final int GRAM = 5;
@@ -69,7 +74,7 @@ final class PostSchema {
     };
   }
 
-  static Document document(long index, int author, Command.Post post) {
+  static Document document(long index, int author, Command.Post post, GroupRef group) {
     More more = More.decode(post.more());
     Document document = new Document();
     document.add(new LongPoint(INDEX, index));
@@ -84,11 +89,19 @@ final class PostSchema {
     if (more.isReply()) {
       document.add(keyword(REPLY));
     }
+    if (!group.isNone()) {
+      document.add(keyword(IN_GROUP));
+      document.add(keyword(group(group.id())));
+    }
     return document;
   }
 
   private static Field keyword(Term term) {
     return new StringField(term.field(), term.bytes(), Field.Store.NO);
+  }
+
+  private static Term group(int id) {
+    return new Term(GROUP, Integer.toString(id));
   }
 
   static Term author(long id) {
@@ -116,13 +129,32 @@ final class PostSchema {
     if (search.sinceMs() != Long.MIN_VALUE || search.untilMs() != Long.MAX_VALUE) {
       clauses.add(LongPoint.newRangeQuery(TIME, search.sinceMs(), search.untilMs()));
     }
-    if (clauses.isEmpty()) {
+    // No posting list has the posts of one author in some groups.
+    boolean needsIndex = wanted.authors().isPresent() && wanted.sources().groups().ids().length > 0;
+    if (clauses.isEmpty() && !needsIndex) {
       return Optional.empty();
     }
     wanted.authors().ifPresent(authors -> clauses.add(new TermQuery(author(authors.ids()[0]))));
     BooleanQuery.Builder all = new BooleanQuery.Builder();
     clauses.forEach(clause -> all.add(clause, BooleanClause.Occur.FILTER));
-    return Optional.of(all.build());
+    return Optional.of(all.add(clause(wanted.sources())).build());
+  }
+
+  /** A public post has no term of its own, so that indexes from before groups stay valid. */
+  private static BooleanClause clause(TimelineReads.Sources sources) {
+    Query inWantedGroup =
+        new TermInSetQuery(
+            GROUP,
+            Arrays.stream(sources.groups().ids()).mapToObj(id -> group(id).bytes()).toList());
+    if (!sources.withPublic()) {
+      return new BooleanClause(inWantedGroup, BooleanClause.Occur.FILTER);
+    }
+    Query inOtherGroup =
+        new BooleanQuery.Builder()
+            .add(new TermQuery(IN_GROUP), BooleanClause.Occur.FILTER)
+            .add(inWantedGroup, BooleanClause.Occur.MUST_NOT)
+            .build();
+    return new BooleanClause(inOtherGroup, BooleanClause.Occur.MUST_NOT);
   }
 
   private static List<Query> textClauses(List<String> terms) {

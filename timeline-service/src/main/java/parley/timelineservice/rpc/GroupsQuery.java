@@ -1,0 +1,242 @@
+package parley.timelineservice.rpc;
+
+import com.google.common.primitives.Longs;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.GroupRole;
+import parley.log.PostingKind;
+import parley.log.RecordKind;
+import parley.log.SearchQuery;
+import parley.proto.store.Group;
+import parley.proto.store.GroupMembersReply;
+import parley.proto.store.GroupMembersRequest;
+import parley.proto.store.GroupsReply;
+import parley.proto.store.GroupsRequest;
+import parley.proto.store.Profile;
+import parley.timelineservice.state.Groups;
+import parley.timelineservice.state.Records;
+import parley.timelineservice.state.SocialGraph;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
+
+/** Answers one request for groups, or for the members of one. For one thread and one request. */
+final class GroupsQuery {
+  private static final int PAGE_MAX = 1_000;
+  private static final int UNREAD_MAX = 100;
+
+  /**
+   * After reading so many posts, a request counts from the posting index alone, and so includes the
+   * caller's own and hidden ones.
+   */
+  private static final int READ_POSTS_MAX = 2_000;
+
+  private final TimelineReads reads;
+  private final SocialGraph graph;
+  private final Groups groups;
+  private final Visibility visibility;
+  private final String caller;
+  private int readPosts;
+
+  /**
+   * @param visibility with groups, and with the caller as its viewer
+   */
+  GroupsQuery(TimelineReads reads, String caller, Visibility visibility) {
+    this.reads = reads;
+    this.caller = caller;
+    this.visibility = visibility;
+    graph = reads.graph();
+    groups = graph.groups();
+  }
+
+  GroupsReply answer(GroupsRequest request) {
+    int named = request.getNamesCount() + request.getIdsCount();
+    int limit = limit(named, request.getFrom(), request.getLimit());
+    Stream<Groups.Group> wanted =
+        named == 0
+            ? listed(request)
+            : Stream.concat(
+                    request.getNamesList().stream().map(groups::find),
+                    request.getIdsList().stream().map(groups::find))
+                .flatMap(Optional::stream);
+    List<Groups.Group> found = wanted.limit(limit + 1L).toList();
+    GroupsReply.Builder reply = GroupsReply.newBuilder();
+    found.stream()
+        .limit(limit)
+        .forEach(group -> reply.addGroups(describe(group, request.getWithUnread())));
+    if (found.size() > limit) {
+      reply.setMore(true).setNext(found.get(limit).ref().id());
+    }
+    return reply.build();
+  }
+
+  private static int limit(int named, int from, int limit) {
+    if (named > PAGE_MAX || limit < 0 || limit > PAGE_MAX || from < 0) {
+      throw RpcErrors.invalid(
+          "the request has %d names, limit %d and from %d; at most %d fit, and from must be an id"
+              .formatted(named, limit, from, PAGE_MAX));
+    }
+    return named > 0 || limit == 0 ? PAGE_MAX : limit;
+  }
+
+  private Stream<Groups.Group> listed(GroupsRequest request) {
+    IntStream ids =
+        request.getMine()
+            ? groups.of(graph.id(caller)).stream()
+                .mapToInt(own -> own.group().id())
+                .filter(id -> id >= request.getFrom())
+            : groups.ids(request.getFrom());
+    Predicate<String> called =
+        request.getContaining().isBlank()
+            ? name -> true
+            : SearchQuery.forNames(request.getContaining());
+    return ids.mapToObj(groups::find)
+        .flatMap(Optional::stream)
+        .filter(
+            group ->
+                called.test(group.ref().name()) || called.test(group.settings().displayName()));
+  }
+
+  private Group.Builder describe(Groups.Group group, boolean withUnread) {
+    int id = group.ref().id();
+    Command.SetGroup settings = group.settings();
+    Groups.Membership own = groups.of(graph.id(caller), id);
+    Group.Builder reply =
+        Group.newBuilder()
+            .setId(id)
+            .setName(group.ref().name())
+            .setDisplayName(settings.displayName())
+            .setAbout(settings.about())
+            .setClosed(settings.closed())
+            .setManagersOnly(settings.managersOnly())
+            .setSettingsIndex(group.settingsIndex())
+            .setCreatedMs(graph.user(id).createdMs())
+            .setMembers(group.members())
+            .setRequests(manages(id) ? group.requests() : 0)
+            .setRole(own.role().message())
+            .setSince(own.since());
+    groups
+        .users(id, GroupRole.MANAGER, 0)
+        .limit(Command.Report.TOLD_MAX)
+        .mapToObj(graph::name)
+        .forEach(reply::addManagers);
+    if (visibility.administers()) {
+      reply
+          .setCreator(graph.name(group.origin().creator()))
+          .setCreatedByAdministrator(group.origin().byAdministrator());
+    }
+    if (visibility.role(id).isMember() && own.role().isMember()) {
+      Records records = graph.community().records();
+      reply
+          .setNotify(
+              records
+                  .find(caller, RecordKind.POST_ALERT, id)
+                  .filter(alert -> alert.index() > own.since())
+                  .isPresent())
+          .setHideFromHome(records.find(caller, RecordKind.HIDDEN_GROUP, id).isPresent())
+          .setReadIndex(
+              records
+                  .find(caller, RecordKind.GROUP_READ, id)
+                  .map(mark -> Longs.tryParse(mark.put().content().toStringUtf8()))
+                  .orElse(0L));
+      reply.setUnread(withUnread ? unread(id, Math.max(own.since(), reply.getReadIndex())) : 0);
+    }
+    return reply;
+  }
+
+  private boolean manages(int group) {
+    return visibility.administers() || visibility.role(group) == GroupRole.MANAGER;
+  }
+
+  private int unread(int group, long afterIndex) {
+    if (readPosts >= READ_POSTS_MAX) {
+      long[] key = {PostingKind.GROUP.key(group)};
+      return reads
+          .lists(new TimelineReads.Lists(key, afterIndex, reads.appliedIndex(), UNREAD_MAX, false))
+          .get(0)
+          .size();
+    }
+    return reads
+        .posts(
+            new TimelineReads.Selection(
+                Optional.empty(),
+                afterIndex,
+                reads.appliedIndex(),
+                UNREAD_MAX,
+                false,
+                false,
+                Optional.of(this::countsAsUnread),
+                Optional.empty(),
+                Set.of(),
+                TimelineReads.Sources.only(group)))
+        .posts()
+        .size();
+  }
+
+  private boolean countsAsUnread(TimelineReads.IndexedPost found) {
+    readPosts++;
+    String author = found.post().author();
+    return !author.equals(caller)
+        && visibility.mayRead(found)
+        && !visibility.isMuted(graph.idEver(author));
+  }
+
+  /**
+   * @param profiles returns the profiles of users, in their order
+   */
+  GroupMembersReply answer(
+      GroupMembersRequest request, Function<List<Integer>, List<Profile>> profiles) {
+    int group = request.getGroup();
+    int limit = limit(request.getNamesCount(), request.getFrom(), request.getLimit());
+    GroupMembersReply.Builder reply = GroupMembersReply.newBuilder();
+    boolean manages = manages(group);
+    if (groups.find(group).isEmpty() || !manages && !visibility.role(group).isMember()) {
+      return reply.build();
+    }
+    IntStream users =
+        request.getNamesCount() > 0
+            ? request.getNamesList().stream().mapToInt(graph::idInAnyCase)
+            : groups.users(
+                group,
+                request.getRequests() ? GroupRole.REQUESTED : GroupRole.MEMBER,
+                request.getFrom());
+    GroupRole lowest = manages ? GroupRole.REQUESTED : GroupRole.MEMBER;
+    List<Integer> found =
+        users
+            .filter(
+                user ->
+                    groups.of(user, group).role().compareTo(lowest) >= 0 && visibility.knows(user))
+            .limit(limit + 1L)
+            .boxed()
+            .toList();
+    if (found.size() > limit) {
+      reply.setMore(true).setNext(found.get(limit));
+    }
+    for (Profile profile : profiles.apply(found.subList(0, Math.min(limit, found.size())))) {
+      Groups.Membership own = groups.of(profile.getId(), group);
+      reply
+          .addMembersBuilder()
+          .setProfile(profile)
+          .setRole(own.role().message())
+          .setSince(own.since())
+          .setAddedBy(request.getWithAddedBy() ? addedBy(own) : "");
+    }
+    return reply.build();
+  }
+
+  /**
+   * The state runs a moment ahead of the readable log, so the newest memberships have no sender
+   * yet.
+   */
+  private String addedBy(Groups.Membership own) {
+    return Deed.isHost(caller) && own.since() > 0 && own.since() <= reads.appliedIndex()
+        ? reads.withoutTexts(own.since()).sender()
+        : "";
+  }
+}

@@ -1,0 +1,113 @@
+package parley.timelineservice.rpc;
+
+import com.google.common.primitives.Longs;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import parley.log.Deed;
+import parley.log.GroupRef;
+import parley.log.PostingKind;
+import parley.proto.store.LookupRequest;
+import parley.timelineservice.state.TimelineReads;
+import parley.timelineservice.state.Visibility;
+
+/**
+ * Reads lists of the posting index as one caller sees them. Page tokens and counts come from lists,
+ * so none has an index from a group that the caller is not in. For one thread and one request.
+ */
+record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visibility) {
+  /** A user has one list of each of these kinds in each group. */
+  private static final List<PostingKind> PERSONAL =
+      List.of(PostingKind.NOTICES, PostingKind.LIKED, PostingKind.BOOKMARKED);
+
+  private static final long PUBLIC_ANNOUNCEMENTS =
+      PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY);
+
+  List<List<Long>> lists(List<Long> keys) {
+    List<List<Long>> lists = new ArrayList<>(read(Longs.toArray(keys)));
+    for (int i = 0; i < keys.size(); i++) {
+      long[] inGroups = inGroups(keys.get(i));
+      if (inGroups.length > 0) {
+        lists.set(
+            i,
+            Stream.concat(lists.get(i).stream(), read(inGroups).stream().flatMap(List::stream))
+                .sorted(request.getOldest() ? Comparator.naturalOrder() : Comparator.reverseOrder())
+                .limit(request.getLimit())
+                .toList());
+      } else if (!lists.get(i).isEmpty() && !mayRead(keys.get(i))) {
+        lists.set(i, List.of());
+      }
+    }
+    return lists;
+  }
+
+  private List<List<Long>> read(long[] keys) {
+    return reads.lists(
+        new TimelineReads.Lists(
+            keys,
+            request.getBehindIndex(),
+            request.getUpToIndex(),
+            request.getLimit(),
+            request.getOldest()));
+  }
+
+  int[] lengths(List<Long> keys) {
+    int[] lengths = reads.lengths(Longs.toArray(keys), request.getUpToIndex());
+    for (int i = 0; i < lengths.length; i++) {
+      long[] inGroups = inGroups(keys.get(i));
+      if (inGroups.length > 0) {
+        lengths[i] += Arrays.stream(reads.lengths(inGroups, request.getUpToIndex())).sum();
+      } else if (lengths[i] > 0 && !mayRead(keys.get(i))) {
+        lengths[i] = 0;
+      }
+    }
+    return lengths;
+  }
+
+  /** Returns the keys of a list's counterparts in the caller's groups. */
+  private long[] inGroups(long key) {
+    if (key == PUBLIC_ANNOUNCEMENTS) {
+      String user = Deed.isHost(request.getCaller()) ? request.getViewer() : request.getCaller();
+      return visibility.groupsOf(reads.graph().id(user)).stream()
+          .mapToLong(own -> PostingKind.ANNOUNCEMENTS.key(own.group().id()))
+          .toArray();
+    }
+    int user = (int) key;
+    for (PostingKind kind : PERSONAL) {
+      if (key == kind.key(user)) {
+        return visibility.groupsOf(user).stream()
+            .mapToLong(own -> kind.key(user, own.group()))
+            .toArray();
+      }
+    }
+    return new long[0];
+  }
+
+  /**
+   * Returns false for a list that belongs to a group, or to a post in a group, unless the caller is
+   * in it.
+   */
+  boolean mayRead(long key) {
+    if (PostingKind.GROUP.has(key)
+        || PostingKind.ANNOUNCEMENTS.has(key) && key != PUBLIC_ANNOUNCEMENTS) {
+      return visibility.role((int) key).isMember();
+    }
+    if (PostingKind.isGroupPosts(key)) {
+      return visibility.readsGroupsOf((int) key);
+    }
+    long post = PostingKind.TALK.has(key) ? 0 : PostingKind.behind(key);
+    return post == 0
+        || post > reads.appliedIndex()
+        || reads.graph().groups().created() == 0
+        || visibility.isIn(groupAt(post));
+  }
+
+  /** Tries the lasting commands first, because they are cached. */
+  private GroupRef groupAt(long post) {
+    List<TimelineReads.IndexedEntry> lasting = reads.commands(new TreeSet<>(List.of(post)));
+    return (lasting.isEmpty() ? reads.withoutTexts(post) : lasting.get(0).entry()).group();
+  }
+}
