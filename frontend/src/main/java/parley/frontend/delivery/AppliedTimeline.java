@@ -99,7 +99,7 @@ public final class AppliedTimeline {
     }
   }
 
-  /** Returns how many posts have come since the start. */
+  /** Returns how many public posts have come since the start. */
   public long posts() {
     return posts;
   }
@@ -161,10 +161,10 @@ public final class AppliedTimeline {
     recent.add(event);
     fanout.onApplied(event);
     if (event instanceof TimelineEvent.Posted post) {
-      posts++;
+      posts += post.isInGroup() ? 0 : 1;
       onPosted.accept(post.author());
       for (int i = 0; i < notices.size(); i++) {
-        notices.get(i).onPosted(post.author());
+        notices.get(i).onPosted(post.subject());
       }
     } else if (event instanceof TimelineEvent.Removed removed) {
       notices.forEach(listener -> listener.onRemoved(removed.name(), removed.post()));

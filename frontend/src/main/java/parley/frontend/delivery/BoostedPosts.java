@@ -76,12 +76,12 @@ final class BoostedPosts {
     return post >= recent.firstIndex() || fetched.containsKey(post);
   }
 
-  /** Returns a post that is here; empty if it is removed. */
+  /** Returns a post that is here; empty if it is removed, or in a group. */
   Optional<TimelineEvent.Posted> get(long post) {
     if (post < recent.firstIndex()) {
       return fetched.get(post);
     }
-    return recent.event(post) instanceof TimelineEvent.Posted posted
+    return recent.event(post) instanceof TimelineEvent.Posted posted && !posted.isInGroup()
         ? Optional.of(posted)
         : Optional.empty();
   }

@@ -6,11 +6,15 @@ import com.google.common.collect.SetMultimap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
@@ -22,8 +26,8 @@ import parley.log.TimelineSettings;
 
 /**
  * Delivers posts to open subscriptions. Each subscription gets the posts of the users whom it
- * follows, each post once, in the order of the timeline. The messages of its user's talks come in
- * the same order, if it asks for them.
+ * follows, each post once, in the order of the timeline. The posts of its user's groups and the
+ * messages of that user's talks come in the same order, if it asks for them.
  *
  * <p>A <i>live</i> subscription gets an event as soon as it is applied. If its client cannot take
  * the event, the subscription remembers its position instead. So no subscription has a queue.
@@ -62,6 +66,11 @@ public final class Fanout {
 
   /** The same for each tag. */
   private final SetMultimap<String, SubscribedUser> byTag = LinkedHashMultimap.create();
+
+  /**
+   * For each group, the members' subscriptions that have asked for groups. See {@link Memberships}.
+   */
+  private final SetMultimap<Integer, Subscription> byGroup = LinkedHashMultimap.create();
 
   private final Map<Integer, SubscribedUser> readersByUser = new HashMap<>();
 
@@ -167,6 +176,7 @@ public final class Fanout {
   public Subscription subscribeFrom(
       long index, Followees followees, Selection selection, Subscriber subscriber) {
     int user = followees.user();
+    NavigableMap<Long, TimelineEvent> changes = changes(followees);
     SubscribedUser subscribedUser = readersByUser.get(user);
     // All subscriptions of a user share the followees as of the newest index.
     if (subscribedUser == null) {
@@ -178,7 +188,7 @@ public final class Fanout {
       for (TimelineSettings.Update update : followees.settings()) {
         update(subscribedUser, update, followees::followedSince);
       }
-      for (TimelineEvent event : changes(followees, recent.lastIndex())) {
+      for (TimelineEvent event : changes.values()) {
         change(subscribedUser, event);
       }
     }
@@ -190,8 +200,10 @@ public final class Fanout {
     TimelineSettings settings =
         selection.isPersonal() ? subscribedUser.settings : new TimelineSettings(user);
     // Each subscription also has its own, as of its position.
-    Subscription subscription = new Subscription(index, followees, selection, settings, subscriber);
-    changes(followees, index).forEach(subscription::change);
+    Subscription subscription =
+        new Subscription(index, followees, selection, settings, byGroup, subscriber);
+    changes.headMap(index, true).values().forEach(subscription::change);
+    changes.forEach(subscription.memberships::apply);
     subscribedUser.subscriptions.add(subscription);
     if (subscribedUser.subscriptions.size() == 1) {
       subscribedUser.holdShared();
@@ -203,14 +215,16 @@ public final class Fanout {
     return subscription;
   }
 
-  /** Returns the user's own changes up to an index that {@code followees} lacks. */
-  private List<TimelineEvent> changes(Followees followees, long upTo) {
-    List<TimelineEvent> changes = new ArrayList<>();
+  /** Returns the user's own changes that {@code followees} lacks, by index. */
+  private NavigableMap<Long, TimelineEvent> changes(Followees followees) {
+    NavigableMap<Long, TimelineEvent> changes = new TreeMap<>();
+    long upTo = recent.lastIndex();
     long index = followees.index() + 1;
     while (index <= upTo) {
       index = recent.nextFor(followees.user(), NOBODY, index, upTo);
       if (index <= upTo) {
-        changes.add(recent.event(index++));
+        changes.put(index, recent.event(index));
+        index++;
       }
     }
     return changes;
@@ -255,6 +269,7 @@ public final class Fanout {
     }
     subscription.closed = true;
     subscription.live = false;
+    subscription.memberships.close();
     subscription.follows = null;
     subscription.release();
     receivers.remove(subscription.user, subscription);
@@ -294,7 +309,14 @@ public final class Fanout {
 
   /** Delivers the event at the newest index. */
   void onApplied(TimelineEvent event) {
-    if (event instanceof TimelineEvent.Removed removed) {
+    if (event instanceof TimelineEvent.Content content && content.isInGroup()) {
+      offer(byGroup.get(event.subject()), event);
+    } else if (event instanceof TimelineEvent.GroupChanged changed) {
+      offer(byGroup.get(changed.group()), event);
+    } else if (event instanceof TimelineEvent.RoleChanged changed) {
+      Optional.ofNullable(readersByUser.get(changed.user()))
+          .ifPresent(user -> offer(user.subscriptions, event));
+    } else if (event instanceof TimelineEvent.Removed removed) {
       onRemoval(removed);
     } else if (event instanceof TimelineEvent.Edited edited) {
       edited.correction().ifPresent(correction -> boosted.correct(edited.post(), correction));
@@ -322,18 +344,26 @@ public final class Fanout {
     }
   }
 
+  /**
+   * Delivers the newest event to the live subscriptions that want it, and updates the roles of all.
+   */
+  private void offer(Collection<Subscription> subscriptions, TimelineEvent event) {
+    for (Subscription subscription : List.copyOf(subscriptions)) {
+      if (subscription.live && subscription.wants(event)) {
+        deliver(subscription, event);
+      }
+      if (!subscription.closed) {
+        subscription.memberships.apply(recent.lastIndex(), event);
+      }
+    }
+  }
+
   /** Delivers a post to those who follow one of its tags, but not its author. */
   private void deliverByTags(TimelineEvent.Posted post) {
     Set<SubscribedUser> readers = new LinkedHashSet<>();
     post.more().tags().forEach(tag -> readers.addAll(byTag.get(tag)));
     readers.removeIf(reader -> reader.followees.contains(post.author()));
-    for (SubscribedUser reader : readers) {
-      for (Subscription subscription : List.copyOf(reader.subscriptions)) {
-        if (subscription.live && subscription.wants(post)) {
-          deliver(subscription, post);
-        }
-      }
-    }
+    readers.forEach(reader -> offer(reader.subscriptions, post));
   }
 
   private void onMessage(TimelineEvent.Messaged message) {
@@ -355,6 +385,7 @@ public final class Fanout {
     SubscribedUser owner = readersByUser.get(changed.owner());
     if (owner != null) {
       change(owner, changed);
+      offer(owner.subscriptions, changed);
       // A subscriber may close its subscription in response.
       List.copyOf(owner.subscriptions)
           .forEach(open -> open.subscriber.onRecordChanged(changed.kind(), changed.key()));
@@ -373,6 +404,12 @@ public final class Fanout {
   private void onRemoval(TimelineEvent.Removed removed) {
     int author = removed.author();
     onNotice(removed);
+    if (removed.withAuthor()) {
+      // The author may have posted in any group.
+      Set<Subscription> others = new LinkedHashSet<>(byGroup.values());
+      others.removeIf(one -> one.wantsAllNotices() || one.follows.contains(author));
+      offer(others, removed);
+    }
     if (removed.withAuthor() && readersByUser.containsKey(author)) {
       List.copyOf(readersByUser.get(author).subscriptions)
           .forEach(s -> s.subscriber.onUserRemoved());
@@ -416,6 +453,9 @@ public final class Fanout {
 
   /** Hands an event to a client. Every event passes here, whether it is live or replayed. */
   private void deliver(Subscription subscription, long index, TimelineEvent event) {
+    if (subscription.changesGroups(event)) {
+      subscription.subscriber.deliverGroupsChanged(index);
+    }
     if (!subscription.mayRead(event)) {
       return;
     }

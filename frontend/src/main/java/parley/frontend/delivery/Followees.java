@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import org.roaringbitmap.RoaringBitmap;
+import parley.log.GroupRole;
 import parley.log.TimelineSettings;
 
 /**
@@ -16,6 +17,7 @@ import parley.log.TimelineSettings;
  * @param blocked the users whom this user blocks
  * @param blockers the users who block this user
  * @param settings the records that shape the user's timelines
+ * @param groups the user's memberships; empty unless the reader has asked for groups
  */
 public record Followees(
     int user,
@@ -25,7 +27,15 @@ public record Followees(
     Map<Integer, Long> mutedUntilMs,
     List<Integer> blocked,
     List<Integer> blockers,
-    List<TimelineSettings.Update> settings) {
+    List<TimelineSettings.Update> settings,
+    List<Membership> groups) {
+
+  /**
+   * A group that the user may read.
+   *
+   * @param since the index at which the user joined
+   */
+  public record Membership(int group, GroupRole role, long since) {}
 
   /** Returns the users who were followed at this index already. */
   RoaringBitmap asOf(long upTo) {

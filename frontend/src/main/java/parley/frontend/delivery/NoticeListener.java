@@ -24,8 +24,11 @@ public interface NoticeListener {
    */
   default void onTalkChanged(String user) {}
 
-  /** The user with this id has posted. Called for every post, so it must be cheap. */
-  default void onPosted(int author) {}
+  /**
+   * The user with this id has posted in public, or the group with this id has a new post. Called
+   * for every post, so it must be cheap.
+   */
+  default void onPosted(int source) {}
 
   /** This user has marked a talk as read. {@link #onTalkChanged} follows. */
   default void onTalkRead(String user) {}

@@ -51,6 +51,12 @@ public interface Subscriber {
    */
   void readSeat(long talk, Consumer<Boolean> then);
 
+  /**
+   * The user's roles, or the settings of one of the user's groups, have changed at this index. Only
+   * subscriptions with groups get it.
+   */
+  default void deliverGroupsChanged(long index) {}
+
   /** Adds to the memory that is held because of this client; a negative number frees some. */
   void hold(long bytes);
 

@@ -1,12 +1,15 @@
 package parley.frontend.delivery;
 
+import com.google.common.collect.SetMultimap;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.collections.Long2LongHashMap;
 import org.roaringbitmap.RoaringBitmap;
+import parley.log.GroupRole;
 import parley.log.ListRule;
 import parley.log.ReadRule;
+import parley.log.RecordKind;
 import parley.log.TimelineSettings;
 
 /**
@@ -33,8 +36,12 @@ public final class Subscription {
   final Selection selection;
   final Subscriber subscriber;
   final Seats seats = new Seats(this);
+  final Memberships memberships;
 
-  /** Null once closed, to free the memory although others may still refer to this object. */
+  /**
+   * The followed users, and the groups of {@link #memberships}. Null once closed, to free the
+   * memory although others may still refer to this object.
+   */
   RoaringBitmap follows;
 
   /**
@@ -80,6 +87,7 @@ public final class Subscription {
       Followees followees,
       Selection selection,
       TimelineSettings settings,
+      SetMultimap<Integer, Subscription> byGroup,
       Subscriber subscriber) {
     this.settings = settings;
     this.user = followees.user();
@@ -102,11 +110,21 @@ public final class Subscription {
         follows.getLongSizeInBytes()
             + MUTE_BYTES * mutedUntilMs.size()
             + BLOCK_BYTES * (blocked.getLongCardinality() + blockers.getLongCardinality()));
+    this.memberships = new Memberships(this, byGroup);
+    followees.groups().forEach(one -> memberships.set(one.group(), one.role(), one.since()));
   }
 
   /** Returns the index behind which live delivery begins. The history for the client ends there. */
   public long startIndex() {
     return startIndex;
+  }
+
+  /**
+   * Returns whether the subscription has asked for groups, and its user is a member of this one
+   * now.
+   */
+  public boolean isIn(int group) {
+    return memberships.role(group).isMember();
   }
 
   /** Adds to the memory that is held until the subscription is closed. */
@@ -128,6 +146,16 @@ public final class Subscription {
   boolean wants(TimelineEvent event) {
     if (event instanceof TimelineEvent.Messaged message) {
       return selection.withMessages() && message.includes(user) && !isMuted(message);
+    } else if (event instanceof TimelineEvent.Content content && content.isInGroup()) {
+      return event instanceof TimelineEvent.Posted post
+          ? wantsGroupPost(post)
+          : isIn(event.subject());
+    } else if (!(event instanceof TimelineEvent.Content)) {
+      return changesGroups(event);
+    } else if (event instanceof TimelineEvent.Removed removed
+        && removed.withAuthor()
+        && !memberships.isEmpty()) {
+      return true;
     }
     int subject = event.subject();
     return subject >= 0
@@ -152,6 +180,31 @@ public final class Subscription {
           && !destinations(boost).isEmpty();
     }
     return selection.withBoosts() || event instanceof TimelineEvent.Notice;
+  }
+
+  private boolean wantsGroupPost(TimelineEvent.Posted post) {
+    int group = post.subject();
+    return memberships.joinedBefore(group, nextIndex())
+        && (post.author() != user || selection.withOwn())
+        && !isMuted(post.author(), post.timeMs())
+        && (selection.groups() == Selection.Groups.ALL || !settings.hidesGroup(group));
+  }
+
+  /** Returns whether the client must read its user's groups again after this event. */
+  boolean changesGroups(TimelineEvent event) {
+    if (!selection.withGroups()) {
+      return false;
+    } else if (event instanceof TimelineEvent.GroupChanged changed) {
+      return isIn(changed.group()) || changed.deleted() && !live;
+    } else if (event instanceof TimelineEvent.RecordChanged changed) {
+      return changed.owner() == user && changed.kind() == RecordKind.HIDDEN_GROUP;
+    }
+    return event instanceof TimelineEvent.RoleChanged changed && changed.user() == user;
+  }
+
+  /** Returns the index of the event under test. A live event is newer than all that is known. */
+  private long nextIndex() {
+    return live ? Long.MAX_VALUE : position + 1;
   }
 
   private void mute(int author, long untilMs) {
@@ -201,6 +254,9 @@ public final class Subscription {
   }
 
   private Destinations destinations(TimelineEvent.Posted post) {
+    if (post.isInGroup()) {
+      return Destinations.of(!settings.hidesGroup(post.subject()), List.of());
+    }
     int author = post.author();
     int answered = post.more().answered();
     boolean isWanted = !selection.fewerReplies() || isForReader(post) || hasFollowedTag(post);
@@ -229,14 +285,14 @@ public final class Subscription {
   }
 
   /** A boost or a tag may have brought the post of any author. */
-  private boolean wantsAllNotices() {
+  boolean wantsAllNotices() {
     return selection.withBoosts() || followsTags();
   }
 
   /** Tests the event at the next position. */
   private boolean hasFollowedTag(TimelineEvent event) {
     return event instanceof TimelineEvent.Posted post
-        && settings.followsAny(post.more().tags(), live ? Long.MAX_VALUE : position + 1);
+        && settings.followsAny(post.more().tags(), nextIndex());
   }
 
   private boolean mayBeHome(int author) {
@@ -337,6 +393,11 @@ public final class Subscription {
     public boolean hasSeat(long talk) {
       return event instanceof TimelineEvent.Messaged message
           && (needsSeat(message) ? seats.has(talk) : message.includes(user));
+    }
+
+    @Override
+    public GroupRole role(int group) {
+      return memberships.role(group);
     }
 
     /** Administrators moderate through queries. Their streams are those of plain members. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import parley.log.CommunitySettings;
+import parley.log.GroupRole;
 import parley.log.RecordKind;
 import parley.log.Scope;
 import parley.log.Standing;
@@ -22,8 +23,8 @@ public sealed interface TimelineEvent {
   int EVERYBODY = Integer.MIN_VALUE;
 
   /**
-   * Returns whom the event concerns: the followers of the user with this id; {@link #EVERYBODY};
-   * {@link #NOBODY}; or one user (see {@link #alone}).
+   * Returns whom the event concerns: the followers of the user, or the members of the group, with
+   * this id; {@link #EVERYBODY}; {@link #NOBODY}; or one user (see {@link #alone}).
    */
   default int subject() {
     return NOBODY;
@@ -40,6 +41,10 @@ public sealed interface TimelineEvent {
 
     /** Returns the user who has written what the event shows or changes. */
     int author();
+
+    default boolean isInGroup() {
+      return scope().kind() == Scope.Kind.GROUP;
+    }
   }
 
   /** An event that concerns no subscription. */
@@ -116,20 +121,33 @@ public sealed interface TimelineEvent {
     }
   }
 
+  /** From this index on, a user has this role in a group. */
+  record RoleChanged(int user, int group, GroupRole role) implements TimelineEvent {
+    @Override
+    public int subject() {
+      return alone(user);
+    }
+  }
+
+  /** A group has new settings. If it is deleted, it has no members any longer. */
+  record GroupChanged(int group, boolean deleted) implements TimelineEvent {
+    /** A subscription that is behind no longer knows whether its user was in a deleted group. */
+    @Override
+    public int subject() {
+      return deleted ? EVERYBODY : group;
+    }
+  }
+
   /** Tells clients that posts which they may show have changed. */
   sealed interface Notice extends Content {
-    @Override
-    default Scope scope() {
-      return Scope.PUBLIC;
-    }
 
     /** Returns the message for followers. It is encoded once for all of them, and never changed. */
     byte[] notice();
 
-    /** Boosts may have shown the post to users who do not follow its author. */
+    /** Boosts may have shown a public post to users who do not follow its author. */
     @Override
     default int subject() {
-      return EVERYBODY;
+      return isInGroup() ? (int) scope().id() : EVERYBODY;
     }
   }
 
@@ -139,7 +157,7 @@ public sealed interface TimelineEvent {
    * @param name the author
    * @param post the index of the post; 0 for the author with all posts
    */
-  record Removed(int author, String name, long post, byte[] notice) implements Notice {
+  record Removed(Scope scope, int author, String name, long post, byte[] notice) implements Notice {
     boolean withAuthor() {
       return post == 0;
     }
@@ -154,10 +172,15 @@ public sealed interface TimelineEvent {
    *     later edit or a removal must follow
    */
   record Edited(
-      int author, String name, long post, byte[] notice, Optional<UnaryOperator<Posted>> correction)
+      Scope scope,
+      int author,
+      String name,
+      long post,
+      byte[] notice,
+      Optional<UnaryOperator<Posted>> correction)
       implements Notice {
     Edited withoutText() {
-      return new Edited(author, name, post, notice, Optional.empty());
+      return new Edited(scope, author, name, post, notice, Optional.empty());
     }
   }
 
@@ -218,22 +241,18 @@ public sealed interface TimelineEvent {
    * @param message the message for followers; encoded once for all of them, and never changed
    * @param more the parts of the post beside its text
    */
-  record Posted(int author, long timeMs, byte[] message, More more) implements Content {
+  record Posted(Scope scope, int author, long timeMs, byte[] message, More more)
+      implements Content {
     private static final int TAG_BYTES = 48;
 
-    /** Creates a post that has only a text. */
+    /** Creates a public post that has only a text. */
     public Posted(int author, long timeMs, byte[] message) {
-      this(author, timeMs, message, More.NONE);
+      this(Scope.PUBLIC, author, timeMs, message, More.NONE);
     }
 
     @Override
     public int subject() {
-      return author;
-    }
-
-    @Override
-    public Scope scope() {
-      return Scope.PUBLIC;
+      return isInGroup() ? (int) scope.id() : author;
     }
 
     int bytes() {

@@ -14,7 +14,10 @@ import parley.frontend.delivery.TimelineEvent.Messaged.Kind;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
 import parley.log.RecordKind;
+import parley.log.Scope;
 import parley.log.Standing;
 import parley.log.TimelineSettings;
 import parley.proto.store.Applied;
@@ -38,7 +41,7 @@ public final class EventDecoder {
   /** Encodes what {@code hw2} lacks. Several threads call it. */
   public interface WatchEncoder {
     /** Encodes the further parts of a post; empty for most posts. */
-    byte[] more(Command.Post post);
+    byte[] more(Command.Post post, GroupRef group);
 
     /**
      * Encodes the notice that a post is removed.
@@ -73,7 +76,7 @@ public final class EventDecoder {
     try {
       for (Entry entry : entries) {
         long index = applied.getFirstIndex() + events.size();
-        events.add(event(index, entry.command(), users));
+        events.add(event(index, entry, users));
         news.add(index, entry);
       }
     } catch (NoSuchElementException e) {
@@ -90,13 +93,16 @@ public final class EventDecoder {
   /** Encodes a boosted post. It has no user ids, because nothing reads them. */
   TimelineEvent.Posted boosted(Command.Post post) {
     return new TimelineEvent.Posted(
+        Scope.PUBLIC,
         TimelineEvent.NOBODY,
         post.timeMs(),
         posts.encode(post),
-        new TimelineEvent.More(TimelineEvent.NOBODY, watches.more(post)));
+        new TimelineEvent.More(TimelineEvent.NOBODY, watches.more(post, GroupRef.NONE)));
   }
 
-  private TimelineEvent event(long index, Command command, Iterator<Integer> users) {
+  private TimelineEvent event(long index, Entry entry, Iterator<Integer> users) {
+    Command command = entry.command();
+    GroupRef group = entry.group();
     int[] ids = new int[command.users().size()];
     Arrays.setAll(ids, any -> users.next());
     int user = ids.length > 0 ? ids[0] : TimelineEvent.NOBODY;
@@ -104,10 +110,14 @@ public final class EventDecoder {
     return switch (command.commandCase()) {
       case POST ->
           command instanceof Command.Post post
-              ? new TimelineEvent.Posted(user, post.timeMs(), posts.encode(post), more(post, other))
+              ? new TimelineEvent.Posted(
+                  group.scope(), user, post.timeMs(), posts.encode(post), more(post, group, other))
               : new TimelineEvent.Other();
-      case REACT -> reaction((Command.React) command, user, other);
-      case EDIT_POST -> edited((Command.EditPost) command, user);
+      case REACT ->
+          group.isNone()
+              ? reaction((Command.React) command, user, other)
+              : new TimelineEvent.Other();
+      case EDIT_POST -> edited((Command.EditPost) command, group, user);
       case MESSAGE, REMOVE_MESSAGE, LEAVE_TALK -> messaged(index, (Command.InTalk) command, ids);
       case MUTE ->
           command instanceof Command.Mute mute
@@ -115,8 +125,9 @@ public final class EventDecoder {
               : new TimelineEvent.Blocked(user, other, ((Command.Block) command).off());
       case FOLLOW -> new TimelineEvent.Followed(user, other);
       case UNFOLLOW -> new TimelineEvent.Unfollowed(user, other);
-      case REMOVE_POST -> removed(user, command.user(), ((Command.RemovePost) command).index());
-      case REMOVE_USER -> removed(user, command.user(), 0);
+      case REMOVE_POST ->
+          removed(group.scope(), user, command.user(), ((Command.RemovePost) command).index());
+      case REMOVE_USER -> removed(Scope.PUBLIC, user, command.user(), 0);
       case SET_PASSWORD ->
           new TimelineEvent.AccountChanged(
               command.user(), !((Command.SetPassword) command).password().isEmpty());
@@ -130,6 +141,12 @@ public final class EventDecoder {
           new TimelineEvent.SettingsChanged(((Command.SetCommunity) command).settings());
       case CLOSE_REPORT -> new TimelineEvent.ReportClosed(((Command.CloseReport) command).index());
       case PUT, DROP -> recordChanged((Command.RecordWrite) command, user);
+      case CREATE_GROUP -> new TimelineEvent.RoleChanged(user, other, GroupRole.MANAGER);
+      case SET_GROUP ->
+          new TimelineEvent.GroupChanged(group.id(), ((Command.SetGroup) command).deleted());
+      case SET_MEMBERSHIP ->
+          new TimelineEvent.RoleChanged(
+              ids[ids.length - 1], group.id(), ((Command.SetMembership) command).role());
       case REGISTER,
           CREATE_USER,
           SET_PROFILE,
@@ -144,16 +161,13 @@ public final class EventDecoder {
           MARK_PUSHED,
           SET_PUSH_KEY,
           SET_JOIN_REASON,
-          CREATE_GROUP,
-          SET_GROUP,
-          SET_MEMBERSHIP,
           COMMAND_NOT_SET ->
           new TimelineEvent.Other();
     };
   }
 
-  private TimelineEvent removed(int author, String name, long post) {
-    return new TimelineEvent.Removed(author, name, post, watches.removal(name, post));
+  private TimelineEvent removed(Scope scope, int author, String name, long post) {
+    return new TimelineEvent.Removed(scope, author, name, post, watches.removal(name, post));
   }
 
   private static TimelineEvent recordChanged(Command.RecordWrite write, int owner) {
@@ -165,18 +179,20 @@ public final class EventDecoder {
         .orElseGet(TimelineEvent.Other::new);
   }
 
-  private TimelineEvent edited(Command.EditPost edit, int author) {
+  private TimelineEvent edited(Command.EditPost edit, GroupRef group, int author) {
     Command.Post after = new Command.Post(edit.author(), "", 0, 0, false).after(edit);
-    byte[] more = watches.more(after);
+    byte[] more = watches.more(after, group);
     List<String> tags = TimelineSettings.tagsOf(after);
     UnaryOperator<TimelineEvent.Posted> correction =
         before ->
             new TimelineEvent.Posted(
+                before.scope(),
                 before.author(),
                 before.timeMs(),
                 posts.withText(before.message(), edit.text()),
                 new TimelineEvent.More(before.more().answered(), more, tags));
     return new TimelineEvent.Edited(
+        group.scope(),
         author,
         edit.author(),
         edit.index(),
@@ -214,8 +230,8 @@ public final class EventDecoder {
         : new TimelineEvent.Boosted(user, react.name(), author, react.index(), react.timeMs());
   }
 
-  private TimelineEvent.More more(Command.Post post, int answered) {
-    byte[] encoded = watches.more(post);
+  private TimelineEvent.More more(Command.Post post, GroupRef group, int answered) {
+    byte[] encoded = watches.more(post, group);
     return answered != TimelineEvent.NOBODY || encoded.length > 0
         ? new TimelineEvent.More(answered, encoded, TimelineSettings.tagsOf(post))
         : TimelineEvent.More.NONE;

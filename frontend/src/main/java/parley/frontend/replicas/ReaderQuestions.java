@@ -14,6 +14,7 @@ import parley.frontend.delivery.Followees;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.log.GroupRole;
 import parley.log.Picture;
 import parley.log.RecordKind;
 import parley.log.Standing;
@@ -363,7 +364,10 @@ public final class ReaderQuestions {
       List<FolloweesReply> before) {
     long from = before.isEmpty() ? 0 : lastSince(before.get(before.size() - 1));
     followees(
-        FolloweesRequest.newBuilder().setBehindIndex(from).setLimit(FOLLOWEES_AT_ONCE),
+        FolloweesRequest.newBuilder()
+            .setBehindIndex(from)
+            .setLimit(FOLLOWEES_AT_ONCE)
+            .setWithGroups(reader.readsGroups()),
         user,
         asOfIndex,
         callback,
@@ -396,8 +400,18 @@ public final class ReaderQuestions {
                               it ->
                                   new TimelineSettings.Update(
                                       it.getKind(), it.getKey(), it.getValue()))
-                          .toList()));
+                          .toList(),
+                      memberships(before.get(0))));
         });
+  }
+
+  private static List<Followees.Membership> memberships(FolloweesReply reply) {
+    return reply.getGroupsList().stream()
+        .map(
+            one ->
+                new Followees.Membership(
+                    one.getGroup().getId(), GroupRole.of(one.getRoleValue()), one.getSince()))
+        .toList();
   }
 
   /** Hosts of older releases send no ends, because their mutes have none. */

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.delivery.TimelineEvent.Messaged;
 import parley.frontend.delivery.TimelineEvent.Messaged.Kind;
 import parley.log.RecordKind;
+import parley.log.Scope;
 
 /** Sessions of all speeds receive their posts once and in order, from the ring and the log. */
 class FanoutTest {
@@ -175,7 +176,8 @@ class FanoutTest {
           if (post != 0 && !boosted.contains(post)) {
             posts.remove((Integer) post);
             int author = ((TimelineEvent.Posted) log.get(post - 1)).author();
-            event = new TimelineEvent.Removed(author, "", post, bytes("removed " + post));
+            event =
+                new TimelineEvent.Removed(Scope.PUBLIC, author, "", post, bytes("removed " + post));
           }
         }
         case 6, 7, 8 -> {
@@ -202,7 +204,7 @@ class FanoutTest {
             int author = ((TimelineEvent.Posted) log.get(post - 1)).author();
             event =
                 new TimelineEvent.Edited(
-                    author, "", post, bytes("edited " + post), Optional.empty());
+                    Scope.PUBLIC, author, "", post, bytes("edited " + post), Optional.empty());
           }
         }
         default -> {
@@ -210,6 +212,7 @@ class FanoutTest {
           int answered = random.nextBoolean() ? TimelineEvent.NOBODY : other;
           event =
               new TimelineEvent.Posted(
+                  Scope.PUBLIC,
                   one,
                   0,
                   bytes("post " + (log.size() + 1)),
@@ -344,7 +347,9 @@ class FanoutTest {
     apply(new TimelineEvent.Boosted(AUTHOR, "", AUTHOR, 1, 0));
     UnaryOperator<TimelineEvent.Posted> correction =
         before -> new TimelineEvent.Posted(AUTHOR, 0, bytes("second"));
-    apply(new TimelineEvent.Edited(AUTHOR, "", 1, bytes("edited"), Optional.of(correction)));
+    apply(
+        new TimelineEvent.Edited(
+            Scope.PUBLIC, AUTHOR, "", 1, bytes("edited"), Optional.of(correction)));
     olderPosts.answer(new Random(1));
     timeline.fanout().turn();
     assertThat(session.received).containsExactly("second by 0", "edited");
@@ -417,7 +422,8 @@ class FanoutTest {
     timeline.start(0, 0);
     int[] ids = IntStream.rangeClosed(1, 100_001).toArray();
     Followees many =
-        new Followees(0, 0, ids, new long[ids.length], Map.of(), List.of(), List.of(), List.of());
+        new Followees(
+            0, 0, ids, new long[ids.length], Map.of(), List.of(), List.of(), List.of(), List.of());
     List<Session> sessions = new ArrayList<>();
     for (int i = 0; i < 32; i++) {
       Session session = new Session(0, new Random(i));
@@ -587,6 +593,7 @@ class FanoutTest {
         muted.stream().collect(Collectors.toMap(id -> id, id -> 0L)),
         List.copyOf(blocked),
         List.copyOf(blockers),
+        List.of(),
         List.of());
   }
 

@@ -14,6 +14,7 @@ import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.talks.TalkMapping;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.proto.v1.Post;
 import parley.proto.v1.TalkMessage;
 import parley.proto.v1.WatchHomeTimelineResponse;
@@ -83,9 +84,9 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
     return Bytes.concat(message, own.toByteArray());
   }
 
-  /** Adds the lists that get a post or a boost to its message. */
+  /** Adds the destinations of a post or a boost to its message. */
   static byte[] addressed(byte[] message, Destinations to) {
-    if (to.lists().isEmpty()) {
+    if (to.home() && to.lists().isEmpty()) {
       return message;
     }
     WatchHomeTimelineResponse.Builder own =
@@ -106,14 +107,31 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
         .toByteArray();
   }
 
+  static byte[] groupsChanged(long cluster, long index) {
+    return WatchHomeTimelineResponse.newBuilder()
+        .setGroupsChanged(true)
+        .setCursor(ResumeToken.CURSOR.of(cluster, index))
+        .build()
+        .toByteArray();
+  }
+
   static byte[] announcement(long index) {
     return WatchHomeTimelineResponse.newBuilder().setAnnouncementIndex(index).build().toByteArray();
   }
 
   /** Encodes the fields that follow a post's hw2.Message; empty for most posts. */
   @Override
-  public byte[] more(Command.Post post) {
-    return PostMapping.more(post).toByteArray();
+  public byte[] more(Command.Post post, GroupRef group) {
+    byte[] more = PostMapping.more(post).toByteArray();
+    return group.isNone()
+        ? more
+        : Bytes.concat(
+            more,
+            Post.newBuilder()
+                .setGroup(group.name())
+                .setGroupId(group.id() + 1)
+                .build()
+                .toByteArray());
   }
 
   /**

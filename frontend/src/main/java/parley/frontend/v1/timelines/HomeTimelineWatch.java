@@ -63,6 +63,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private Inboxes.Owner inboxOwner;
   private boolean withFilters;
   private boolean withAnnouncements;
+  private boolean withHiddenGroups;
 
   /** The user as a reader of messages; null unless the client has proved to be this user. */
   private Reader ofTalks;
@@ -108,6 +109,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
         new Inboxes.Owner(user.name(), request.getWithMessages(), request.getWithPostAlerts());
     withFilters = request.getWithFilters();
     withAnnouncements = request.getWithAnnouncements();
+    withHiddenGroups = request.getWithHiddenGroups();
     if (request.getCursor().isEmpty()) {
       readings.whenCurrent(this, () -> admit(services.timeline()::appliedIndex));
     } else {
@@ -184,6 +186,12 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
         .send(
             filters.mark(
                 HomeTimelineMessages.messageWith(cluster, message.encoded(), index, others)));
+    sentLately = true;
+  }
+
+  @Override
+  public void deliverGroupsChanged(long index) {
+    client().send(HomeTimelineMessages.groupsChanged(services.timeline().cluster(), index));
     sentLately = true;
   }
 
@@ -267,6 +275,12 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     enter(
         user,
         account -> {
+          if (account.hasPassword() && readerAs(user.name()).readsGroups()) {
+            selection =
+                selection.with(withHiddenGroups ? Selection.Groups.ALL : Selection.Groups.IN_HOME);
+            // This also covers the removal of the password, which ends all memberships.
+            endWithToken();
+          }
           if (selection.withMessages()) {
             talks.ifProven(this, user, account, proven);
           } else {

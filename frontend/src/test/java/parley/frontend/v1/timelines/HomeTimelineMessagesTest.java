@@ -13,7 +13,9 @@ import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.hw2.OutgoingMessages;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.More;
+import parley.log.Scope;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.Picture;
 import parley.proto.v1.Post;
@@ -40,10 +42,11 @@ class HomeTimelineMessagesTest {
             0,
             index,
             new TimelineEvent.Posted(
+                Scope.PUBLIC,
                 0,
                 post.timeMs(),
                 new OutgoingMessages().encode(post),
-                new TimelineEvent.More(1, new HomeTimelineMessages().more(post)))));
+                new TimelineEvent.More(1, new HomeTimelineMessages().more(post, GroupRef.NONE)))));
   }
 
   @ParameterizedTest
@@ -96,7 +99,9 @@ class HomeTimelineMessagesTest {
 
   @Test
   void aPostThatHasNothingButItsTextCostsNoByteMore() {
-    assertThat(new HomeTimelineMessages().more(new Command.Post("a", "b", 3, 4, true))).isEmpty();
+    assertThat(
+            new HomeTimelineMessages().more(new Command.Post("a", "b", 3, 4, true), GroupRef.NONE))
+        .isEmpty();
   }
 
   /** There is no place for it in their interface. */

@@ -1,0 +1,87 @@
+package parley.frontend.delivery;
+
+import com.google.common.collect.SetMultimap;
+import java.util.List;
+import org.agrona.collections.Int2ObjectHashMap;
+import parley.log.GroupRole;
+
+/**
+ * The groups of one subscription's user as of the newest applied index, even while the subscription
+ * is behind. Example ({@code LiveGroupsTest}):
+ *
+ * <ol>
+ *   <li>Ann posts to a group at index 500, removes Bob at 510, and posts again at 520.
+ *   <li>A frontend that lags may deliver 500 to Bob. It applies 510 before 520, so he never gets
+ *       520.
+ *   <li>Once it has applied 510, he does not get 500 either, whether his client is slow or resumes
+ *       from 499.
+ * </ol>
+ *
+ * <p>Owned by the loop.
+ */
+final class Memberships {
+  private static final long MEMBERSHIP_BYTES = 128;
+
+  private final Subscription subscription;
+  private final SetMultimap<Integer, Subscription> routes;
+  private final Int2ObjectHashMap<Followees.Membership> byGroup = new Int2ObjectHashMap<>();
+
+  /**
+   * @param routes the subscriptions of each group's members, where this object registers its own
+   */
+  Memberships(Subscription subscription, SetMultimap<Integer, Subscription> routes) {
+    this.subscription = subscription;
+    this.routes = routes;
+  }
+
+  /** Sets the role from an index on. A subscription that has not asked for groups gets none. */
+  void set(int group, GroupRole role, long index) {
+    if (!role.isMember() || !subscription.selection.withGroups()) {
+      end(group);
+      return;
+    }
+    Followees.Membership before = byGroup.get(group);
+    byGroup.put(
+        group, new Followees.Membership(group, role, before == null ? index : before.since()));
+    if (before == null) {
+      routes.put(group, subscription);
+      subscription.follows.add(group);
+      subscription.hold(MEMBERSHIP_BYTES);
+    }
+  }
+
+  /** Applies the event at an index, if it changes the user's roles. */
+  void apply(long index, TimelineEvent event) {
+    if (event instanceof TimelineEvent.RoleChanged changed && changed.user() == subscription.user) {
+      set(changed.group(), changed.role(), index);
+    } else if (event instanceof TimelineEvent.GroupChanged changed && changed.deleted()) {
+      end(changed.group());
+    }
+  }
+
+  private void end(int group) {
+    if (byGroup.remove(group) != null) {
+      routes.remove(group, subscription);
+      subscription.follows.remove(group);
+      subscription.hold(-MEMBERSHIP_BYTES);
+    }
+  }
+
+  void close() {
+    List.copyOf(byGroup.keySet()).forEach(this::end);
+  }
+
+  GroupRole role(int group) {
+    Followees.Membership membership = byGroup.get(group);
+    return membership == null ? GroupRole.NONE : membership.role();
+  }
+
+  boolean joinedBefore(int group, long index) {
+    Followees.Membership membership = byGroup.get(group);
+    return membership != null && membership.since() < index;
+  }
+
+  boolean isEmpty() {
+    return byGroup.isEmpty();
+  }
+}
