@@ -1,11 +1,12 @@
 package parley.frontend.delivery;
 
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.PostingKeys;
 
@@ -18,7 +19,8 @@ public final class News {
   private final Set<String> inTalks = new HashSet<>();
   private final Set<String> talkReaders = new HashSet<>();
   private final Set<String> withPush = new HashSet<>();
-  private final List<Long> announcements = new ArrayList<>();
+  private final Set<String> withNewRoles = new HashSet<>();
+  private final Map<Long, GroupRef> announcements = new LinkedHashMap<>();
 
   /** Adds the entry at this index of the run. */
   public void add(long index, Entry entry) {
@@ -32,7 +34,9 @@ public final class News {
     } else if (entry.command() instanceof Command.SetPush set) {
       withPush.add(set.name());
     } else if (entry.isAnnouncement()) {
-      announcements.add(index);
+      announcements.put(index, entry.group());
+    } else if (entry.command() instanceof Command.SetMembership set) {
+      withNewRoles.add(set.member());
     }
   }
 
@@ -60,6 +64,7 @@ public final class News {
     noticed.forEach(listener::onNoticed);
     inTalks.forEach(listener::onTalkChanged);
     withPush.forEach(listener::onPushChanged);
+    withNewRoles.forEach(listener::onRoleChanged);
     announcements.forEach(listener::onAnnounced);
   }
 }

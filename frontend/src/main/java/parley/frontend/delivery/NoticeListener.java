@@ -1,5 +1,6 @@
 package parley.frontend.delivery;
 
+import parley.log.GroupRef;
 import parley.log.RecordKind;
 
 /**
@@ -33,8 +34,17 @@ public interface NoticeListener {
   /** This user has marked a talk as read. {@link #onTalkChanged} follows. */
   default void onTalkRead(String user) {}
 
-  /** The post at this index is an announcement, and so is new for everybody. */
-  default void onAnnounced(long index) {}
+  /**
+   * The post at this index is an announcement, and so is new for everybody, or for the members of
+   * its group.
+   */
+  default void onAnnounced(long index, GroupRef group) {}
+
+  /**
+   * This user has another role in a group. Notifications from it, and about the user's request to
+   * join, may have ended.
+   */
+  default void onRoleChanged(String user) {}
 
   /**
    * A token of this user has a new push subscription, or has lost its one. A subscription also ends

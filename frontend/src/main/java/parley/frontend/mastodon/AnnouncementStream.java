@@ -62,6 +62,7 @@ final class AnnouncementStream {
   private boolean concernsAnnouncement(WatchHomeTimelineResponse event) {
     WatchHomeTimelineResponse.Removal removed = event.getRemoved();
     return event.getAnnouncementIndex() != 0
+        || event.getGroupsChanged()
         || authors.containsKey(event.getEdited().getIndex())
         || authors.containsKey(removed.getIndex())
         || removed.getIndex() == 0 && authors.containsValue(removed.getAuthor());

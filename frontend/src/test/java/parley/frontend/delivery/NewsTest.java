@@ -10,6 +10,7 @@ import parley.log.Command;
 import parley.log.Command.PostKey;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.GroupRef;
 import parley.log.More;
 
 /** Listeners hear once of each user for whom a run may have something new. */
@@ -70,7 +71,7 @@ class NewsTest {
     }
 
     @Override
-    public void onAnnounced(long index) {
+    public void onAnnounced(long index, GroupRef group) {
       heard.add("announced " + index);
     }
 

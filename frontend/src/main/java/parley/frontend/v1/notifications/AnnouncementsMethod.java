@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
@@ -21,7 +22,7 @@ import parley.proto.v1.ListAnnouncementsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
-/** Answers ListAnnouncements. Mutes hide none of them, and blocks do. */
+/** Answers ListAnnouncements. {@link AnnouncementReader} decides who sees which. */
 public record AnnouncementsMethod(Pages pages) {
   public static final List<Rpc<AnnouncementsMethod>> CALLS =
       List.of(
@@ -49,12 +50,10 @@ public record AnnouncementsMethod(Pages pages) {
     if (!call.knows(EntryCodec.TALK_FORMAT)) {
       return List.of();
     }
-    Stretch newest =
-        new Stretch(
-            range.kind(), range.cluster(), range.behind(), range.upTo(), false, range.asOf());
-    long list = PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY);
+    AnnouncementReader newest =
+        new AnnouncementReader(call.services(), call::isPending, reader, LISTED_MAX);
     // A page that left out the old ones would read on through all of them.
-    List<Posting> postings = pages.postings(call, reader, list, newest, LISTED_MAX).entries();
+    List<Posting> postings = call.await(then -> newest.read(range.behind(), range.upTo(), then));
     long sinceMs = call.services().time().nowMs() - SHOWN_MS;
     return postings.stream().filter(posting -> posting.command().timeMs() > sinceMs).toList();
   }

@@ -1,8 +1,8 @@
 package parley.frontend.v1.notifications;
 
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
@@ -29,6 +29,8 @@ import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkNews;
 import parley.log.Command;
 import parley.log.Command.React;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.Notification;
@@ -61,7 +63,7 @@ public record NotificationMethods(
       throw new InvalidInput(
           "kinds",
           "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED, MODERATED,"
-              + " MESSAGE and POSTED");
+              + " MESSAGE, POSTED, GROUP_REQUEST and GROUP_JOINED");
     }
     Stretch range =
         pages.range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange());
@@ -72,12 +74,14 @@ public record NotificationMethods(
         request.getWithMessages()
             ? call.await(then -> talkNews.read(call, user, account, uncleared, size, then))
             : TalkNews.Page.empty(size);
-    Map<Long, Command> others = new HashMap<>(news.commands());
+    List<Posting> others = new ArrayList<>(postings(news));
     if (request.getWithAnnouncements()) {
-      // They are read apart from the user's own list, because mutes must not hide them.
+      // They are read apart from the user's own list, because other rules hide them.
       announcements
           .read(call, reader, uncleared)
-          .forEach(one -> others.put(one.index(), one.command()));
+          .forEach(
+              one ->
+                  others.add(Posting.other(one.index(), one.group(), one.command(), one.post())));
     }
     PersonalRules own = call.await(then -> personal.read(user.name(), call::isPending, then));
     NotificationRules rules = new NotificationRules(user.name(), own, request.getWithPostAlerts());
@@ -87,7 +91,7 @@ public record NotificationMethods(
     PostingPage.Selection selection =
         rules.select(
             account.id(),
-            call.reader(),
+            reader.readsGroups() ? reader : call.reader().withoutGroups(),
             posting -> kinds.isEmpty() || kinds.contains(kind(posting, user.name())),
             news.size(),
             PageSize.BYTES_MAX);
@@ -123,7 +127,7 @@ public record NotificationMethods(
               (postings, next) ->
                   then.accept(postings.stream().map(plain).filter(rules::isPushed).toList(), next);
           new PostingPage(services, call::isPending, all, found)
-              .with(news.commands())
+              .with(postings(news))
               .read(uncleared);
         };
     talkNews.read(
@@ -139,10 +143,19 @@ public record NotificationMethods(
                 own -> read.accept(news, new NotificationRules(user, own, true))));
   }
 
+  private static List<Posting> postings(TalkNews.Page news) {
+    return news.commands().entrySet().stream()
+        .map(one -> Posting.other(one.getKey(), GroupRef.NONE, one.getValue(), Optional.empty()))
+        .toList();
+  }
+
   private static Notification encode(
       Posting posting, String user, UnaryOperator<Post> detailed, TalkNews.Page news) {
     Notification.Builder notification =
-        Notification.newBuilder().setIndex(posting.index()).setKind(kind(posting, user));
+        Notification.newBuilder()
+            .setIndex(posting.index())
+            .setKind(kind(posting, user))
+            .setGroup(posting.group().name());
     if (notification.getKind() == Kind.MODERATED) {
       notification.setRule(posting.deed().rule());
     } else {
@@ -150,6 +163,8 @@ public record NotificationMethods(
     }
     if (posting.command() instanceof Command.Report report) {
       notification.setAbout(report.about());
+    } else if (posting.command() instanceof Command.SetMembership set) {
+      notification.setUser(set.member()).setAbout(posting.deed().by());
     }
     if (notification.getKind() == Kind.MESSAGE) {
       notification.setMessage(news.messages().get(posting.index()));
@@ -167,6 +182,8 @@ public record NotificationMethods(
       return react.kind() == React.Kind.LIKE ? Kind.LIKED : Kind.BOOSTED;
     } else if (posting.command() instanceof Command.CreateUser) {
       return Kind.WAITS;
+    } else if (posting.command() instanceof Command.SetMembership set) {
+      return set.role() == GroupRole.REQUESTED ? Kind.GROUP_REQUEST : Kind.GROUP_JOINED;
     } else if (posting.command() instanceof Command.Report) {
       return Kind.REPORTED;
     } else if (posting.command() instanceof Command.RemovePost) {

@@ -40,11 +40,19 @@ record NotificationRules(String user, PersonalRules rules, boolean withPostAlert
       return true;
     }
     Post post = posting.post().get();
-    boolean answersOther =
-        post.getReplyTo() != 0 && !post.getReplyToAuthor().equals(post.getAuthor());
-    return !(posting.source() == PostingPage.Source.POST_ALERTS && answersOther)
+    return (posting.source() != PostingPage.Source.POST_ALERTS || isAlerted(post))
         && !rules.isMutedAt(posting.root(), posting.index())
         && !has(matches(post), Filter.Action.HIDE);
+  }
+
+  /**
+   * An alert for a user omits replies to others. One for a group covers all posts of the other
+   * members.
+   */
+  private boolean isAlerted(Post post) {
+    return post.getGroup().isEmpty()
+        ? post.getReplyTo() == 0 || post.getReplyToAuthor().equals(post.getAuthor())
+        : !post.getAuthor().equals(user);
   }
 
   /**

@@ -44,13 +44,17 @@ public final class UnreadCount {
   /**
    * Counts as of the newest index that this frontend has applied. Never answers if there is no such
    * user, or if the user is out: all streams in this name end then.
+   *
+   * @param withGroups only for a caller who has proved to be this user, and has asked for groups
    */
   public void read(
       String user,
       PersonalRules own,
       boolean withPostAlerts,
+      boolean withGroups,
       BooleanSupplier isWanted,
       Consumer<Unread> then) {
+    Reader reader = Reader.of(user, () -> {});
     services
         .access()
         .read(
@@ -58,7 +62,7 @@ public final class UnreadCount {
             isWanted,
             privateAccount ->
                 read(
-                    Reader.of(user, () -> {}),
+                    withGroups ? reader.withGroups() : reader,
                     privateAccount,
                     new NotificationRules(user, own, withPostAlerts),
                     isWanted,

@@ -1,7 +1,6 @@
 package parley.frontend.v1.pages;
 
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -21,7 +20,6 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.ReadBarrier;
-import parley.log.Command;
 import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 
@@ -74,12 +72,15 @@ public final class Pages {
         call,
         new PostingPage.Selection(List.of(list), reader, posting -> true, size, PageSize.BYTES_MAX),
         stretch,
-        Map.of());
+        List.of());
   }
 
   /** Does the same for any selection, {@linkplain PostingPage#with with} entries from elsewhere. */
   public Postings postings(
-      Call call, PostingPage.Selection selection, Stretch stretch, Map<Long, Command> others) {
+      Call call,
+      PostingPage.Selection selection,
+      Stretch stretch,
+      List<PostingPage.Posting> others) {
     return call.await(
         then ->
             new PostingPage(

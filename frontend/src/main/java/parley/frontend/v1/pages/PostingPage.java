@@ -48,6 +48,11 @@ public final class PostingPage {
       Optional<Post> post,
       long root,
       Source source) {
+    /** Creates an entry for {@link PostingPage#with}. */
+    public static Posting other(long index, GroupRef group, Command command, Optional<Post> post) {
+      return new Posting(index, Deed.NONE, group, command, post, index, Source.OTHERS);
+    }
+
     /** Returns the user who acts, or whom a deed concerns. */
     public String user() {
       return command.user();
@@ -109,7 +114,7 @@ public final class PostingPage {
   private final List<Posting> postings = new ArrayList<>();
 
   /** Entries that no list has, by index. */
-  private final Map<Long, Command> others = new HashMap<>();
+  private final Map<Long, Posting> others = new HashMap<>();
 
   private boolean oldest;
   private int bytes;
@@ -132,8 +137,8 @@ public final class PostingPage {
    * Adds entries from elsewhere, as if they were a further list. They must reach beyond the page,
    * unless there are no more.
    */
-  public PostingPage with(Map<Long, ? extends Command> commands) {
-    others.putAll(commands);
+  public PostingPage with(List<Posting> entries) {
+    entries.forEach(one -> others.put(one.index(), one));
     return this;
   }
 
@@ -190,29 +195,30 @@ public final class PostingPage {
    */
   private long add(List<Long> indexes, Lookup.Found found) {
     for (long index : indexes) {
-      Command command = others.getOrDefault(index, found.commands().get(index));
-      if (command != null) {
-        Deed deed = found.deeds().getOrDefault(index, Deed.NONE);
-        Optional<Post> post = post(index, command, found);
-        long root = found.root(post.map(Post::getIndex).orElse(0L));
-        Posting posting =
-            new Posting(index, deed, found.group(index), command, post, root, source(index, found));
-        if (selection.isShown().test(posting)) {
-          if (postings.size() == selection.size() || bytes >= selection.bytesMax()) {
-            return postings.get(postings.size() - 1).index();
-          }
-          postings.add(posting);
-          bytes += posting.bytes();
+      Posting posting = others.get(index);
+      if (posting == null && found.commands().containsKey(index)) {
+        posting = posting(index, found);
+      }
+      if (posting != null && selection.isShown().test(posting)) {
+        if (postings.size() == selection.size() || bytes >= selection.bytesMax()) {
+          return postings.get(postings.size() - 1).index();
         }
+        postings.add(posting);
+        bytes += posting.bytes();
       }
     }
     return 0;
   }
 
+  private Posting posting(long index, Lookup.Found found) {
+    Command command = found.commands().get(index);
+    Deed deed = found.deeds().getOrDefault(index, Deed.NONE);
+    Optional<Post> post = post(index, command, found);
+    long root = found.root(post.map(Post::getIndex).orElse(0L));
+    return new Posting(index, deed, found.group(index), command, post, root, source(index, found));
+  }
+
   private Source source(long index, Lookup.Found found) {
-    if (others.containsKey(index)) {
-      return Source.OTHERS;
-    }
     int keys = selection.keys().size();
     return found.lists().size() == keys
             || found.lists().stream().limit(keys).anyMatch(list -> list.contains(index))
@@ -222,7 +228,7 @@ public final class PostingPage {
 
   private static Optional<Post> post(long index, Command command, Lookup.Found found) {
     long at = command instanceof React react ? react.index() : index;
-    return (at == index ? command : found.commands().get(at)) instanceof Command.Post post
+    return found.commands().get(at) instanceof Command.Post post
         ? Optional.of(PostMapping.encode(new IndexedPost(at, post, found.group(at))))
         : Optional.empty();
   }

@@ -1,7 +1,6 @@
 package parley.frontend.v1.posts;
 
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
@@ -198,7 +197,7 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
             posting -> posting.post().isPresent(),
             size,
             PageSize.BYTES_MAX);
-    Pages.Postings page = pages.postings(call, selection, stretch, Map.of());
+    Pages.Postings page = pages.postings(call, selection, stretch, List.of());
     return ListReactedPostsResponse.newBuilder()
         .addAllPosts(pages.detailed(call, viewer, PostingPage.posts(page.entries())))
         .setNextPageToken(page.nextPageToken())
@@ -227,7 +226,7 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
       // Even a page token would reveal a hidden post.
       return ListReactorsResponse.getDefaultInstance();
     }
-    Pages.Postings page = pages.postings(call, selection, stretch, Map.of());
+    Pages.Postings page = pages.postings(call, selection, stretch, List.of());
     List<String> names = page.entries().stream().map(PostingPage.Posting::user).toList();
     return ListReactorsResponse.newBuilder()
         .addAllUsers(Profiles.read(call, names, List.of(), request.getViewer()))

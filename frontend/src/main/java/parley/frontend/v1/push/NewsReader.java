@@ -3,6 +3,7 @@ package parley.frontend.v1.push;
 import com.google.common.collect.Maps;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -11,13 +12,15 @@ import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.push.PushRequest;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.PublicProfile;
-import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
-import parley.log.PostingKind;
+import parley.log.GroupRef;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Post;
 
@@ -34,17 +37,37 @@ record NewsReader(
     String user,
     PrivateAccount account) {
 
-  /** Reads the newest announcements between two indexes, newest first. Mutes do not hide them. */
+  /** Reads the newest announcements between two indexes, newest first. */
   void announcements(long behind, long upTo, Consumer<List<Ring>> then) {
-    PostingPage.Selection newest =
-        new PostingPage.Selection(
-            List.of(PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY)),
-            call.reader(),
-            posting -> true,
-            Phone.URGENT_MAX,
-            PageSize.BYTES_MAX);
-    PostingPage.Receiver found = (postings, next) -> word(PostingPage.posts(postings), then);
-    new PostingPage(services, call::isPending, newest, found).read(behind, upTo, false);
+    new AnnouncementReader(services, call::isPending, call.reader(), Phone.URGENT_MAX)
+        .read(behind, upTo, all -> sinceJoining(all, kept -> word(PostingPage.posts(kept), then)));
+  }
+
+  /** A new member can read a group's earlier announcements, but they are no news. */
+  private void sinceJoining(List<Posting> all, Consumer<List<Posting>> then) {
+    List<Integer> ids =
+        all.stream()
+            .map(Posting::group)
+            .filter(group -> !group.isNone())
+            .map(GroupRef::id)
+            .distinct()
+            .toList();
+    Consumer<GroupView.Page<GroupView>> found =
+        groups -> {
+          Map<GroupRef, Long> since = new HashMap<>(Map.of(GroupRef.NONE, 0L));
+          groups.items().stream()
+              .filter(GroupView::isMember)
+              .forEach(group -> since.put(group.ref(), group.own().sinceIndex()));
+          then.accept(
+              all.stream()
+                  .filter(one -> since.getOrDefault(one.group(), Long.MAX_VALUE) < one.index())
+                  .toList());
+        };
+    services
+        .replicas()
+        .as(call.reader())
+        .groups(services.timeline().appliedIndex())
+        .find(List.of(), ids, call.callback(found));
   }
 
   private void word(List<Post> announcements, Consumer<List<Ring>> then) {

@@ -12,6 +12,7 @@ import parley.frontend.push.PushTransport;
 import parley.frontend.replicas.Replicas;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.RecordKind;
 
 /**
@@ -125,8 +126,8 @@ public final class PushSender implements NoticeListener, AutoCloseable {
   }
 
   @Override
-  public void onAnnounced(long index) {
-    shift.ifPresent(present -> present.onAnnounced(index));
+  public void onAnnounced(long index, GroupRef group) {
+    shift.ifPresent(present -> present.onAnnounced(index, group));
   }
 
   @Override
@@ -135,8 +136,8 @@ public final class PushSender implements NoticeListener, AutoCloseable {
   }
 
   @Override
-  public void onPosted(int author) {
-    shift.ifPresent(present -> present.onPosted(author));
+  public void onPosted(int source) {
+    shift.ifPresent(present -> present.onPosted(source));
   }
 
   @Override

@@ -47,7 +47,8 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
    *     notified user
    */
   static Ring of(Notification notification, PublicProfile actor) {
-    Words words = new Words(notification.getIndex(), actor);
+    String group = notification.getGroup();
+    Words words = new Words(notification.getIndex(), actor, group);
     Post post = notification.getPost();
     return switch (notification.getKind()) {
       case REPLY -> words.mention("replied to you", post);
@@ -60,14 +61,26 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
       case WAITS -> words.official("admin.sign_up", actor.name() + " wants to join");
       case REPORTED ->
           words.official("admin.report", actor.name() + " reported " + notification.getAbout());
-      case MODERATED -> words.official(MENTION, "An administrator deleted a post of yours");
-      case GROUP_REQUEST, GROUP_JOINED, KIND_UNSPECIFIED, UNRECOGNIZED ->
+      case MODERATED ->
+          words.official(
+              MENTION,
+              group.isEmpty()
+                  ? "An administrator deleted a post of yours"
+                  : "A post of yours in " + group + " was deleted");
+      case GROUP_REQUEST -> words.official(MENTION, actor.name() + " wants to join " + group);
+      case GROUP_JOINED ->
+          words.official(
+              MENTION,
+              actor.name()
+                  + (notification.getAbout().isEmpty() ? " joined " : " was added to ")
+                  + group);
+      case KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("notification %d has no kind".formatted(words.index));
     };
   }
 
   static Ring announcement(Post post, PublicProfile author) {
-    String title = "Announcement from " + author.name();
+    String title = "Announcement from " + author.name() + in(post.getGroup());
     return always(
         new PushMessage(
             post.getIndex(), MENTION, title, body(post), icon(author), url(post), "", true));
@@ -94,7 +107,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   }
 
   /** Words what one user has done at one index. */
-  private record Words(long index, PublicProfile actor) {
+  private record Words(long index, PublicProfile actor, String group) {
     Ring mention(String deed, Post post) {
       return ring(MENTION, deed, body(post), url(post), "");
     }
@@ -113,7 +126,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
     }
 
     private Ring ring(String type, String deed, String body, String url, String topic) {
-      String title = actor.name() + " " + deed;
+      String title = actor.name() + " " + deed + in(group);
       return new Ring(
           new PushMessage(index, type, title, body, icon(actor), url, topic, type.equals(MENTION)),
           type,
@@ -127,6 +140,10 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
           alert,
           Optional.empty());
     }
+  }
+
+  private static String in(String group) {
+    return group.isEmpty() ? "" : " in " + group;
   }
 
   private static String topic(Post post) {

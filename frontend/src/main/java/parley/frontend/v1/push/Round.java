@@ -6,9 +6,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -68,6 +70,9 @@ final class Round implements PendingCall {
   /** The phones that this round has still to serve. */
   private final Deque<Recipient> ready = new ArrayDeque<>();
 
+  /** The indexes of the announcements, which a post alert must not repeat. */
+  private final Set<Long> announced = new HashSet<>();
+
   private Principal caller = Principal.ANYBODY;
   private long againMs = Phone.NEVER;
   private long sendsUntilMs = Phone.NEVER;
@@ -117,6 +122,7 @@ final class Round implements PendingCall {
     long behind = ready.stream().mapToLong(one -> one.phone().behind()).min().orElseThrow();
     Consumer<List<Ring>> onAnnouncements =
         announcements -> {
+          announcements.forEach(ring -> announced.add(ring.index()));
           offer(announcements);
           read(reader, behind, upTo);
         };
@@ -199,7 +205,7 @@ final class Round implements PendingCall {
         behind,
         newest,
         (rings, next) -> {
-          offer(rings);
+          offer(rings.stream().filter(ring -> !announced.contains(ring.index())).toList());
           if (next != 0 && ready.stream().anyMatch(one -> one.phone().takesOlder(next))) {
             read(reader, behind, next - 1);
           } else {

@@ -3,10 +3,12 @@ package parley.frontend.v1.push;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,6 +18,7 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.UserPage;
@@ -23,6 +26,7 @@ import parley.frontend.v1.personal.AlertIndex;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.log.Command;
+import parley.log.GroupRef;
 
 /**
  * The work of one sender during one epoch. It gives rounds to the users who have news, and moves
@@ -65,6 +69,15 @@ final class Shift {
   private final NavigableSet<Owner> schedule =
       new TreeSet<>(
           Comparator.<Owner>comparingLong(owner -> owner.dueMs).thenComparing(owner -> owner.name));
+
+  /**
+   * The groups whose members are still to be woken, each with the index before its oldest such
+   * announcement.
+   */
+  private final Map<GroupRef, Long> announcing = new LinkedHashMap<>();
+
+  /** The same index for the group whose members are being read; {@link #NEVER} if there is none. */
+  private long wakingBehind = NEVER;
 
   /** Empty until the mark and all owners are read. */
   private Optional<Round.Tools> tools = Optional.empty();
@@ -171,17 +184,56 @@ final class Shift {
     Optional.ofNullable(owners.get(user)).ifPresent(owner -> wake(owner, heardIndex));
   }
 
-  void onPosted(int author) {
-    alerts.of(author).forEach(owner -> wake(owner, heardIndex));
+  void onPosted(int source) {
+    alerts.of(source).forEach(owner -> wake(owner, heardIndex));
   }
 
   void onPushChanged(String user) {
     wake(owners.computeIfAbsent(user, Owner::new), heardIndex);
   }
 
-  void onAnnounced(long index) {
+  void onAnnounced(long index, GroupRef group) {
     announcedIndex = index;
-    owners.values().forEach(owner -> wake(owner, index - 1));
+    if (group.isNone()) {
+      owners.values().forEach(owner -> wake(owner, index - 1));
+    } else if (!owners.isEmpty()) {
+      announcing.putIfAbsent(group, index - 1);
+      maybeWakeGroup();
+    }
+  }
+
+  private void maybeWakeGroup() {
+    if (wakingBehind == NEVER && !announcing.isEmpty()) {
+      GroupRef group = announcing.keySet().iterator().next();
+      wakingBehind = announcing.remove(group);
+      readMembers(group, 0);
+    }
+  }
+
+  private void readMembers(GroupRef group, int from) {
+    services
+        .replicas()
+        .as(Reader.HOST)
+        .groups(appliedIndex())
+        .listMembers(
+            group,
+            false,
+            from,
+            USERS_AT_ONCE,
+            new ReplicaCallback<>(() -> isOn, page -> onMembers(group, page)));
+  }
+
+  private void onMembers(GroupRef group, GroupView.Page<GroupView.Member> page) {
+    page.items().stream()
+        .map(member -> owners.get(member.profile().name()))
+        .filter(Objects::nonNull)
+        .forEach(owner -> wake(owner, wakingBehind));
+    if (page.more()) {
+      readMembers(group, page.next());
+    } else {
+      wakingBehind = NEVER;
+      maybeWakeGroup();
+    }
   }
 
   private void wake(Owner owner, long behind) {
@@ -255,7 +307,9 @@ final class Shift {
     }
     isMarking = true;
     Runnable pause = () -> loop.after(MARK_PAUSE_MS, () -> isMarking = false);
-    long index = owners.values().stream().mapToLong(this::holds).reduce(appliedIndex(), Math::min);
+    // The groups that still wait have later announcements.
+    long woken = Math.min(appliedIndex(), wakingBehind);
+    long index = owners.values().stream().mapToLong(this::holds).reduce(woken, Math::min);
     if (index > markIndex) {
       markIndex = index;
       services

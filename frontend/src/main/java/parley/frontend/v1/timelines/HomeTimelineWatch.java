@@ -23,6 +23,7 @@ import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
 import parley.frontend.v1.talks.TalkReader;
+import parley.log.GroupRef;
 import parley.log.RecordKind;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
@@ -106,7 +107,11 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             request.getWithLists());
     withInbox = request.getWithInbox();
     inboxOwner =
-        new Inboxes.Owner(user.name(), request.getWithMessages(), request.getWithPostAlerts());
+        new Inboxes.Owner(
+            user.name(),
+            request.getWithMessages(),
+            request.getWithPostAlerts(),
+            readerAs(user.name()).readsGroups());
     withFilters = request.getWithFilters();
     withAnnouncements = request.getWithAnnouncements();
     withHiddenGroups = request.getWithHiddenGroups();
@@ -226,8 +231,8 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   /** Reports a new announcement as soon as the client can take it, if the client has asked. */
-  void deliverAnnouncement(long index) {
-    if (withAnnouncements) {
+  void deliverAnnouncement(long index, GroupRef group) {
+    if (withAnnouncements && (group.isNone() || subscription.isIn(group.id()))) {
       announcementIndex = index;
       maybeSendInbox();
     }
@@ -275,7 +280,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     enter(
         user,
         account -> {
-          if (account.hasPassword() && readerAs(user.name()).readsGroups()) {
+          if (account.hasPassword() && inboxOwner.withGroups()) {
             selection =
                 selection.with(withHiddenGroups ? Selection.Groups.ALL : Selection.Groups.IN_HOME);
             // This also covers the removal of the password, which ends all memberships.

@@ -1,11 +1,10 @@
 package parley.frontend.v1.timelines;
 
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import parley.frontend.delivery.AccessListener;
@@ -15,6 +14,7 @@ import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.personal.AlertIndex;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.talks.TalkNews;
+import parley.log.GroupRef;
 import parley.log.RecordKind;
 import parley.log.Standing;
 
@@ -43,13 +43,14 @@ public final class Inboxes implements NoticeListener, AccessListener {
   private final PersonalRulesCache personal;
   private final UnreadCount counts;
   private final TalkNews talks;
-  private final Map<Owner, UserInbox> byOwner = new HashMap<>();
+  private final Table<String, Owner, UserInbox> byOwner = HashBasedTable.create();
   private final AlertIndex<UserInbox> alerts = new AlertIndex<>();
 
   /**
    * @param withMessages only for home timelines that have proved this user
+   * @param withGroups likewise
    */
-  record Owner(String user, boolean withMessages, boolean withPostAlerts) {}
+  record Owner(String user, boolean withMessages, boolean withPostAlerts, boolean withGroups) {}
 
   private enum State {
     IDLE,
@@ -66,7 +67,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
   }
 
   void open(Owner owner, HomeTimelineWatch watch) {
-    UserInbox inbox = byOwner.computeIfAbsent(owner, UserInbox::new);
+    UserInbox inbox = byOwner.row(owner.user()).computeIfAbsent(owner, UserInbox::new);
     inbox.watches.add(watch);
     if (inbox.message.length > 0) {
       watch.deliverInbox(inbox.message);
@@ -77,9 +78,9 @@ public final class Inboxes implements NoticeListener, AccessListener {
 
   /** Does nothing for a home timeline that was never opened here. */
   void close(Owner owner, HomeTimelineWatch watch) {
-    UserInbox inbox = byOwner.get(owner);
+    UserInbox inbox = byOwner.get(owner.user(), owner);
     if (inbox != null && inbox.watches.remove(watch) && inbox.watches.isEmpty()) {
-      byOwner.remove(owner);
+      byOwner.remove(owner.user(), owner);
       alerts.remove(inbox);
     }
   }
@@ -91,8 +92,8 @@ public final class Inboxes implements NoticeListener, AccessListener {
   }
 
   @Override
-  public void onPosted(int author) {
-    alerts.of(author).forEach(UserInbox::onChange);
+  public void onPosted(int source) {
+    alerts.of(source).forEach(UserInbox::onChange);
   }
 
   @Override
@@ -111,28 +112,36 @@ public final class Inboxes implements NoticeListener, AccessListener {
   }
 
   @Override
-  public void onAnnounced(long index) {
+  public void onRoleChanged(String user) {
+    for (UserInbox inbox : byOwner.values()) {
+      if (inbox.owner.withGroups()
+          && (inbox.owner.user().equals(user) || inbox.mayCount(key(user)))) {
+        inbox.onChange();
+      }
+    }
+  }
+
+  @Override
+  public void onAnnounced(long index, GroupRef group) {
     byOwner.values().stream()
         .flatMap(inbox -> inbox.watches.stream())
         .toList()
-        .forEach(watch -> watch.deliverAnnouncement(index));
+        .forEach(watch -> watch.deliverAnnouncement(index, group));
   }
 
   private void forEach(String user, boolean withMessages, Consumer<UserInbox> action) {
-    for (boolean withPostAlerts : List.of(false, true)) {
-      Optional.ofNullable(byOwner.get(new Owner(user, withMessages, withPostAlerts)))
-          .ifPresent(action);
+    for (UserInbox inbox : byOwner.row(user).values()) {
+      if (inbox.owner.withMessages() == withMessages) {
+        action.accept(inbox);
+      }
     }
   }
 
   @Override
   public void onRemoved(String author, long post) {
     for (UserInbox inbox : byOwner.values()) {
-      // An answer that is on its way may count the removed post. Any unread talk may be the
-      // removed author's.
-      if (inbox.state == State.COUNTING
-          || post == 0 && inbox.unreadTalks > 0
-          || Arrays.binarySearch(inbox.counted, post == 0 ? key(author) : post) >= 0) {
+      // Any unread talk may be the removed author's.
+      if (post == 0 ? inbox.unreadTalks > 0 || inbox.mayCount(key(author)) : inbox.mayCount(post)) {
         inbox.onChange();
       }
     }
@@ -185,6 +194,11 @@ public final class Inboxes implements NoticeListener, AccessListener {
       this.owner = owner;
     }
 
+    /** Tests an index or a user's key. An answer that is on its way may count anything. */
+    boolean mayCount(long key) {
+      return state == State.COUNTING || Arrays.binarySearch(counted, key) >= 0;
+    }
+
     void onChange() {
       changed = true;
       if (state == State.IDLE) {
@@ -203,7 +217,12 @@ public final class Inboxes implements NoticeListener, AccessListener {
               alerts.put(this, rules);
             }
             counts.read(
-                owner.user(), rules, owner.withPostAlerts(), this::isWanted, this::countTalks);
+                owner.user(),
+                rules,
+                owner.withPostAlerts(),
+                owner.withGroups(),
+                this::isWanted,
+                this::countTalks);
           });
     }
 
