@@ -31,7 +31,7 @@ public enum RecordKind {
   REFRESH_TOKEN(8, 1, 16_384, Readers.HOSTS),
   /** A group that is kept out of the home timeline, by its id. The value does not matter. */
   HIDDEN_GROUP(9, 2_000, 16, Readers.OWNER),
-  /** The index up to which a group is read, in decimal digits, by the group's id. */
+  /** The index up to which a group is read, as an Int64Value, by the group's id. */
   GROUP_READ(10, 2_000, 20, Readers.OWNER);
 
   /** Who may read the records of a kind. */

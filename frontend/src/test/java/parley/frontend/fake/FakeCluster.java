@@ -126,6 +126,15 @@ public final class FakeCluster implements AutoCloseable {
     return connect(host, sending(authorization));
   }
 
+  /** Does the same for a client that asks for groups. */
+  public ParleyClient groupClient(int host, String authorization) {
+    Metadata headers = new Metadata();
+    headers.put(AccessControl.AUTHORIZATION, authorization);
+    headers.put(
+        Metadata.Key.of("parley-features", Metadata.ASCII_STRING_MARSHALLER), "later, groups");
+    return connect(host, MetadataUtils.newAttachHeadersInterceptor(headers));
+  }
+
   private static ClientInterceptor sending(String authorization) {
     Metadata headers = new Metadata();
     headers.put(AccessControl.AUTHORIZATION, authorization);

@@ -38,6 +38,8 @@ import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
@@ -443,13 +445,28 @@ public final class FakeStore implements AutoCloseable {
    * @param rule the number of the rule that is the reason; 0 for none
    */
   public synchronized long commitDeed(Command command, int rule) {
+    return commitIn(GroupRef.NONE, new Deed(Deed.host(1), rule, timeMs), command);
+  }
+
+  /** Creates a closed group. */
+  public synchronized GroupRef createGroup(String name, String manager, String... members) {
+    commitIn(
+        GroupRef.NONE, Deed.NONE, new Command.CreateGroup(manager, name, "", "", true, timeMs));
+    GroupRef group = state.graph().groups().find(name).orElseThrow().ref();
+    for (String member : members) {
+      commitIn(group, Deed.NONE, new Command.SetMembership(manager, member, GroupRole.MEMBER));
+    }
+    return group;
+  }
+
+  /** Commits a command in a group, and returns its index. */
+  public synchronized long commitIn(GroupRef group, Deed deed, Command command) {
     if (!state.knows(OPERATORS_PRODUCER)) {
       register(OPERATORS_PRODUCER, OPERATORS_HOST, 0);
     }
     raiseFormat();
-    Deed deed = new Deed(Deed.host(1), rule, timeMs);
     long sequence = state.nextSequence(OPERATORS_PRODUCER);
-    Entry entry = new Entry(OPERATORS_PRODUCER, sequence, true, deed, command);
+    Entry entry = new Entry(OPERATORS_PRODUCER, sequence, true, deed, group, command);
     return done(command, timeline.apply(List.of(entry)).results().get(0));
   }
 

@@ -308,6 +308,52 @@ class CallErrorTest {
       SetStanding        | standing             | name: 'eve'
       SetStanding        | standing             | name: 'eve' standing: WAITING         | the standing must be MEMBER, SUSPENDED or ADMINISTRATOR
       SetStanding        | rule                 | name: 'eve' standing: SUSPENDED rule: 1
+      CreateGroup        | user                 | group: 'g' user: 'x{65}'
+      CreateGroup        | group                | group: ''
+      CreateGroup        | display_name         | group: 'g' display_name: 'x{201}'
+      CreateGroup        | about                | group: 'g' about: 'x{1001}'
+      GetGroup           | group                | group: ''
+      ListGroups         | query                | query: 'x{4097}'
+      ListGroups         | ids                  | ids: 0
+      ListGroups         | page_size            | page_size: -1
+      ListGroups         | page_token           | page_token: 'x'
+      UpdateGroup        | user                 | group: 'g' user: 'x{65}'
+      UpdateGroup        | group                | group: ''
+      UpdateGroup        | display_name         | group: 'g' display_name: 'x{201}'
+      UpdateGroup        | about                | group: 'g' about: 'x{1001}'
+      DeleteGroup        | user                 | group: 'g' user: 'x{65}'
+      DeleteGroup        | group                | group: ''
+      JoinGroup          | user                 | group: 'g' user: 'x{65}'
+      JoinGroup          | group                | group: ''
+      JoinGroup          | invitation           | group: 'g' invitation: '!{201}'
+      SetGroupMember     | user                 | group: 'g' member: 'ann' user: 'x{65}'
+      SetGroupMember     | group                | member: 'ann' group: ''
+      SetGroupMember     | member               | group: 'g' member: ''
+      SetGroupMember     | role                 | group: 'g' member: 'ann' role: REQUESTED
+      RemoveGroupMember  | user                 | group: 'g' member: 'ann' user: 'x{65}'
+      RemoveGroupMember  | group                | member: 'ann' group: ''
+      RemoveGroupMember  | member               | group: 'g' member: ''
+      ListGroupMembers   | group                | group: ''
+      ListGroupMembers   | page_size            | group: 'g' page_size: -1
+      ListGroupMembers   | page_token           | group: 'g' page_token: 'x'
+      UpdateGroupChoices | user                 | group: 'g' user: 'x{65}'
+      UpdateGroupChoices | group                | group: ''
+      UpdateGroupChoices | read_index           | group: 'g' read_index: -1
+      CreateGroupPost    | group                | group: ''
+      CreateGroupPost    | post                 | group: 'g'
+      ListGroupPosts     | group                | group: ''
+      ListGroupPosts     | viewer               | group: 'g' viewer: 'x{65}'
+      ListGroupPosts     | query                | group: 'g' query: 'x{4097}'
+      ListGroupPosts     | tag                  | group: 'g' tag: 'no tag'
+      ListGroupPosts     | page_size            | group: 'g' page_size: -1
+      ListGroupPosts     | page_token           | group: 'g' page_token: 'x'
+      ListGroupPosts     | range                | group: 'g' range { after: 1 } page_token: 'x'
+      ListGroupPosts     | range.before         | group: 'g' range { before: -1 }
+      ListGroupPosts     | range.after          | group: 'g' range { after: -1 }
+      GetGroup           | id                   | id: -1
+      AddInvitations     | groups               | (groups: 'g' ){21}
+      AddInvitations     | groups               | for_user: 'eve' groups: 'g'
+      ListInvitations    | group                | group: 'x{65}'
       AddInvitations     | links                | links: 1001                           | the links are 1001; use 0 to 1000
       AddInvitations     | people               | people: -1
       AddInvitations     | days                 | days: 36501
@@ -482,6 +528,11 @@ class CallErrorTest {
   private static ParleyClient eve;
 
   private record Refusal(Code code, String method, String field, String requests, String text) {
+    Refusal inGroup() {
+      return new Refusal(
+          code, "CreateGroupPost", field, "group: 'g' post { %s }".formatted(requests), text);
+    }
+
     MethodDescriptor<?, ?> descriptor() {
       return methods()
           .filter(called -> method.equals(called.getBareMethodName()))
@@ -523,6 +574,11 @@ class CallErrorTest {
         code = Code.valueOf(line);
       }
     }
+    refusals.addAll(
+        refusals.stream()
+            .filter(it -> it.method.equals("CreatePost") && it.code == Code.INVALID_ARGUMENT)
+            .map(Refusal::inGroup)
+            .toList());
     return refusals;
   }
 
@@ -694,9 +750,11 @@ class CallErrorTest {
         .flatMap(
             field -> {
               String path = prefix + field.getName();
+              // CreateGroupPost names the fields of its post as CreatePost does.
+              String outer = message.getName().equals("CreateGroupPostRequest") ? "" : path + ".";
               Stream<String> inner =
                   field.getJavaType() == JavaType.MESSAGE && !isTime(field)
-                      ? fields(path + ".", field.getMessageType())
+                      ? fields(outer, field.getMessageType())
                       : Stream.empty();
               return Stream.concat(Stream.of(path), inner);
             });

@@ -166,6 +166,18 @@ class GateTest {
       401 401 403 404 404 DELETE /v1/users/{user}/talks/{talk}
       401 401 403 404 404 POST /v1/users/{author}/messages {"talk":1,"requestId":"1"}
       401 401 403 404 404 DELETE /v1/users/{author}/messages/{index}
+      401 401 403 200 200 POST /v1/groups {"group":"ofNAME"}
+      200 401 403 200 200 GET /v1/groups
+      200 401 403 200 200 GET /v1/groups/{group}
+      401 401 403 403 200 PATCH /v1/groups/{group} {"about":"x"}
+      401 401 403 200 200 POST /v1/groups/{group}/members
+      403 401 403 403 200 GET /v1/groups/{group}/members
+      401 401 403 403 200 PUT /v1/groups/{group}/members/{member}
+      401 401 403 200 200 DELETE /v1/groups/{group}/members/{member}
+      401 401 403 403 403 PATCH /v1/groups/{group}/choices
+      401 401 403 412 412 POST /v1/groups/{group}/posts {"post":{"author":"NAME","requestId":"1"}}
+      401 401 403 403 403 GET /v1/groups/{group}/posts ?features=groups
+      401 401 403 403 200 DELETE /v1/groups/{group}
       200 200 200 200 200 GET /v1/cluster
       200 200 200 200 200 GET /v1/community ?invitation=x
       401 401 403 403 200 PATCH /v1/community {"about":"Tea"}
@@ -400,6 +412,8 @@ class GateTest {
           SendMessage ListTalks ListMessages LeaveTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList
           ListFollowedTags GetTag FollowTag UnfollowTag
+          CreateGroup GetGroup ListGroups UpdateGroup DeleteGroup JoinGroup SetGroupMember
+          RemoveGroupMember ListGroupMembers UpdateGroupChoices CreateGroupPost ListGroupPosts
           ListBlocked AddReport DeletePicture\
           """,
           Caller.ADMINISTRATOR,
@@ -719,6 +733,7 @@ class GateTest {
   private static long populate(FakeStore store) {
     store.signUp("ann");
     store.createUsers("bob");
+    store.createGroup("club", "ann");
     return store.post("ann", "#tea");
   }
 
@@ -772,9 +787,10 @@ class GateTest {
             .replace("/pictures/{name}", "/pictures/" + FILE)
             .replace("/followers/{follower}", "/followers/bob")
             .replace("{name}/standing", "bob/standing")
-            .replaceAll("\\{(name|user|author|follower)}", visitor.name())
+            .replaceAll("\\{(name|user|author|follower|member)}", visitor.name())
             .replaceAll("\\{(followee|muted|other|blocked)}", "bob")
             .replace("{reaction}", "LIKE")
+            .replace("{group}", "club")
             .replace("{tag}", "tea")
             .replaceAll("\\{(action|code)}", "x")
             .replace("{tokenId}", "ab")

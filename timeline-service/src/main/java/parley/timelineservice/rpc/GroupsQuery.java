@@ -1,6 +1,8 @@
 package parley.timelineservice.rpc;
 
-import com.google.common.primitives.Longs;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Int64Value;
+import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -143,11 +145,20 @@ final class GroupsQuery {
           .setReadIndex(
               records
                   .find(caller, RecordKind.GROUP_READ, id)
-                  .map(mark -> Longs.tryParse(mark.put().content().toStringUtf8()))
+                  .map(mark -> readIndex(mark.put().content()))
                   .orElse(0L));
       reply.setUnread(withUnread ? unread(id, Math.max(own.since(), reply.getReadIndex())) : 0);
     }
     return reply;
+  }
+
+  /** A value that a crash left half erased counts as erased. */
+  private static long readIndex(ByteString value) {
+    try {
+      return Int64Value.parseFrom(value).getValue();
+    } catch (InvalidProtocolBufferException e) {
+      return 0;
+    }
   }
 
   private boolean manages(int group) {

@@ -37,7 +37,7 @@ public record ChoicesMethod() {
 
   private Group update(Call call, UpdateGroupChoicesRequest request) {
     InputRules.checkIndexIfAny("read_index", request.getReadIndex());
-    GroupView group = GroupAccess.find(call, request.getGroup());
+    GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
     NamedUser user = new NamedUser("user", GroupAccess.requireUser(call, request.getUser()));
     if (!group.isMember()) {
       throw GroupAccess.notMember(group.ref());

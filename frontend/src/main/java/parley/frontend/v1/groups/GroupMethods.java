@@ -4,6 +4,7 @@ import com.google.common.primitives.Ints;
 import java.util.List;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PostQuery;
@@ -84,7 +85,7 @@ public record GroupMethods(Pages pages) {
     if (!request.getGroup().isEmpty() || request.getId() == 0) {
       return current(call, request.getGroup());
     }
-    return byIds(call, List.of(request.getId())).stream()
+    return byIds(call, "id", List.of(request.getId())).stream()
         .findFirst()
         .orElseThrow(
             () ->
@@ -99,7 +100,7 @@ public record GroupMethods(Pages pages) {
     InputRules.checkCount("ids", request.getIdsCount(), PageSize.MAX, "groups", "for one call");
     ListGroupsResponse.Builder page = ListGroupsResponse.newBuilder();
     if (request.getIdsCount() > 0) {
-      return page.addAllGroups(byIds(call, request.getIdsList())).build();
+      return page.addAllGroups(byIds(call, "ids", request.getIdsList())).build();
     }
     long from = pages.resume(call, ResumeToken.GROUPS, request.getPageToken());
     GroupView.Page<GroupView> found =
@@ -117,11 +118,15 @@ public record GroupMethods(Pages pages) {
     return page.more() ? kind.of(call.cluster(), page.next(), call.asOf()) : "";
   }
 
-  private static List<Group> byIds(Call call, List<Long> ids) {
+  private static List<Group> byIds(Call call, String field, List<Long> ids) {
+    for (long id : ids) {
+      if (id < 1) {
+        throw new InvalidInput(field, "the id is %d; ids start at 1".formatted(id));
+      }
+    }
     call.sync();
     // Ids begin with 1 in this interface, and with 0 inside.
-    List<Integer> inside =
-        ids.stream().filter(id -> id > 0).map(id -> Ints.saturatedCast(id - 1)).toList();
+    List<Integer> inside = ids.stream().map(id -> Ints.saturatedCast(id - 1)).toList();
     return call.groups(call.reader(), List.of(), inside).stream()
         .map(GroupMethods::encode)
         .toList();
@@ -138,7 +143,7 @@ public record GroupMethods(Pages pages) {
    */
   static GroupRef change(Call call, UpdateGroupRequest request, boolean deletes) {
     while (true) {
-      GroupView group = GroupAccess.find(call, request.getGroup());
+      GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
       Destination to = GroupAccess.manage(call, request.getUser(), group);
       if (group.closed() && request.hasClosed() && !request.getClosed()) {
         String text =

@@ -61,7 +61,7 @@ public record MemberMethods(Pages pages) {
   private Group join(Call call, JoinGroupRequest request) {
     String code = request.getInvitation();
     CommunityReader.checkCode(code);
-    GroupView group = GroupAccess.find(call, request.getGroup());
+    GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
     String user = GroupAccess.requireUser(call, request.getUser());
     if (!group.isMember()) {
       call.requireRoom("members to groups");
@@ -95,7 +95,7 @@ public record MemberMethods(Pages pages) {
           case REQUESTED, UNRECOGNIZED ->
               throw new InvalidInput("role", "the role must be GROUP_MEMBER or MANAGER");
         };
-    GroupView group = GroupAccess.find(call, request.getGroup());
+    GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
     Destination to = GroupAccess.manage(call, request.getUser(), group);
     boolean isNew = !roleOf(call, group, member).isMember();
     if (isNew) {
@@ -143,7 +143,7 @@ public record MemberMethods(Pages pages) {
 
   private RemoveGroupMemberResponse remove(Call call, RemoveGroupMemberRequest request) {
     NamedUser member = call.user("member", request.getMember());
-    GroupView group = GroupAccess.find(call, request.getGroup());
+    GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
     boolean leaves =
         call.caller().proves(member.name())
             && GroupAccess.requireUser(call, request.getUser()).equals(member.name());

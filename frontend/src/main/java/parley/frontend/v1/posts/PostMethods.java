@@ -6,6 +6,7 @@ import java.util.Optional;
 import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
@@ -76,6 +77,9 @@ public record PostMethods(
 
   private void createInGroup(UnaryCall<?, Post> call, CreateGroupPostRequest request) {
     services.rules().checkAsked("group", request.getGroup());
+    if (!request.hasPost()) {
+      throw new InvalidInput("post", ErrorReason.FIELD_EMPTY, "the request has no post");
+    }
     create(
         call,
         request.getPost().toBuilder().setUnlisted(false).build(),

@@ -32,6 +32,18 @@ public final class GroupAccess {
         .orElseThrow(() -> noGroup("group", name));
   }
 
+  /** Does the same for a request that also has a field {@code user}, which may be empty. */
+  public static GroupView find(Call call, String user, String name) {
+    checkUser(call, user);
+    return find(call, name);
+  }
+
+  private static void checkUser(Call call, String user) {
+    if (!user.isEmpty()) {
+      call.rules().checkAsked("user", user);
+    }
+  }
+
   /** Returns the ids of the groups in which the reader has a role. */
   public static Set<Long> ownIds(Call call, Reader reader) {
     GroupView.Page<GroupView> all =
@@ -47,6 +59,7 @@ public final class GroupAccess {
    * name.
    */
   public static String requireUser(Call call, String user) {
+    checkUser(call, user);
     if (call.caller() instanceof Principal.SignedIn caller
         && (user.isEmpty() || caller.proves(user))) {
       return caller.name();
