@@ -29,7 +29,7 @@ public enum RecordKind {
   NOTE(7, 200, 8_192, Readers.OWNER),
   /** The refresh token from a sign-on provider, under key 0. */
   REFRESH_TOKEN(8, 1, 16_384, Readers.HOSTS),
-  /** A group that is kept out of the home timeline, by its id. The value does not matter. */
+  /** A group that is kept out of the home timeline, by its id. The value is not empty. */
   HIDDEN_GROUP(9, 2_000, 16, Readers.OWNER),
   /** The index up to which a group is read, as an Int64Value, by the group's id. */
   GROUP_READ(10, 2_000, 20, Readers.OWNER);

@@ -1,7 +1,7 @@
 package parley.frontend.v1.groups;
 
 import com.google.common.collect.Sets;
-import com.google.protobuf.Empty;
+import com.google.protobuf.BoolValue;
 import com.google.protobuf.Int64Value;
 import java.util.List;
 import java.util.Set;
@@ -30,8 +30,8 @@ public record ChoicesMethod() {
                   ChoicesMethod::update)
               .since(EntryCodec.GROUP_FORMAT));
 
-  private static final OwnRecords.Type<Empty> HIDDEN =
-      new OwnRecords.Type<>(RecordKind.HIDDEN_GROUP, Empty.parser(), "hidden groups");
+  private static final OwnRecords.Type<BoolValue> HIDDEN =
+      new OwnRecords.Type<>(RecordKind.HIDDEN_GROUP, BoolValue.parser(), "hidden groups");
   private static final OwnRecords.Type<Int64Value> READ_MARKS =
       new OwnRecords.Type<>(RecordKind.GROUP_READ, Int64Value.parser(), "read marks");
 
@@ -43,14 +43,14 @@ public record ChoicesMethod() {
       throw GroupAccess.notMember(group.ref());
     }
     long key = group.ref().id();
-    OwnRecords<Empty> hidden = HIDDEN.open(call, user);
+    OwnRecords<BoolValue> hidden = HIDDEN.open(call, user);
     if (request.hasNotify()) {
       RelationshipMethods.setAlert(
           call, user, key, request.getNotify() ? group.own().sinceIndex() : 0);
     }
     if (request.getHideFromHome()) {
       hidden.makeRoom(key, all -> formerGroups(call, all.keySet()));
-      hidden.update(key, "hide_from_home", old -> Empty.getDefaultInstance());
+      hidden.update(key, "hide_from_home", old -> BoolValue.of(true));
     } else if (request.hasHideFromHome()) {
       hidden.drop(key);
     }
