@@ -1234,6 +1234,10 @@ public sealed interface Command {
       this(name, member, role, false, ByteString.EMPTY, List.of(), 0);
     }
 
+    public boolean hasLink() {
+      return !link.isEmpty();
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -95,6 +95,10 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
         || PostingKind.ANNOUNCEMENTS.has(key) && key != PUBLIC_ANNOUNCEMENTS) {
       return visibility.role((int) key).isMember();
     }
+    // Only storage needs this list, which mixes the edits of all groups.
+    if (PostingKind.EDITED.has(key)) {
+      return false;
+    }
     if (PostingKind.isGroupPosts(key)) {
       return visibility.readsGroupsOf((int) key);
     }

@@ -41,25 +41,20 @@ final class GroupOutcomes {
   }
 
   private Outcome judge(Command command) {
-    return switch (command.commandCase()) {
-      case POST, EDIT_POST ->
-          group.settings().managersOnly() || entry.isAnnouncement() ? asManager() : asMember();
-      case REACT ->
-          ((Command.React) command).kind() == Command.React.Kind.BOOST
-              ? Outcome.NOT_PROVEN
-              : asMember();
-      case REMOVE_POST -> entry.deed().isNone() ? asMember() : asManager();
-      case REMOVE_LINKS ->
-          graph
-                  .community()
-                  .invitations()
-                  .names(((Command.RemoveLinks) command).index(), group.ref().name())
-              ? asManager()
-              : Outcome.NO_SUCH_POST;
-      case SET_GROUP -> settings((Command.SetGroup) command);
-      case SET_MEMBERSHIP -> membership((Command.SetMembership) command);
-      default -> Outcome.NOT_PROVEN;
-    };
+    if (entry.isPost() || command instanceof Command.EditPost) {
+      return group.settings().managersOnly() || entry.isAnnouncement() ? asManager() : asMember();
+    } else if (command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST) {
+      return asMember();
+    } else if (command instanceof Command.RemovePost) {
+      return entry.deed().isNone() ? asMember() : asManager();
+    } else if (command instanceof Command.RemoveLinks remove) {
+      return graph.community().invitations().names(remove.index(), group.ref().name())
+          ? asManager()
+          : Outcome.NO_SUCH_POST;
+    } else if (command instanceof Command.SetGroup set) {
+      return settings(set);
+    }
+    return command instanceof Command.SetMembership set ? membership(set) : Outcome.NOT_PROVEN;
   }
 
   private Outcome asMember() {
@@ -100,7 +95,7 @@ final class GroupOutcomes {
       return Outcome.ALREADY_FOLLOWING;
     }
     boolean joins = isOwn && !before.isMember() && set.role().isMember();
-    if (set.link().isEmpty() ? joins && group.settings().closed() : !joins || !hasInvitation(set)) {
+    if (!set.hasLink() ? joins && group.settings().closed() : !joins || !hasInvitation(set)) {
       return Outcome.NOT_INVITED;
     }
     if (before == GroupRole.MANAGER

@@ -19,6 +19,7 @@ import parley.log.PostingKind;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
+import parley.timelineservice.rpc.GroupLog;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.Lists;
 import parley.timelineservice.state.TimelineReads.Selection;
@@ -122,6 +123,20 @@ class BackupFileTest {
         .contains("secret phone", "corrected");
     try (TestReplica replica = restore(backup)) {
       TalkLog.assertIsIn(replica.reads.graph(), "\0".repeat(TalkLog.ACCESS_TOKEN.length()));
+    }
+  }
+
+  @Test
+  void restoredGroupHasTheSameStateAndStaysSecret() throws IOException {
+    BackupFile backup;
+    try (TestReplica replica = new TestReplica(source)) {
+      GroupLog.batches().forEach(replica::commit);
+      replica.awaitNoFileHas("erased ");
+      backup = write(replica, 0, () -> {});
+    }
+    assertThat(unpacked()).doesNotContain("erased");
+    try (TestReplica replica = restore(backup)) {
+      GroupLog.assertIsIn(replica);
     }
   }
 }

@@ -537,4 +537,43 @@ class StoreServiceTest {
     }
     assertThat(quiet.end).isNotDone();
   }
+
+  @Test
+  void olderFrontendGetsNoEntryOnceTheLogHasGroups() {
+    apply(1);
+    ScriptedClient<FollowRequest, Applied> older = follow(1);
+    ScriptedClient<FollowRequest, Applied> current = client(ScriptedClient.EVERYTHING);
+    toFirst.follow(
+        FollowRequest.newBuilder().setFromIndex(2).setFormat(EntryCodec.GROUP_FORMAT).build(),
+        current);
+    soon().until(() -> !older.received.isEmpty());
+    raiseFormat(EntryCodec.GROUP_FORMAT);
+    apply(1);
+    assertEnded(older, Status.Code.FAILED_PRECONDITION, "upgrade its host");
+    assertThat(older.received).extracting(Applied::getCount).containsExactly(1);
+    assertEnded(follow(1), Status.Code.FAILED_PRECONDITION, "format 10");
+    soon().until(() -> !current.received.isEmpty());
+    raiseFormat(EntryCodec.GROUP_FORMAT + 1);
+    apply(1);
+    assertEnded(current, Status.Code.FAILED_PRECONDITION, "format 11");
+  }
+
+  @Test
+  void olderFrontendCannotWriteOnceTheLogHasGroups() throws Exception {
+    first.become(1, true);
+    var older = connect(toFirst);
+    older.send(message(HELLO));
+    soon().until(() -> first.streamMessages.size() == 1);
+    raiseFormat(EntryCodec.GROUP_FORMAT);
+    older.send(message("confirm_read {}"));
+    assertEnded(older, Status.Code.FAILED_PRECONDITION, "format 10");
+    var current = connect(toFirst);
+    current.send(message("hello { host: 1 producer_id: 8 complete: true format: 10 }"));
+    current.send(message("confirm_read {}"));
+    soon().until(() -> first.streamMessages.size() == 3);
+  }
+
+  private void raiseFormat(int format) {
+    timeline.apply(List.of(new Entry(0, 0, new Command.RaiseFormat(format))));
+  }
 }

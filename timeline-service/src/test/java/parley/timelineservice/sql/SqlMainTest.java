@@ -27,6 +27,7 @@ import parley.common.config.OperatorKey;
 import parley.common.terminal.Printable;
 import parley.log.Entry;
 import parley.log.RecordKind;
+import parley.timelineservice.rpc.GroupLog;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.testing.CommandRun;
 import parley.timelineservice.testing.TalkLog;
@@ -243,5 +244,21 @@ class SqlMainTest {
         1,
         run(other, UnaryOperator.identity(), "--server", address, "SELECT 1"),
         "the timeline service at " + address + " cannot be copied");
+  }
+
+  @Test
+  void groupsShowNeitherTextsNorMembers() {
+    TestLog.write(other.resolve("host1/timeline"), GroupLog.batches());
+    String queries =
+        """
+        SELECT text FROM posts() UNION SELECT text FROM posts('dee') UNION SELECT text FROM timeline('bob');
+        SELECT name, other, text FROM timeline() WHERE idx > 17 AND kind <> 'remove user'
+          UNION SELECT name, other, sent_by FROM deeds() WHERE idx > 17;
+        SELECT id FROM memberships UNION SELECT id FROM reaction_keys
+        """;
+    CommandRun run = run(other, UnaryOperator.identity(), "--csv", queries);
+    assertThat(run.err()).isEmpty();
+    assertThat(run.out().lines().filter(line -> !line.isEmpty()))
+        .containsExactly("TEXT", "public #trip", "NAME,OTHER,TEXT", ",,", "ID");
   }
 }

@@ -106,7 +106,7 @@ public class ReleasedDataTest {
                   assertThat(unerased(replica))
                       .as(
                           "commands that need a TextRemoved in CommandChanges, or a list in"
-                              + " Eraser.WRITTEN")
+                              + " Eraser.written")
                       .isEmpty());
     }
   }

@@ -16,6 +16,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.Epoch;
 import parley.timelineservice.paxos.Write;
@@ -89,7 +90,7 @@ public final class TestReplica implements AutoCloseable {
 
   /** The same for the next commands of one producer, which tests need not name. */
   public AppliedSlot commit(Command... commands) {
-    return commit(false, Deed.NONE, commands);
+    return commit(false, Deed.NONE, GroupRef.NONE, commands);
   }
 
   /** The same, of users who have shown who they are. */
@@ -99,17 +100,23 @@ public final class TestReplica implements AutoCloseable {
 
   /** The same, of an administrator or a host. */
   public AppliedSlot commit(Deed deed, Command... commands) {
-    return commit(true, deed, commands);
+    return commit(deed, GroupRef.NONE, commands);
   }
 
-  private AppliedSlot commit(boolean authenticated, Deed deed, Command... commands) {
+  /** The same in a group. */
+  public AppliedSlot commit(Deed deed, GroupRef group, Command... commands) {
+    return commit(true, deed, group, commands);
+  }
+
+  private AppliedSlot commit(
+      boolean authenticated, Deed deed, GroupRef group, Command... commands) {
     if (!timeline.knows(PRODUCER)) {
       commit(Script.register(PRODUCER, 1, 0));
     }
     List<Entry> entries = new ArrayList<>();
     long next = timeline.nextSequence(PRODUCER);
     for (Command command : commands) {
-      entries.add(new Entry(PRODUCER, next++, authenticated, deed, command));
+      entries.add(new Entry(PRODUCER, next++, authenticated, deed, group, command));
     }
     return commit(entries);
   }
@@ -149,7 +156,7 @@ public final class TestReplica implements AutoCloseable {
   }
 
   /** Deletes the files of a closed replica's posting index. */
-  static void deletePostingIndex(Path folder) throws IOException {
+  public static void deletePostingIndex(Path folder) throws IOException {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "index.*")) {
       for (Path file : files) {
         Files.delete(file);

@@ -1,0 +1,280 @@
+package parley.timelineservice.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static parley.log.GroupRole.MANAGER;
+import static parley.log.GroupRole.MEMBER;
+import static parley.log.GroupRole.NONE;
+import static parley.log.GroupRole.REQUESTED;
+import static parley.log.Outcome.ALREADY_FOLLOWING;
+import static parley.log.Outcome.DONE;
+import static parley.log.Outcome.INVALID_USER;
+import static parley.log.Outcome.LAST_MANAGER;
+import static parley.log.Outcome.NOT_INVITED;
+import static parley.log.Outcome.NOT_IN_GROUP;
+import static parley.log.Outcome.NOT_MANAGER;
+import static parley.log.Outcome.NOT_PROVEN;
+import static parley.log.Outcome.NO_SUCH_GROUP;
+import static parley.log.Outcome.TOO_MANY;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import parley.log.Command;
+import parley.log.CommunitySettings;
+import parley.log.Deed;
+import parley.log.Entry;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
+import parley.log.More;
+import parley.log.Outcome;
+import parley.log.Standing;
+
+/** Ann manages a closed group with the member bob. Cy is outside, and root is an administrator. */
+class GroupsTest extends TimelineTest {
+  private static final GroupRef CLASS = new GroupRef(5, "Class");
+  private static final ByteString LINK = ByteString.copyFrom(new byte[32]);
+  private final SocialGraph graph = timeline.graph();
+
+  @BeforeEach
+  void create() {
+    registeredWithUsers("anybody");
+    expect(DONE, user("ann"), user("bob"), user("cy"), user("root"));
+    deed(Deed.host(1), new Command.SetStanding("root", Standing.ADMINISTRATOR));
+    expectProven(DONE, group("ann", "Class", true));
+    in(DONE, set("ann", "bob", MEMBER));
+  }
+
+  private static Command user(String name) {
+    return new Command.CreateUser(name, Command.Profile.EMPTY, "hash", 1);
+  }
+
+  private static Command group(String creator, String name, boolean closed) {
+    return new Command.CreateGroup(creator, name, "", "", closed, 1);
+  }
+
+  private static Command set(String sender, String member, GroupRole role) {
+    return new Command.SetMembership(sender, member, role);
+  }
+
+  private static Command byLink(String user) {
+    return new Command.SetMembership(user, user, MEMBER, true, LINK, List.of(), 1);
+  }
+
+  private Command settings(String sender, boolean closed, boolean managersOnly, boolean deleted) {
+    return new Command.SetGroup(
+        sender,
+        "",
+        "",
+        closed,
+        managersOnly,
+        deleted,
+        graph.groups().find(CLASS.id()).orElseThrow().settingsIndex());
+  }
+
+  private long deed(String by, Command command) {
+    return send(DONE, GroupRef.NONE, by, command);
+  }
+
+  private long invite(int people, String... groups) {
+    return deed("root", new Command.AddLinks(List.of(LINK), "", people, 0, 7, List.of(groups)));
+  }
+
+  private long in(Outcome outcome, Command... commands) {
+    return send(outcome, CLASS, "", commands);
+  }
+
+  private long send(Outcome outcome, GroupRef group, String by, Command... commands) {
+    for (Command command : commands) {
+      AppliedSlot slot =
+          apply(
+              List.of(
+                  new Entry(F1, timeline.nextSequence(F1), true, new Deed(by, 0), group, command)));
+      assertThat(((Result.Executed) slot.results().get(0)).outcome())
+          .as("%s", command)
+          .isEqualTo(outcome);
+    }
+    return timeline.appliedIndex();
+  }
+
+  private GroupRole role(String user) {
+    return graph.groups().of(graph.idEver(user), CLASS.id()).role();
+  }
+
+  @Test
+  void groupTakesANameButIsNoUser() {
+    expectProven(
+        Outcome.NAME_TOO_SIMILAR,
+        user("Class"),
+        user("class"),
+        group("cy", "CLASS", false),
+        group("cy", "Bob", false));
+    expectProven(Outcome.USER_EXISTS, group("cy", "bob", false));
+    expectProven(
+        INVALID_USER,
+        post("Class", "hi"),
+        new Command.Follow("cy", "Class"),
+        new Command.SetPassword("Class", "hash"),
+        new Command.RemoveUser("Class"));
+    assertThat(graph.presentUsers()).isEqualTo(5);
+    assertThat(graph.page(SocialGraph.UNKNOWN, id -> true, name -> true, 0, 9).ids()).hasSize(5);
+  }
+
+  @Test
+  void groupsNeedAPasswordAndItsProof() {
+    expect(NOT_PROVEN, group("cy", "choir", false));
+    expectProven(NOT_PROVEN, group("anybody", "choir", false));
+    in(INVALID_USER, set("ann", "anybody", MEMBER), set("ann", "nobody", MEMBER));
+    expectProven(DONE, new Command.SetPassword("bob", ""));
+    assertThat(role("bob")).isEqualTo(NONE);
+  }
+
+  @Test
+  void anybodyJoinsAnOpenGroupButOnlyAsksToJoinAClosedOne() {
+    expectProven(DONE, group("ann", "choir", false));
+    send(DONE, new GroupRef(6, "choir"), "", set("cy", "cy", MEMBER));
+    in(DONE, set("cy", "cy", REQUESTED));
+    in(NOT_INVITED, set("cy", "cy", MEMBER), byLink("cy"));
+    in(NOT_IN_GROUP, post("cy", "hi"), set("cy", "cy", MANAGER), set("cy", "bob", MEMBER));
+    in(NOT_MANAGER, set("bob", "cy", MEMBER), set("bob", "bob", MANAGER), set("bob", "ann", NONE));
+    in(DONE, set("ann", "cy", MEMBER), post("cy", "hi"));
+    in(ALREADY_FOLLOWING, set("cy", "cy", REQUESTED), set("ann", "cy", MEMBER), byLink("ann"));
+  }
+
+  @Test
+  void removedMemberWritesNothingButLearnsThatARetryWasPosted() {
+    Command keyed = new Command.Post("bob", "hi", 0, 0, false, new Command.PostKey(1, 1));
+    long post = in(DONE, keyed);
+    in(DONE, set("ann", "bob", NONE));
+    in(Outcome.ALREADY_POSTED, keyed);
+    in(
+        NOT_IN_GROUP,
+        post("bob", "again"),
+        new Command.EditPost("bob", post, "new", More.NONE),
+        new Command.RemovePost("bob", post),
+        new Command.React("bob", "bob", post, Command.React.Kind.LIKE, 0, 1, 1));
+  }
+
+  @Test
+  void groupPostsAreNeitherCountedNorBoosted() {
+    expectProven(DONE, post("bob", "public"));
+    long post = in(DONE, post("bob", "one"), post("bob", "two"));
+    in(
+        NOT_PROVEN,
+        new Command.React("ann", "bob", post, Command.React.Kind.BOOST, 0, 1, 1),
+        new Command.Follow("ann", "bob"));
+    in(DONE, new Command.RemovePost("bob", post));
+    assertThat(List.of(timeline.posts(), graph.posts())).containsOnly(1L);
+  }
+
+  @Test
+  void managersModerateAndAnnounceOnlyInTheirGroup() {
+    Command remove = new Command.RemovePost("bob", in(DONE, post("bob", "rude")));
+    send(NOT_MANAGER, CLASS, "bob", post("bob", "news"), remove);
+    send(NOT_IN_GROUP, CLASS, "root", post("root", "news"));
+    send(NOT_PROVEN, GroupRef.NONE, "ann", post("ann", "news"), remove);
+    send(NOT_PROVEN, CLASS, "ann", new Command.RemoveUser("bob"), post("bob", "forged"));
+    send(DONE, CLASS, "ann", post("ann", "news"), remove);
+    deed("root", new Command.SetStanding("ann", Standing.SUSPENDED));
+    send(NOT_PROVEN, CLASS, "ann", post("ann", "news"));
+  }
+
+  @Test
+  void administratorsManageOnlyInTheAuditLog() {
+    in(NOT_IN_GROUP, set("root", "cy", MEMBER), settings("root", true, true, false));
+    send(DONE, CLASS, "root", set("cy", "cy", MANAGER), settings("", true, true, false));
+    assertThat(role("cy")).isEqualTo(MANAGER);
+  }
+
+  @Test
+  void settingsNeitherOpenAGroupNorOverwriteNewerOnes() {
+    long post = in(DONE, post("bob", "hi"));
+    Command stale = settings("ann", true, false, false);
+    in(NOT_PROVEN, settings("ann", false, false, false));
+    in(DONE, settings("ann", true, true, false), post("ann", "hi"));
+    in(Outcome.OUT_OF_SEQUENCE, stale);
+    in(
+        NOT_MANAGER,
+        settings("bob", true, false, false),
+        post("bob", "hi"),
+        new Command.EditPost("bob", post, "new", More.NONE));
+  }
+
+  @Test
+  void lastManagerStaysUnlessAloneOrDeleted() {
+    in(LAST_MANAGER, set("ann", "ann", NONE), set("ann", "ann", MEMBER));
+    expectProven(DONE, new Command.RemoveUser("ann"));
+    assertThat(List.of(role("ann"), role("bob"))).containsExactly(NONE, MEMBER);
+    send(DONE, CLASS, "root", set("bob", "bob", MANAGER));
+    in(DONE, set("bob", "bob", NONE));
+  }
+
+  @Test
+  void blockKeepsAManagerFromAdding() {
+    expectProven(
+        DONE, new Command.Block("cy", "ann", false), new Command.Block("bob", "ann", false));
+    in(INVALID_USER, set("ann", "cy", MEMBER));
+    in(DONE, set("ann", "bob", NONE));
+  }
+
+  @Test
+  void linkAdmitsNewWaitingAndExistingUsersUntilItIsUsedUp() {
+    deed(
+        "root",
+        new Command.SetCommunity(
+            new CommunitySettings(false, CommunitySettings.Joiners.APPROVED, "", "", List.of(), ""),
+            0));
+    invite(3, "Class");
+    expect(
+        DONE,
+        new Command.CreateUser("dee", Command.Profile.EMPTY, "hash", LINK, List.of(), 1),
+        user("wes"));
+    in(INVALID_USER, set("ann", "wes", MEMBER));
+    expectProven(DONE, new Command.UseLink("wes", LINK, 1));
+    in(DONE, byLink("cy"));
+    in(NOT_INVITED, byLink("root"));
+    assertThat(List.of("dee", "wes", "cy")).map(this::role).containsOnly(MEMBER);
+  }
+
+  @Test
+  void onlyLinksThatNameTheGroupAdmitToItAndAreWithdrawnByItsManager() {
+    Command general = new Command.RemoveLinks(invite(0));
+    in(NOT_INVITED, byLink("cy"));
+    send(Outcome.NO_SUCH_POST, CLASS, "ann", general);
+    deed("root", general);
+    Command named = new Command.RemoveLinks(invite(0, "Class"));
+    send(NOT_MANAGER, CLASS, "bob", named);
+    send(DONE, CLASS, "ann", named);
+    in(NOT_INVITED, byLink("cy"));
+  }
+
+  @Test
+  void deletedGroupLosesItsMembersAndKeepsItsName() {
+    send(NO_SUCH_GROUP, new GroupRef(CLASS.id(), "other"), "", post("ann", "hi"));
+    in(DONE, set("cy", "cy", REQUESTED), settings("ann", true, true, true));
+    assertThat(List.of("ann", "bob", "cy")).map(this::role).containsOnly(NONE);
+    in(NO_SUCH_GROUP, post("ann", "hi"), set("cy", "cy", REQUESTED));
+    send(
+        NO_SUCH_GROUP,
+        GroupRef.NONE,
+        "root",
+        new Command.AddLinks(List.of(LINK), "", 0, 0, 7, List.of("Class")));
+    expectProven(Outcome.NAME_TOO_SIMILAR, group("ann", "Class", true));
+  }
+
+  @Test
+  void groupsMembersAndRequestsAreBounded() {
+    IntStream.range(0, Groups.GROUPS_EACH_MAX)
+        .forEach(i -> expectProven(DONE, group("cy", "g" + i, false)));
+    expectProven(TOO_MANY, group("cy", "more", false));
+    in(TOO_MANY, set("ann", "cy", MEMBER));
+    for (int i = 2; i < Groups.MEMBERS_MAX + Groups.REQUESTS_MAX; i++) {
+      timeline.restore(
+          new Change.MembershipSet(
+              10_000 + i, CLASS.id(), i < Groups.MEMBERS_MAX ? MEMBER : REQUESTED, 1));
+    }
+    in(TOO_MANY, set("ann", "root", MEMBER), set("root", "root", REQUESTED));
+    in(DONE, set("ann", "bob", NONE), set("ann", "root", MEMBER));
+  }
+}
