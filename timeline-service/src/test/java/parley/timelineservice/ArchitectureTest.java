@@ -71,6 +71,7 @@ class ArchitectureTest {
                           "java.util.function",
                           "java.util.stream",
                           "org.agrona.collections",
+                          "org.roaringbitmap",
                           "org.roaringbitmap.longlong",
                           ""))
                   .and(
