@@ -90,15 +90,22 @@ final class AccountEndpoints {
   }
 
   static Response named(AppRequest request) {
-    return Response.json(request.entities().account(named(request, request.value("acct"))));
+    User found = named(request, request.value("acct"));
+    Entities entities = request.entities();
+    return Response.json(
+        request
+            .groups()
+            .withId(found.getId())
+            .map(entities::groupAccount)
+            .orElseGet(() -> entities.account(found)));
   }
 
-  /** Reads the user with a name, which may have a host behind it. */
+  /** Reads the user or group with a name, which may have a host behind it. */
   private static User named(AppRequest request, String written) {
     List<User> found =
         PageAddress.ofHandle(written)
             .map(address -> address.users(request))
-            .orElseGet(() -> request.findUser(UserHandle.name(written)));
+            .orElseGet(() -> request.findAccount(UserHandle.name(written)));
     return AppRequest.first(found, "there is no user " + written);
   }
 
@@ -114,7 +121,7 @@ final class AccountEndpoints {
     return pageLinks.answer(page, User::getId, accounts(request, page.items(), entity));
   }
 
-  /** Converts users from a list, which lacks some of what apps show. */
+  /** Converts users and groups from a list, which lacks some of what apps show. */
   static JsonArray accounts(
       AppRequest request, List<User> listed, Function<User, JsonObject> entity) {
     List<User> users =
@@ -122,6 +129,11 @@ final class AccountEndpoints {
             BatchGetUsersRequest.newBuilder()
                 .addAllIds(Lists.transform(listed, User::getId))
                 .setViewer(request.viewer()));
-    return Json.array(users.stream().map(entity).toList());
+    return request
+        .groups()
+        .fillIn(
+            Lists.transform(listed, User::getId),
+            users.stream().map(entity).toList(),
+            request.entities()::groupAccount);
   }
 }

@@ -32,9 +32,8 @@ record AddressedText(List<String> first, List<String> further, String text) {
   private static final Pattern GAP =
       Pattern.compile("/(?=[@\\uFF20])|(?<stop>[,:;.!])?(?:[\\s\\p{Z}]++|$)");
 
-  /** Reads the text of a request, and looks its names up. */
-  static AddressedText read(AppRequest request) {
-    String written = request.value("status");
+  /** Reads a text, and looks its names up. */
+  static AddressedText read(AppRequest request, String written) {
     return of(written, request.self(), among(request, names(users(request, written))));
   }
 
@@ -76,7 +75,7 @@ record AddressedText(List<String> first, List<String> further, String text) {
   }
 
   /** Reads the users whom a text may name. */
-  private static List<User> users(AppRequest request, String text) {
+  static List<User> users(AppRequest request, String text) {
     List<String> names = localNames(request, text).toList();
     return names.isEmpty()
         ? List.of()
@@ -95,7 +94,7 @@ record AddressedText(List<String> first, List<String> further, String text) {
         .distinct();
   }
 
-  private static Optional<String> local(AppRequest request, String name) {
+  static Optional<String> local(AppRequest request, String name) {
     return TextLinks.local(name, request.http().origin().replaceFirst("^https?://", ""));
   }
 

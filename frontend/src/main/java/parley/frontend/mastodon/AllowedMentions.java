@@ -1,10 +1,13 @@
 package parley.frontend.mastodon;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.CreateGroupPostRequest;
+import parley.proto.v1.Group;
 import parley.proto.v1.User;
 
 /**
@@ -22,6 +25,17 @@ final class AllowedMentions {
     return request.hasList(FIELD)
         ? forPeople(request, AddressedText.mentions(request, text), send)
         : send.get();
+  }
+
+  /** Does the same, and also requires that the group is allowed. */
+  static Response forGroupPost(
+      AppRequest request, CreateGroupPostRequest post, Supplier<Response> send) {
+    Optional<Group> group =
+        request.hasList(FIELD) ? request.groups().named(post.getGroup()) : Optional.empty();
+    return group
+        .filter(found -> !request.ids(FIELD).contains(found.getId()))
+        .map(unexpected -> refusal(request, List.of(GroupLookup.asUser(unexpected))))
+        .orElseGet(() -> forPost(request, post.getPost().getText(), send));
   }
 
   /** Sends a status if all these people are allowed. The author always is. */
@@ -47,7 +61,7 @@ final class AllowedMentions {
                 "code",
                 "INVALID_ARGUMENT",
                 "unexpected_accounts",
-                unexpected.stream().map(request.entities()::account).toList()))
+                AccountEndpoints.accounts(request, unexpected, request.entities()::account)))
         .withStatus(422);
   }
 }

@@ -133,6 +133,10 @@ record AppRequest(
     return found.stream().findFirst().orElseThrow(() -> AppErrors.notFound(why));
   }
 
+  GroupLookup groups() {
+    return new GroupLookup(this);
+  }
+
   Entities entities() {
     return new Entities(http.origin(), Map.of());
   }
@@ -356,6 +360,12 @@ record AppRequest(
   /** Reads the user with a name; the list is empty if there is none. */
   List<User> findUser(String name) {
     return mayBeName(name) ? users(BatchGetUsersRequest.newBuilder().addNames(name)) : List.of();
+  }
+
+  /** Does the same, but also finds a group: see {@link GroupLookup#asUser}. */
+  List<User> findAccount(String name) {
+    List<User> user = findUser(name);
+    return user.isEmpty() ? groups().named(name).map(GroupLookup::asUser).stream().toList() : user;
   }
 
   /** Reads the user whose id is in the path. */

@@ -19,8 +19,8 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
   private static final int KEY_BYTES_MAX = 64;
 
   /** Reads a new post. */
-  static CreatePostRequest.Builder post(AppRequest request) {
-    Draft draft = of(request, "post", request.value("status"), List.of());
+  static CreatePostRequest.Builder post(AppRequest request, String text) {
+    Draft draft = of(request, "post", text, List.of());
     CreatePostRequest.Builder post = CreatePostRequest.newBuilder();
     if (request.has("visibility")) {
       post.setUnlisted(request.value("visibility").equals("unlisted"));
@@ -38,8 +38,8 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
    * Reads an edit. As in Mastodon, the post loses what the app leaves out. It keeps only its
    * language, and the descriptions of the pictures that stay.
    */
-  static UpdatePostRequest.Builder edit(AppRequest request, Post old) {
-    Draft draft = of(request, "post", request.value("status"), old.getPicturesList());
+  static UpdatePostRequest.Builder edit(AppRequest request, String text, Post old) {
+    Draft draft = of(request, "post", text, old.getPicturesList());
     return UpdatePostRequest.newBuilder()
         .setAuthor(request.self())
         .setText(draft.text)

@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import parley.frontend.pictures.PictureSize;
 import parley.frontend.web.JsonBytes;
+import parley.proto.v1.Group;
+import parley.proto.v1.GroupRole;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Picture;
 import parley.proto.v1.Post;
@@ -41,6 +43,9 @@ import parley.proto.v1.User;
 record Entities(String origin, Map<String, User> users) {
   /** The visibility of messages. */
   static final String DIRECT = "direct";
+
+  /** The visibility of group posts. Apps then offer no boost, and keep replies private. */
+  private static final String PRIVATE = "private";
 
   /** Begins the key of a notification's group, which ends with its id. */
   static final String GROUP = "ungrouped-";
@@ -261,6 +266,25 @@ record Entities(String origin, Map<String, User> users) {
         own.getNote());
   }
 
+  /** Converts a group into an Account. */
+  JsonObject groupAccount(Group group) {
+    JsonObject account = account(GroupLookup.asUser(group));
+    account.addProperty("group", true);
+    account.addProperty("locked", group.getClosed());
+    return account;
+  }
+
+  /** Converts the user's role in a group into a Relationship. */
+  static JsonObject membership(Group group) {
+    boolean isMember = GroupLookup.isMember(group);
+    JsonObject relationship =
+        relationship(
+            User.newBuilder().setId(group.getId()).setFollowedByViewer(isMember).build(),
+            Relationship.newBuilder().setNotify(isMember && group.getNotify()).build());
+    relationship.addProperty("requested", group.getRole() == GroupRole.REQUESTED);
+    return relationship;
+  }
+
   /** Converts a user into a Mention. */
   private JsonObject mention(User user) {
     return object(
@@ -374,11 +398,18 @@ record Entities(String origin, Map<String, User> users) {
    */
   Object[] statusFields(Post post) {
     String url = origin + "/@" + post.getAuthor() + "/" + post.getIndex();
+    String text = GroupAddress.prepend(post, post.getText());
+    List<User> group =
+        post.getGroup().isEmpty()
+            ? List.of()
+            : List.of(User.newBuilder().setId(post.getGroupId()).setName(post.getGroup()).build());
     List<User> mentioned =
-        post.getMentionsList().stream().map(users::get).filter(Objects::nonNull).toList();
+        Stream.concat(group.stream(), post.getMentionsList().stream().map(users::get))
+            .filter(Objects::nonNull)
+            .toList();
     User answered = users.get(post.getReplyToAuthor());
     // The answered author is told of the post, so apps expect a mention, and begin answers with it.
-    Set<User> toldOf = new LinkedHashSet<>();
+    Set<User> toldOf = new LinkedHashSet<>(group);
     if (answered != null && !answered.getName().equals(post.getAuthor())) {
       toldOf.add(answered);
     }
@@ -390,13 +421,13 @@ record Entities(String origin, Map<String, User> users) {
       time(post.getCreateTime()),
       "content",
       Html.of(
-          post.getText(),
+          text,
           origin,
           name -> mentioned.stream().map(User::getName).filter(name::equalsIgnoreCase).findFirst()),
       "text",
-      post.getText(),
+      text,
       "visibility",
-      post.getUnlisted() ? "unlisted" : "public",
+      visibility(post),
       "url",
       url,
       "uri",
@@ -447,6 +478,13 @@ record Entities(String origin, Map<String, User> users) {
       Lists.transform(
           post.getFilteredList(), match -> FilterEntities.result(match, post.getIndex()))
     };
+  }
+
+  static String visibility(Post post) {
+    if (!post.getGroup().isEmpty()) {
+      return PRIVATE;
+    }
+    return post.getUnlisted() ? "unlisted" : "public";
   }
 
   /** Returns the boosted Status, or this one if it is no boost. */
@@ -555,7 +593,7 @@ record Entities(String origin, Map<String, User> users) {
             : post.getText() + (post.getPicturesCount() > 0 ? link : "");
     return object(
         "id", status.get("id"),
-        "content", Html.of(text.strip(), origin, this::user),
+        "content", Html.of(GroupAddress.prepend(post, text.strip()), origin, this::user),
         "starts_at", null,
         "ends_at", null,
         "all_day", false,

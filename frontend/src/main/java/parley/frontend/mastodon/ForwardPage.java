@@ -36,6 +36,17 @@ record ForwardPage<T>(List<T> items, String next) {
       };
     }
 
+    /** Returns the same list with further items before and after it. */
+    default Source<T> between(List<T> first, List<T> last) {
+      return (size, token) -> {
+        ForwardPage<T> page = read(size, token);
+        List<T> items = new ArrayList<>(token.isEmpty() ? first : List.of());
+        items.addAll(page.items);
+        items.addAll(page.next.isEmpty() ? last : List.of());
+        return new ForwardPage<>(items, page.next);
+      };
+    }
+
     default Source<T> filter(Predicate<T> isWanted) {
       return (size, token) -> {
         ForwardPage<T> page = read(size, token);

@@ -24,23 +24,24 @@ final class ListEndpoints {
   private ListEndpoints() {}
 
   static Response all(AppRequest request) {
-    return matching(request, list -> true);
+    JsonArray lists = matching(request, list -> true);
+    request.groups().joined().forEach(group -> lists.add(GroupEndpoints.listEntity(group)));
+    return Response.json(lists);
   }
 
   static Response withAccount(AppRequest request) {
     long id = request.accountInPath().getId();
-    return matching(request, list -> list.getMemberIdsList().contains(id));
+    return Response.json(matching(request, list -> list.getMemberIdsList().contains(id)));
   }
 
-  private static Response matching(AppRequest request, Predicate<UserList> test) {
+  private static JsonArray matching(AppRequest request, Predicate<UserList> test) {
     List<UserList> lists =
         request
             .call(
                 ParleyGrpc.getListUserListsMethod(),
                 ListUserListsRequest.newBuilder().setUser(request.self()).build())
             .getListsList();
-    return Response.json(
-        Json.array(lists.stream().filter(test).map(ListEndpoints::entity).toList()));
+    return Json.array(lists.stream().filter(test).map(ListEndpoints::entity).toList());
   }
 
   static Response one(AppRequest request) {

@@ -136,6 +136,7 @@ final class LiveTimelines {
             .setFewerReplies(true)
             .setWithOwn(true)
             .setWithLists(true)
+            .setWithHiddenGroups(true)
             .setWithInbox(true)
             .setWithFilters(true)
             .setWithPostAlerts(true)
@@ -192,16 +193,18 @@ final class LiveTimelines {
     if (!lists.add(id)) {
       return CompletableFuture.completedStage(null);
     }
-    return request
-        .callAsync(
-            ParleyGrpc.getGetUserListMethod(),
-            UserListRequest.newBuilder().setUser(request.self()).setId(id).build())
-        .whenComplete(
-            (list, why) -> {
-              if (why != null) {
-                lists.remove(id);
-              }
-            });
+    CompletionStage<?> found =
+        GroupLookup.isListId(id)
+            ? request.groups().ofListAsync(id)
+            : request.callAsync(
+                ParleyGrpc.getGetUserListMethod(),
+                UserListRequest.newBuilder().setUser(request.self()).setId(id).build());
+    return found.whenComplete(
+        (list, why) -> {
+          if (why != null) {
+            lists.remove(id);
+          }
+        });
   }
 
   private void tellIfRefused(Throwable why) {
@@ -312,14 +315,16 @@ final class LiveTimelines {
   /** Sends a post to its lists, and returns the event for the home timeline, if any. */
   private CompletionStage<String> tellPost(WatchHomeTimelineResponse event) {
     boolean isHome = streams.contains(HOME) && !event.getOnlyInLists();
-    if (!isHome && Collections.disjoint(lists, event.getListsList())) {
+    long group = event.getPost().getGroupId();
+    List<String> itsLists = group == 0 ? event.getListsList() : List.of(GroupLookup.listId(group));
+    if (!isHome && Collections.disjoint(lists, itsLists)) {
       return CompletableFuture.completedStage("");
     }
     return statuses
         .json(request, event.getPost())
         .thenApply(
             status -> {
-              for (String id : event.getListsList()) {
+              for (String id : itsLists) {
                 if (status.isPresent() && lists.contains(id)) {
                   client.add(text("update", status.get(), name(LIST, id)));
                 }
@@ -406,10 +411,16 @@ final class LiveTimelines {
     Stream<List<String>> own =
         Stream.concat(
             Stream.of(HOME).filter(streams::contains).map(List::of),
-            lists.stream().map(id -> name(LIST, id)));
+            lists.stream().filter(id -> mayBeInList(post, id)).map(id -> name(LIST, id)));
     return Stream.concat(
         mayBeHome ? own : Stream.empty(),
         publicStreams.keySet().stream().filter(name -> publicStreams.get(name).brings(post)));
+  }
+
+  private static boolean mayBeInList(Post post, String id) {
+    return post.getGroupId() == 0
+        ? !GroupLookup.isListId(id)
+        : id.equals(GroupLookup.listId(post.getGroupId()));
   }
 
   /** Reads and sends new public posts. */

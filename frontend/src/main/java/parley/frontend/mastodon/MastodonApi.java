@@ -1,5 +1,8 @@
 package parley.frontend.mastodon;
 
+import static parley.frontend.mastodon.GroupEndpoints.accountOr;
+import static parley.frontend.mastodon.GroupEndpoints.listOr;
+
 import com.google.gson.JsonArray;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -98,31 +101,57 @@ public final class MastodonApi {
     add("GET /api/v1/accounts/lookup", AccountEndpoints::named);
     add("GET /api/v1/accounts/search", SearchEndpoints::accounts);
     add("GET /api/v1/directory", DirectoryEndpoint::list);
-    add("GET /api/v1/accounts/{id}", AccountEndpoints::one);
+    add("GET /api/v1/accounts/{id}", accountOr(AccountEndpoints::one, GroupEndpoints::account));
     routes.addAsync("GET /api/v1/accounts/{id}/statuses", TimelineEndpoints::ofOneUser);
-    add("GET /api/v1/accounts/{id}/following", RelationshipEndpoints::followees);
-    add("GET /api/v1/accounts/{id}/followers", RelationshipEndpoints::followers);
-    add("POST /api/v1/accounts/{id}/follow", RelationshipEndpoints::follow);
-    add("POST /api/v1/accounts/{id}/unfollow", RelationshipEndpoints::unfollow);
+    add(
+        "GET /api/v1/accounts/{id}/following",
+        accountOr(RelationshipEndpoints::followees, GroupEndpoints::empty));
+    add(
+        "GET /api/v1/accounts/{id}/followers",
+        accountOr(RelationshipEndpoints::followers, GroupEndpoints::followers));
+    add(
+        "POST /api/v1/accounts/{id}/follow",
+        accountOr(RelationshipEndpoints::follow, GroupEndpoints::join));
+    add(
+        "POST /api/v1/accounts/{id}/unfollow",
+        accountOr(RelationshipEndpoints::unfollow, GroupEndpoints::leave));
     add("POST /api/v1/accounts/{id}/remove_from_followers", RelationshipEndpoints::removeFollower);
-    add("POST /api/v1/accounts/{id}/mute", RelationshipEndpoints::mute);
-    add("POST /api/v1/accounts/{id}/unmute", RelationshipEndpoints::unmute);
-    add("POST /api/v1/accounts/{id}/note", RelationshipEndpoints::note);
+    add(
+        "POST /api/v1/accounts/{id}/mute",
+        accountOr(RelationshipEndpoints::mute, GroupEndpoints::refuse));
+    add(
+        "POST /api/v1/accounts/{id}/unmute",
+        accountOr(RelationshipEndpoints::unmute, GroupEndpoints::relationship));
+    add(
+        "POST /api/v1/accounts/{id}/note",
+        accountOr(RelationshipEndpoints::note, GroupEndpoints::refuse));
     add("GET /api/v1/mutes", RelationshipEndpoints::muted);
-    add("POST /api/v1/accounts/{id}/block", RelationshipEndpoints::block);
-    add("POST /api/v1/accounts/{id}/unblock", RelationshipEndpoints::unblock);
+    add(
+        "POST /api/v1/accounts/{id}/block",
+        accountOr(RelationshipEndpoints::block, GroupEndpoints::refuse));
+    add(
+        "POST /api/v1/accounts/{id}/unblock",
+        accountOr(RelationshipEndpoints::unblock, GroupEndpoints::relationship));
     addOwnList("GET /api/v1/blocks", RelationshipEndpoints::blocked);
     add("POST /api/v1/reports", ReportEndpoints::create);
 
     addOwnList("GET /api/v1/lists", ListEndpoints::all);
     add("POST /api/v1/lists", ListEndpoints::create);
-    add("GET /api/v1/lists/{id}", ListEndpoints::one);
-    add("PUT /api/v1/lists/{id}", ListEndpoints::update);
-    add("DELETE /api/v1/lists/{id}", ListEndpoints::remove);
-    add("GET /api/v1/lists/{id}/accounts", ListEndpoints::members);
-    add("POST /api/v1/lists/{id}/accounts", ListEndpoints::addMembers);
-    add("DELETE /api/v1/lists/{id}/accounts", ListEndpoints::removeMembers);
-    addOwnList("GET /api/v1/accounts/{id}/lists", ListEndpoints::withAccount);
+    add("GET /api/v1/lists/{id}", listOr(ListEndpoints::one, GroupEndpoints::list));
+    add("PUT /api/v1/lists/{id}", listOr(ListEndpoints::update, GroupEndpoints::refuse));
+    add("DELETE /api/v1/lists/{id}", listOr(ListEndpoints::remove, GroupEndpoints::refuse));
+    add(
+        "GET /api/v1/lists/{id}/accounts",
+        listOr(ListEndpoints::members, GroupEndpoints::listMembers));
+    add(
+        "POST /api/v1/lists/{id}/accounts",
+        listOr(ListEndpoints::addMembers, GroupEndpoints::refuse));
+    add(
+        "DELETE /api/v1/lists/{id}/accounts",
+        listOr(ListEndpoints::removeMembers, GroupEndpoints::refuse));
+    addOwnList(
+        "GET /api/v1/accounts/{id}/lists",
+        accountOr(ListEndpoints::withAccount, GroupEndpoints::empty));
     routes.addAsync("GET /api/v1/timelines/list/{id}", TimelineEndpoints::list);
 
     routes.addAsync("GET /api/v1/timelines/home", TimelineEndpoints::home);

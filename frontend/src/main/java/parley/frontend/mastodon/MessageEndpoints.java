@@ -146,8 +146,8 @@ final class MessageEndpoints {
    *
    * @param post the post that it refers to; 0 for none
    */
-  static Response write(AppRequest request, long post) {
-    AddressedText written = AddressedText.read(request);
+  static Response write(AppRequest request, String text, long post) {
+    AddressedText written = AddressedText.read(request, text);
     List<String> people = written.people();
     SendMessageRequest message =
         Draft.message(request, written.text()).addAllPeople(people).setReplyTo(post).build();

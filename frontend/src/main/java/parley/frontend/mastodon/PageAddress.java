@@ -67,9 +67,9 @@ record PageAddress(String host, String name, long index) {
         || request.cluster().getHostsList().stream().map(Host::getWebAddress).anyMatch(this::isOn);
   }
 
-  /** Finds the user at this address; none if it leads to a post, or elsewhere. */
+  /** Finds the user or group at this address; none if it leads to a post, or elsewhere. */
   List<User> users(AppRequest request) {
-    return index == 0 && isHere(request) ? request.findUser(name) : List.of();
+    return index == 0 && isHere(request) ? request.findAccount(name) : List.of();
   }
 
   /** Finds the post at this address; none if it leads to a user, or elsewhere. */

@@ -43,7 +43,8 @@ final class RelationshipEndpoints {
             BatchGetUsersRequest.newBuilder()
                 .setViewer(request.self())
                 .addAllIds(request.ids("id")));
-    return Response.json(Json.array(entities(request, users)));
+    return Response.json(
+        request.groups().fillIn(request.ids("id"), entities(request, users), Entities::membership));
   }
 
   private static List<JsonObject> entities(AppRequest request, List<User> users) {

@@ -3,15 +3,18 @@ package parley.frontend.mastodon;
 import static parley.frontend.mastodon.Json.object;
 
 import com.google.gson.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import parley.common.UserHandle;
 import parley.frontend.web.Response;
 import parley.log.SearchQuery;
 import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.Group;
+import parley.proto.v1.ListGroupPostsRequest;
+import parley.proto.v1.ListPostsResponse;
 import parley.proto.v1.ListUsersRequest;
 import parley.proto.v1.ListUsersResponse;
 import parley.proto.v1.ParleyGrpc;
@@ -79,26 +82,32 @@ final class SearchEndpoints {
     }
     return PageAddress.ofHandle(request.value("q"))
         .map(handle -> handle.users(request))
-        .orElseGet(() -> pageLinks.results(similar(request, name, request.findUser(name))));
+        .orElseGet(() -> pageLinks.results(similar(request, name, request.findAccount(name))));
   }
 
-  /** Returns the users whose names are similar. Some come first, and not again. */
+  /**
+   * Returns the exact match, and then the user's groups, the users and the other groups with
+   * similar names.
+   */
   private static ForwardPage.Source<User> similar(
-      AppRequest request, String name, List<User> first) {
-    ForwardPage.Source<User> others =
-        ForwardPage.source(
-                request,
-                ParleyGrpc.getListUsersMethod(),
-                ListUsersRequest.newBuilder().setQuery(name).build(),
-                ListUsersResponse::getUsersList)
-            .filter(user -> first.stream().noneMatch(each -> each.getId() == user.getId()));
-    return (size, token) -> {
-      ForwardPage<User> page = others.read(size, token);
-      return token.isEmpty()
-          ? new ForwardPage<>(
-              Stream.concat(first.stream(), page.items().stream()).toList(), page.next())
-          : page;
-    };
+      AppRequest request, String name, List<User> exact) {
+    Predicate<User> isFurther =
+        user -> exact.stream().noneMatch(each -> each.getId() == user.getId());
+    List<User> first = new ArrayList<>(exact);
+    List<User> last = new ArrayList<>();
+    for (Group group : request.groups().matching(name)) {
+      User account = GroupLookup.asUser(group);
+      if (isFurther.test(account)) {
+        (GroupLookup.isMember(group) ? first : last).add(account);
+      }
+    }
+    return ForwardPage.source(
+            request,
+            ParleyGrpc.getListUsersMethod(),
+            ListUsersRequest.newBuilder().setQuery(name).build(),
+            ListUsersResponse::getUsersList)
+        .filter(isFurther)
+        .between(first, last);
   }
 
   /** Returns the users whom the app's user follows, and whose names match. */
@@ -122,11 +131,36 @@ final class SearchEndpoints {
       List<User> author =
           request.users(BatchGetUsersRequest.newBuilder().addIds(AppRequest.id(account)));
       if (author.isEmpty()) {
-        return List.of();
+        return request
+            .groups()
+            .withId(AppRequest.id(account))
+            .filter(GroupLookup::isMember)
+            .map(group -> postsIn(group, pageLinks))
+            .orElse(List.of());
       }
       search.setAuthor(author.get(0).getName());
     }
     return pageLinks.results(matches(request, search).limitedTo(SEARCH_PAGES_MAX));
+  }
+
+  private static List<Post> postsIn(Group group, PageLinks pageLinks) {
+    AppRequest request = pageLinks.request();
+    if (request.value("q").isBlank()) {
+      return List.of();
+    }
+    var search =
+        ListGroupPostsRequest.newBuilder()
+            .setGroup(group.getName())
+            .setQuery(request.value("q"))
+            .setRange(pageLinks.range())
+            .setViewer(request.viewer());
+    return pageLinks.results(
+        ForwardPage.source(
+                request,
+                ParleyGrpc.getListGroupPostsMethod(),
+                search.build(),
+                ListPostsResponse::getPostsList)
+            .limitedTo(SEARCH_PAGES_MAX));
   }
 
   /** Returns the list of posts that a search finds. */

@@ -4,8 +4,10 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.List;
 import parley.frontend.web.Response;
+import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.DeletePostRequest;
+import parley.proto.v1.GroupRole;
 import parley.proto.v1.MuteThreadRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -88,8 +90,10 @@ final class StatusEndpoints {
 
   /** Refuses an edit with another visibility, because a post keeps its place in all lists. */
   private static void checkSameVisibility(AppRequest request, Post old) {
-    checkVisibility(request);
-    String present = old.getUnlisted() ? "unlisted" : "public";
+    if (old.getGroup().isEmpty()) {
+      checkVisibility(request);
+    }
+    String present = Entities.visibility(old);
     if (!List.of("", present).contains(request.value("visibility"))) {
       throw AppErrors.impossible(
           "This post is %s, and an edit can't change that. Delete it, and post it again."
@@ -137,8 +141,9 @@ final class StatusEndpoints {
             () -> request.post(index),
             "Messages can't be edited. You can delete yours, and write it anew.");
     checkSameVisibility(request, old);
+    String text = GroupAddress.within(request, old).text();
     request.call(
-        ParleyGrpc.getUpdatePostMethod(), Draft.edit(request, old).setIndex(index).build());
+        ParleyGrpc.getUpdatePostMethod(), Draft.edit(request, text, old).setIndex(index).build());
     // Only a post that is read has its numbers, and the user's own reactions.
     return answer(request, request.post(index));
   }
@@ -152,25 +157,45 @@ final class StatusEndpoints {
     MissingFeatures.refuseSettings(request);
     String answered = request.value("in_reply_to_id");
     if (answered.isEmpty()) {
-      return write(request, 0);
+      return write(request, GroupAddress.ofNew(request), 0);
     }
     long index = AppRequest.id(answered);
     return MessageEndpoints.orMessage(
         request,
         index,
-        () -> write(request, request.post(index).getIndex()),
+        () -> reply(request, request.post(index)),
         found -> MessageEndpoints.answer(request, found));
+  }
+
+  private static Response reply(AppRequest request, Post parent) {
+    GroupAddress address = GroupAddress.within(request, parent);
+    if (address.isGroup() && request.value("visibility").equals(Entities.DIRECT)) {
+      // The recipients need not be members, so the message must not reveal the post.
+      return MessageEndpoints.write(request, address.text(), 0);
+    }
+    return write(request, address, parent.getIndex());
   }
 
   /**
    * @param replyTo the index of a post; 0 for none
    */
-  private static Response write(AppRequest request, long replyTo) {
+  private static Response write(AppRequest request, GroupAddress address, long replyTo) {
+    if (address.isGroup()) {
+      CreateGroupPostRequest draft =
+          CreateGroupPostRequest.newBuilder()
+              .setGroup(address.group())
+              .setPost(Draft.post(request, address.text()).setReplyTo(replyTo))
+              .build();
+      return AllowedMentions.forGroupPost(
+          request,
+          draft,
+          () -> answer(request, request.call(ParleyGrpc.getCreateGroupPostMethod(), draft)));
+    }
     if (request.value("visibility").equals(Entities.DIRECT)) {
-      return MessageEndpoints.write(request, replyTo);
+      return MessageEndpoints.write(request, address.text(), replyTo);
     }
     checkVisibility(request);
-    CreatePostRequest draft = Draft.post(request).setReplyTo(replyTo).build();
+    CreatePostRequest draft = Draft.post(request, address.text()).setReplyTo(replyTo).build();
     return AllowedMentions.forPost(
         request,
         draft.getText(),
@@ -202,13 +227,19 @@ final class StatusEndpoints {
   }
 
   /**
-   * Deletes a post of the app's user, or any post for an administrator. Other users find no such
-   * post of their own. They must not name its author, who may have no password.
+   * Deletes a post of the app's user, or another one for an administrator or the group's manager.
+   * Other users find no such post of their own. They must not name its author, who may have no
+   * password.
    */
   private static void delete(AppRequest request, Post post) {
     boolean moderates =
         !post.getAuthor().equals(request.self())
-            && request.community().getStanding() == Standing.ADMINISTRATOR;
+            && (request.community().getStanding() == Standing.ADMINISTRATOR
+                || request
+                    .groups()
+                    .named(post.getGroup())
+                    .filter(group -> group.getRole() == GroupRole.MANAGER)
+                    .isPresent());
     request.call(
         ParleyGrpc.getDeletePostMethod(),
         DeletePostRequest.newBuilder()

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.Group;
+import parley.proto.v1.ListGroupPostsRequest;
 import parley.proto.v1.ListHomeTimelineRequest;
 import parley.proto.v1.ListPostsRequest;
 import parley.proto.v1.ListPostsResponse;
@@ -40,7 +42,13 @@ final class TimelineEndpoints {
   }
 
   static CompletionStage<Response> list(AppRequest request) {
-    return own(request, request.http().part("id"));
+    String id = request.http().part("id");
+    return GroupLookup.isListId(id)
+        ? request
+            .groups()
+            .ofListAsync(id)
+            .thenCompose(group -> ofGroup(PageLinks.of(request, PAGE_MAX), group))
+        : own(request, id);
   }
 
   private static CompletionStage<Response> own(AppRequest request, String list) {
@@ -96,8 +104,37 @@ final class TimelineEndpoints {
         .callAsync(
             ParleyGrpc.getBatchGetUsersMethod(),
             BatchGetUsersRequest.newBuilder().addIds(id).build())
-        .thenApply(found -> AppRequest.first(found.getUsersList(), "no user has the id " + id))
-        .thenCompose(author -> ofAuthor(pageLinks, author.getName()));
+        .thenCompose(
+            found ->
+                found.getUsersCount() > 0
+                    ? ofAuthor(pageLinks, found.getUsers(0).getName())
+                    : ofGroupAccount(pageLinks, id));
+  }
+
+  private static CompletionStage<Response> ofGroupAccount(PageLinks pageLinks, long id) {
+    return pageLinks
+        .request()
+        .groups()
+        .withIdAsync(id)
+        .thenApply(found -> found.orElseThrow(() -> AppErrors.notFound("no user has the id " + id)))
+        .thenCompose(group -> GroupLookup.isMember(group) ? ofGroup(pageLinks, group) : EMPTY);
+  }
+
+  private static CompletionStage<Response> ofGroup(PageLinks pageLinks, Group group) {
+    AppRequest request = pageLinks.request();
+    return page(
+        pageLinks,
+        ParleyGrpc.getListGroupPostsMethod(),
+        ListGroupPostsRequest.newBuilder()
+            .setGroup(group.getName())
+            .setTag(request.value("tagged"))
+            .setPageSize(pageLinks.limit())
+            .setRange(pageLinks.range())
+            .setViewer(request.viewer())
+            .setWithUsers(true)
+            .build(),
+        ListPostsResponse::getPostsList,
+        ListPostsResponse::getUsersList);
   }
 
   private static CompletionStage<Response> ofAuthor(PageLinks pageLinks, String author) {

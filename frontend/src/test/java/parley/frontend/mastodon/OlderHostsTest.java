@@ -57,9 +57,12 @@ class OlderHostsTest extends MastodonTest {
       assertThat(fields(JsonParser.parseString(next(events, "notification")), "id")).isEqualTo(id);
       assertThat(ids(alice, "GET /api/v1/notifications")).containsExactly(id);
     }
-    for (String list : List.of("conversations", "announcements")) {
+    for (String list :
+        List.of("conversations", "announcements", "lists", "accounts/search?q=class5b")) {
       assertThat(json(alice, "GET /api/v1/" + list)).hasToString("[]");
     }
+    assertThat(as(bob, "POST /api/v1/statuses", "status", "@nobody Hi").statusCode())
+        .isEqualTo(200);
     for (String one : List.of("statuses/1", "notifications/1")) {
       assertThat(as(alice, "GET /api/v1/" + one).statusCode()).isEqualTo(404);
     }
