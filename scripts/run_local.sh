@@ -78,7 +78,7 @@ done
 wait_until_serving
 # The cluster also works without the users of the demo.
 sign_in=""
-[[ -z $demo ]] || sign_in=$(exec "$home/scripts/parley" demo --server "$servers") || true
+[[ -z $demo ]] || sign_in=$(exec "$home/scripts/parley" demo --with-group --server "$servers") || true
 echo
 "$home/scripts/parley" status --conf "$conf" --data "$data" || echo "(no primary serves yet)"
 exec 7<&-

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -17,6 +19,13 @@ import parley.acceptance.cluster.ServiceProcess;
 import parley.acceptance.cluster.StoredPost;
 import parley.acceptance.load.ChatClient;
 import parley.acceptance.load.Messenger;
+import parley.client.v1.ClientOptions;
+import parley.client.v1.Groups;
+import parley.client.v1.HomeTimeline;
+import parley.client.v1.NewPost;
+import parley.client.v1.PageRequest;
+import parley.client.v1.ParleyClient;
+import parley.client.v1.Post;
 import parley.common.config.ProcessKind;
 import parley.proto.hw2.Message;
 
@@ -91,6 +100,60 @@ interface Basics extends Scenario {
           });
       conversation.endAndCheck();
     }
+  }
+
+  @Test
+  default void groupKeepsItsPostsAndMembersWhileThePrimaryIsKilled() throws Exception {
+    try (ParleyClient coach = signUp("coach", 1);
+        ParleyClient rower = signUp("rower", 2);
+        ParleyClient leaver = signUp("leaver", 3)) {
+      Groups groups = coach.groups("coach");
+      ParleyClient.await(groups.create("crew", true));
+      ParleyClient.await(groups.add("crew", "leaver"));
+      ParleyClient.await(leaver.follow("leaver", "coach"));
+      Queue<String> byRower = watch(rower, "rower");
+      Queue<String> byLeaver = watch(leaver, "leaver");
+      ParleyClient.await(groups.add("crew", "rower"));
+      ParleyClient.await(groups.post("crew", NewPost.of("before"), List.of()));
+      PATIENCE.await("the post arrives", () -> byLeaver.contains("before"));
+
+      CompletableFuture<Boolean> removal = groups.remove("crew", "leaver");
+      hosts().killPrimary();
+      ParleyClient.await(removal);
+      ParleyClient.await(groups.post("crew", NewPost.of("meanwhile"), List.of()));
+      PATIENCE.await("all hosts serve", hosts()::serving);
+      ParleyClient.await(groups.post("crew", NewPost.of("after"), List.of()));
+      ParleyClient.await(coach.pictures("coach").post(NewPost.of("public"), List.of()));
+
+      PATIENCE.await(
+          "the last posts arrive", () -> byRower.contains("after") && byLeaver.contains("public"));
+      assertThat(byRower).containsExactly("before", "meanwhile", "after");
+      assertThat(byLeaver).containsExactly("before", "public");
+      assertThat(home(rower, "rower").posts())
+          .map(Post::text)
+          .containsExactly("after", "meanwhile", "before");
+      assertThat(home(leaver, "leaver").posts()).map(Post::text).containsExactly("public");
+    }
+  }
+
+  private ParleyClient signUp(String user, int host) throws Exception {
+    String frontend = hosts().frontend(host).toString();
+    try (ParleyClient anybody = ParleyClient.connect(frontend)) {
+      ParleyClient.await(anybody.accounts().create(user, Apps.PASSWORD));
+      String token = ParleyClient.await(anybody.accounts().signIn(user, Apps.PASSWORD, "test"));
+      return ParleyClient.connect(frontend, ClientOptions.DEFAULT.withToken(token).withGroups());
+    }
+  }
+
+  private static HomeTimeline home(ParleyClient client, String user) throws Exception {
+    return ParleyClient.await(client.homeTimeline(user, PageRequest.first(0)));
+  }
+
+  /** Collects the texts of all later posts, until the client is closed. */
+  private static Queue<String> watch(ParleyClient client, String user) throws Exception {
+    Queue<String> texts = new ConcurrentLinkedQueue<>();
+    client.watch(user, Optional.of(home(client, user).cursor()), post -> texts.add(post.text()));
+    return texts;
   }
 
   @Test

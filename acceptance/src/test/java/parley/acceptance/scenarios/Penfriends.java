@@ -16,6 +16,7 @@ import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.hw2.Message;
 import parley.client.v1.ClientOptions;
+import parley.client.v1.Groups;
 import parley.client.v1.NewPost;
 import parley.client.v1.PageRequest;
 import parley.client.v1.ParleyClient;
@@ -38,6 +39,7 @@ record Penfriends(LocalCluster hosts, String writersToken, String friendsToken, 
 
   private static final String CORRECTED = "I agree, too";
   private static final String FRIEND = "penfriend";
+  private static final String GROUP = "penclub";
 
   /** Follows both, and has no password, as the users of {@code hw2}. */
   private static final String NEIGHBOUR = "penneighbour";
@@ -121,8 +123,9 @@ record Penfriends(LocalCluster hosts, String writersToken, String friendsToken, 
   }
 
   /**
-   * Edits posts and writes messages, while released clients watch. These get each post once, and
-   * nothing else. The friend's program gets no message, although the friend is in the talk.
+   * Edits posts, writes messages and posts to a group, while released clients watch. These get each
+   * post once, and nothing else. The friend's program gets no message, although the friend is in
+   * the talk.
    *
    * @param classPath has {@link WatchingProgram}, and the library of any release
    * @param folder takes the program's output
@@ -143,6 +146,7 @@ record Penfriends(LocalCluster hosts, String writersToken, String friendsToken, 
       get(writer.updatePost(WRITER, mistyped, NewPost.of(CORRECTED), List.of()));
       get(writer.updatePost(WRITER, fresh, NewPost.of("fresher"), List.of()));
       talk(writer.talks(WRITER), friend.talks(FRIEND));
+      postInAGroup();
       post(writer, WatchingProgram.LAST);
 
       assertThat(program.await(PROGRAM_TIMEOUT).orThrow().output().lines())
@@ -210,6 +214,41 @@ record Penfriends(LocalCluster hosts, String writersToken, String friendsToken, 
       PATIENCE.await(
           "the phone rings", () -> phone.rings().stream().anyMatch(ring -> ring.id() == index));
     }
+  }
+
+  /** Requires that a host of any release refuses groups with the reason, and publishes nothing. */
+  void requireNoGroupsYet(int host) throws Exception {
+    try (ParleyClient writer = connectWithGroups(host, writersToken)) {
+      Groups groups = writer.groups(WRITER);
+      for (CompletableFuture<?> call :
+          List.of(
+              groups.create(GROUP, true), groups.post(GROUP, NewPost.of("too early"), List.of()))) {
+        assertThatThrownBy(() -> get(call)).message().containsIgnoringCase(NOT_YET);
+      }
+      assertThat(get(writer.posts(WRITER, ALL)).items()).map(Post::text).containsExactly(MISTYPED);
+    }
+  }
+
+  /** Posts to a new group. Only a member's client that asks for groups reads it, at every host. */
+  private void postInAGroup() throws Exception {
+    try (ParleyClient writer = connectWithGroups(1, writersToken)) {
+      Groups groups = writer.groups(WRITER);
+      get(groups.create(GROUP, true));
+      get(groups.add(GROUP, FRIEND));
+      long post = get(groups.post(GROUP, NewPost.of("for members"), List.of()));
+      for (int host = 1; host <= LocalCluster.COUNT; host++) {
+        try (ParleyClient friend = connectWithGroups(host, friendsToken)) {
+          assertThat(get(friend.conversations(FRIEND).post(post)))
+              .map(PostDetails::group)
+              .contains(GROUP);
+        }
+      }
+    }
+  }
+
+  private ParleyClient connectWithGroups(int host, String token) {
+    return ParleyClient.connect(
+        hosts.frontend(host).toString(), ClientOptions.DEFAULT.withToken(token).withGroups());
   }
 
   private static SetPushRequest subscription(FakePhone phone) {

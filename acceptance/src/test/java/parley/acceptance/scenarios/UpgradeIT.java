@@ -183,6 +183,10 @@ class UpgradeIT {
             upgrade(2);
             upgrade(3);
             answerEachOther();
+            if (last.format() < EntryCodec.GROUP_FORMAT) {
+              penfriends.requireNoGroupsYet(1);
+              penfriends.requireNoGroupsYet(2);
+            }
             if (last.format() < EntryCodec.FORMAT) {
               assertThat(log(3)).doesNotContain(RAISED);
             }

@@ -36,6 +36,29 @@ class DemoCommandTest extends ClusterCommandTest {
     assertThat(cluster.users()).containsExactly("dora");
   }
 
+  @Test
+  void printedPasswordsOpenTheGroup() {
+    List<String> printed = lines("demo --with-group");
+
+    assertThat(lines("demo --with-group")).isEqualTo(printed).hasSize(5);
+    assertThat(printed.get(0))
+        .isEqualTo("Sign in there as alice or bob or carol, without a password.");
+    for (String line : printed.subList(2, 5)) {
+      List<String> words = List.of(line.strip().split(" +"));
+      assertThat(pipe(words.get(2) + "\n", "account " + words.get(0)).exitCode()).isZero();
+      assertThat(run("timeline " + words.get(0)).out()).contains(", in harbour-choir: ");
+    }
+    assertThat(run("timeline carol").out()).doesNotContain("birthday");
+  }
+
+  @Test
+  void namesakeGetsNoGroupAndNoPrintedPassword() {
+    store.signUp("ingrid");
+
+    assertThat(lines("demo --with-group")).isEmpty();
+    assertThat(cluster.users()).containsExactly("ingrid");
+  }
+
   private List<String> texts() {
     return cluster.users().stream().flatMap(user -> cluster.texts(user).stream()).toList();
   }

@@ -24,6 +24,7 @@ import parley.client.v1.Reaction;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /**
  * Fills a new cluster with three users and their conversation, so that there is something to see.
@@ -74,6 +75,11 @@ final class DemoCommand implements Callable<Integer> {
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
   @Mixin private ClusterOption cluster;
 
+  @Option(
+      names = "--with-group",
+      description = "Also create a closed group of three further users, and print their passwords.")
+  private boolean withGroup;
+
   @Override
   public Integer call() throws InterruptedException, ParleyException {
     try (ParleyClient client = cluster.connect()) {
@@ -84,8 +90,10 @@ final class DemoCommand implements Callable<Integer> {
             .println("Only members can read there. To let somebody in: parley invite");
         return ExitCode.OK;
       }
-      if (settings.filter(its -> its.joiners() != Joiners.EVERYBODY).isEmpty()
-          && ParleyClient.await(client.users(PageRequest.first(1))).items().isEmpty()) {
+      boolean isNew =
+          settings.filter(its -> its.joiners() != Joiners.EVERYBODY).isEmpty()
+              && ParleyClient.await(client.users(PageRequest.first(1))).items().isEmpty();
+      if (isNew) {
         talk(client);
       }
       List<String> anybodys = new ArrayList<>();
@@ -98,6 +106,12 @@ final class DemoCommand implements Callable<Integer> {
         spec.commandLine()
             .getOut()
             .println("Sign in there as " + String.join(" or ", anybodys) + ", without a password.");
+      }
+      if (withGroup) {
+        if (isNew) {
+          DemoGroup.create(cluster, client.accounts());
+        }
+        DemoGroup.printPasswords(client.accounts(), spec.commandLine().getOut());
       }
       return ExitCode.OK;
     }

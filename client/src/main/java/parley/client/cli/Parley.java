@@ -69,6 +69,7 @@ final class Parley implements Runnable {
     COMMANDS.put("post", PostCommand.class);
     COMMANDS.put("edit", EditCommand.class);
     COMMANDS.put("message", MessageCommand.class);
+    COMMANDS.put("group", GroupCommand.class);
     COMMANDS.put("follow", FollowCommand.Follow.class);
     COMMANDS.put("unfollow", FollowCommand.Unfollow.class);
     COMMANDS.put("like", ReactionCommand.Like.class);
@@ -263,11 +264,12 @@ final class Parley implements Runnable {
     return e instanceof ParleyException || e instanceof UserError ? e.getMessage() : e.toString();
   }
 
-  /** Returns the first argument if it names the user who acts, and else a placeholder. */
+  /** Returns the argument that names the user who acts, and else a placeholder. */
   private static String actingUser(CommandLine.ParseResult typed) {
     boolean namesOther =
         typed.commandSpec().name().equals("member") || typed.hasMatchedOption("--posts");
-    Object first = typed.matchedPositionalValue(0, null);
+    Object first =
+        typed.matchedPositionalValue(typed.commandSpec().name().equals("group") ? 1 : 0, null);
     return first instanceof String name && !namesOther ? name : "NAME";
   }
 

@@ -2,19 +2,23 @@ package parley.client.cli;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import parley.client.cli.shared.ClusterOption;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.PostIndex;
 import parley.client.cli.shared.Receipts;
 import parley.client.cli.shared.UserError;
+import parley.client.v1.Groups;
 import parley.client.v1.NewPost;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.Picture;
+import parley.client.v1.PostDetails;
 import parley.common.terminal.Printable;
 import parley.common.terminal.Terminals;
 import picocli.CommandLine;
@@ -39,6 +43,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  parley post --create alice Hello, world",
       "  parley post alice --reply-to 4711 I have",
+      "  parley post dora --group class5b Bring your boots",
       "  parley post alice --picture cat.jpg --describe 'A black cat' Look",
       "  parley post alice --announce The school is closed today",
       "  parley post alice -- --json is an option",
@@ -71,6 +76,14 @@ final class PostCommand implements Callable<Integer> {
       description = "Answer the post with this index, as 'parley timeline -i' shows it.")
   private Long replyTo;
 
+  @Option(
+      names = "--group",
+      paramLabel = "NAME",
+      description =
+          "Post to this group: only its members can read it. A reply to a group post always stays"
+              + " in its group.")
+  private String group;
+
   @Mixin private Draft draft;
 
   @Option(
@@ -80,7 +93,9 @@ final class PostCommand implements Callable<Integer> {
 
   @Option(
       names = "--announce",
-      description = "As an administrator: tell everybody. All phones ring. Takes one text.")
+      description =
+          "As an administrator, tell everybody; as a manager, tell the group. All phones ring."
+              + " Takes one text.")
   private boolean announce;
 
   @Option(names = "--json", description = "Print one JSON object per post.")
@@ -90,8 +105,10 @@ final class PostCommand implements Callable<Integer> {
    * The fields of a committed post.
    *
    * @param pictures null if there are none
+   * @param group null for a public post
    */
-  private record Posted(String author, String text, long index, List<Picture> pictures) {}
+  private record Posted(
+      String author, String text, long index, List<Picture> pictures, String group) {}
 
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
@@ -101,12 +118,24 @@ final class PostCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--announce reads no standard input; give the text after it");
     }
+    if (group != null && unlisted) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--unlisted can't be used with --group: a group post is in no public list");
+    }
     String text = typed.joined();
     if (!fromInput && Receipts.isBlank(text) && !draft.hasPictures()) {
       throw new UserError("the text is empty; nothing was posted");
     }
     try (ParleyClient client = cluster.connectAs(author)) {
       requireAuthor(client);
+      if (group == null && cluster.isSignedIn(author)) {
+        refuseLateGroupOption(client);
+        group = groupOfParent(client).orElse(null);
+      }
+      if (group != null) {
+        return postToGroup(client, fromInput ? Optional.empty() : Optional.of(text));
+      }
       if (announce || draft.hasPictures()) {
         postAlone(client, text);
         return ExitCode.OK;
@@ -114,7 +143,7 @@ final class PostCommand implements Callable<Integer> {
       try (Outbox outbox = client.outbox(author);
           Receipts receipts = new Receipts()) {
         if (fromInput) {
-          postLines(outbox, receipts);
+          postLines((line, which) -> post(line, which, outbox, receipts));
         } else {
           post(text, "this", outbox, receipts);
         }
@@ -125,7 +154,7 @@ final class PostCommand implements Callable<Integer> {
 
   private void requireAuthor(ParleyClient client)
       throws InterruptedException, ParleyException, UserError {
-    boolean needsPassword = announce || draft.hasPictures();
+    boolean needsPassword = group != null || announce || draft.hasPictures();
     if (create && !needsPassword) {
       ParleyClient.await(client.createUser(author));
     }
@@ -146,6 +175,78 @@ final class PostCommand implements Callable<Integer> {
     }
   }
 
+  /** Options after the text's first word are text, so this mistake would publish a group's post. */
+  private void refuseLateGroupOption(ParleyClient client)
+      throws InterruptedException, ParleyException, UserError {
+    for (int i = 1; i < words.size(); i++) {
+      String word = words.get(i);
+      String option =
+          word.equals("--group") && i + 1 < words.size() ? word + "=" + words.get(i + 1) : word;
+      if (option.startsWith("--group=")
+          && ParleyClient.await(client.groups(author).exists(option.split("=", 2)[1]))) {
+        throw new UserError(
+            "nothing was posted: put --group before the text. To post these words for everybody,"
+                + " quote the whole text");
+      }
+    }
+  }
+
+  private Optional<String> groupOfParent(ParleyClient client)
+      throws InterruptedException, ParleyException {
+    return replyTo == null
+        ? Optional.empty()
+        : ParleyClient.await(client.conversations(author).post(replyTo))
+            .map(PostDetails::group)
+            .filter(name -> !name.isEmpty());
+  }
+
+  /**
+   * Makes one call for each post, because an outbox cannot post to a group.
+   *
+   * @param text empty to post each line of standard input
+   */
+  private int postToGroup(ParleyClient client, Optional<String> text)
+      throws IOException, InterruptedException, ParleyException {
+    AtomicInteger exitCode = new AtomicInteger(ExitCode.OK);
+    TypedText.LineConsumer poster =
+        (line, which) ->
+            tryGroupPost(client, line)
+                .ifPresent(
+                    why -> {
+                      tell(which + " was not posted: " + Printable.of(why));
+                      exitCode.set(ExitCode.FAILURE);
+                    });
+    if (text.isPresent()) {
+      poster.accept(text.get(), "this");
+    } else {
+      postLines(poster);
+    }
+    return exitCode.get();
+  }
+
+  /** Returns why this text was refused. Throws any error that later lines would also get. */
+  private Optional<String> tryGroupPost(ParleyClient client, String text)
+      throws InterruptedException, ParleyException {
+    NewPost post = content(text);
+    Optional<String> unreadable = Receipts.whyUnreadable(post);
+    if (unreadable.isPresent()) {
+      return unreadable;
+    }
+    List<Picture> uploaded = draft.upload(client.pictures(author));
+    Groups groups = client.groups(author);
+    try {
+      CompletableFuture<Long> index =
+          announce ? groups.announce(group, post, uploaded) : groups.post(group, post, uploaded);
+      print(text, ParleyClient.await(index), uploaded);
+      return Optional.empty();
+    } catch (ParleyException e) {
+      if (e.kind() != ParleyException.Kind.INVALID) {
+        throw e;
+      }
+      return Optional.of(e.getMessage());
+    }
+  }
+
   /** Posts without an outbox, which takes neither pictures nor announcements. */
   private void postAlone(ParleyClient client, String text)
       throws InterruptedException, ParleyException {
@@ -162,12 +263,12 @@ final class PostCommand implements Callable<Integer> {
     return unlisted ? post.asUnlisted() : post;
   }
 
-  private void postLines(Outbox outbox, Receipts receipts)
+  private void postLines(TypedText.LineConsumer poster)
       throws IOException, InterruptedException, ParleyException {
     if (Terminals.isIn()) {
       tell("each line you type is posted; press Ctrl-D to end");
     }
-    TypedText.forEachLine((line, which) -> post(line, which, outbox, receipts));
+    TypedText.forEachLine(poster);
   }
 
   private void post(String text, String which, Outbox outbox, Receipts receipts)
@@ -188,7 +289,8 @@ final class PostCommand implements Callable<Integer> {
         .getOut()
         .println(
             json
-                ? Json.of(new Posted(author, text, index, uploaded.isEmpty() ? null : uploaded))
+                ? Json.of(
+                    new Posted(author, text, index, uploaded.isEmpty() ? null : uploaded, group))
                 : Long.toString(index));
   }
 }

@@ -45,7 +45,7 @@ final class ThreadCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException {
     Consumer<String> lines = spec.commandLine().getOut()::println;
-    try (ParleyClient client = callers.reader()) {
+    try (ParleyClient client = callers.readerOf(post)) {
       Conversations conversations = client.conversations("");
       if (json) {
         Consumer<PostDetails> printer = each -> lines.accept(Json.ofPost(each));

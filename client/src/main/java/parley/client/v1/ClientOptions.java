@@ -12,9 +12,10 @@ import parley.client.Trust;
  * @param outboxPosts how many posts an outbox holds
  * @param authorization identifies the caller in each call; empty for nobody. It is a secret
  * @param trust decides which servers are accepted as frontends
+ * @param groups see {@link #withGroups}
  */
 public record ClientOptions(
-    Duration callTimeout, int outboxPosts, String authorization, Trust trust) {
+    Duration callTimeout, int outboxPosts, String authorization, Trust trust, boolean groups) {
 
   private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
@@ -34,19 +35,34 @@ public record ClientOptions(
     }
   }
 
+  /** Creates options without groups. */
+  public ClientOptions(Duration callTimeout, int outboxPosts, String authorization, Trust trust) {
+    this(callTimeout, outboxPosts, authorization, trust, false);
+  }
+
+  /**
+   * Returns the same options for a program that handles {@link Groups}. With a member's token, home
+   * timelines, threads, searches and notifications then include group posts. Check {@link
+   * PostDetails#group} before you show a post to anybody else. The cluster also refuses a public
+   * post that names one of its author's groups.
+   */
+  public ClientOptions withGroups() {
+    return new ClientOptions(callTimeout, outboxPosts, authorization, trust, true);
+  }
+
   /** Returns the same options with another timeout. */
   public ClientOptions withCallTimeout(Duration timeout) {
-    return new ClientOptions(timeout, outboxPosts, authorization, trust);
+    return new ClientOptions(timeout, outboxPosts, authorization, trust, groups);
   }
 
   /** Returns the same options with outboxes of another size. */
   public ClientOptions withOutboxPosts(int posts) {
-    return new ClientOptions(callTimeout, posts, authorization, trust);
+    return new ClientOptions(callTimeout, posts, authorization, trust, groups);
   }
 
   /** Returns the same options for a user who is signed in, see {@link Accounts#signIn}. */
   public ClientOptions withToken(String token) {
-    return new ClientOptions(callTimeout, outboxPosts, "Bearer " + token, trust);
+    return new ClientOptions(callTimeout, outboxPosts, "Bearer " + token, trust, groups);
   }
 
   /**
@@ -54,7 +70,7 @@ public record ClientOptions(
    * frontend of that host knows the key.
    */
   public ClientOptions withOperatorKey(String key) {
-    return new ClientOptions(callTimeout, outboxPosts, "Operator " + key, trust);
+    return new ClientOptions(callTimeout, outboxPosts, "Operator " + key, trust, groups);
   }
 
   /**
@@ -79,7 +95,7 @@ public record ClientOptions(
 
   /** Returns the same options with another way to accept frontends. */
   public ClientOptions withTrust(Trust other) {
-    return new ClientOptions(callTimeout, outboxPosts, authorization, other);
+    return new ClientOptions(callTimeout, outboxPosts, authorization, other, groups);
   }
 
   @Override

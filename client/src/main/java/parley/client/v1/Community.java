@@ -146,6 +146,7 @@ public interface Community {
    * @param people how many people each link lets in; 0 for any number
    * @param used how many people have come in
    * @param ends empty if the links have no end
+   * @param groups the groups that people join with a link
    */
   record Invitation(
       long index,
@@ -155,7 +156,22 @@ public interface Community {
       int people,
       int used,
       Instant created,
-      Optional<Instant> ends) {}
+      Optional<Instant> ends,
+      List<String> groups) {
+
+    /** Creates an invitation without groups. */
+    public Invitation(
+        long index,
+        String by,
+        String forUser,
+        int links,
+        int people,
+        int used,
+        Instant created,
+        Optional<Instant> ends) {
+      this(index, by, forUser, links, people, used, created, ends, List.of());
+    }
+  }
 
   /**
    * The links of a new invitation. They are secrets, and the cluster can't show them again.

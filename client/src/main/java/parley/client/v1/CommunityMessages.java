@@ -72,7 +72,8 @@ final class CommunityMessages {
         message.getPeople(),
         message.getUsed(),
         Messages.clusterTime(message.getCreateTime()),
-        end(message));
+        end(message),
+        message.getGroupsList());
   }
 
   private static Optional<Instant> end(parley.proto.v1.Invitation message) {

@@ -257,7 +257,7 @@ final class Connector {
   }
 
   private void use(FrontendConnection frontendConnection) {
-    frontendConnection.authorize(options.authorization());
+    frontendConnection.attachHeaders(options);
     current = Optional.of(frontendConnection);
     lookLater();
     frontendConnection.watch(health -> onHealth(frontendConnection, health));

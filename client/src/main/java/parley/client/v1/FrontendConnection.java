@@ -1,6 +1,7 @@
 package parley.client.v1;
 
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -40,6 +41,8 @@ final class FrontendConnection {
   private static final Metadata.Key<String> HOST =
       Metadata.Key.of("parley-host", Metadata.ASCII_STRING_MARSHALLER);
 
+  private static final Metadata.Key<String> FEATURES =
+      Metadata.Key.of("parley-features", Metadata.ASCII_STRING_MARSHALLER);
   // People see the name, so it must be harmless.
   private static final Pattern HOST_NAME = Pattern.compile("[\\w.-]{1,64}");
 
@@ -84,9 +87,15 @@ final class FrontendConnection {
     return calls;
   }
 
-  /** Adds an authorization to all later calls, unless it is empty. */
-  void authorize(String authorization) {
-    calls = Channels.authorized(channel, authorization);
+  /** Adds the caller's authorization and features to all later calls. */
+  void attachHeaders(ClientOptions options) {
+    calls = Channels.authorized(channel, options.authorization());
+    if (options.groups()) {
+      Metadata features = new Metadata();
+      features.put(FEATURES, "groups");
+      calls =
+          ClientInterceptors.intercept(calls, MetadataUtils.newAttachHeadersInterceptor(features));
+    }
   }
 
   /**

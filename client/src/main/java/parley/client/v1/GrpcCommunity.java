@@ -19,6 +19,7 @@ import parley.proto.v1.DeletePostRequest;
 import parley.proto.v1.DeleteUserRequest;
 import parley.proto.v1.GetClusterRequest;
 import parley.proto.v1.GetCommunityRequest;
+import parley.proto.v1.GetGroupRequest;
 import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ListAnnouncementsRequest;
 import parley.proto.v1.ListBlockedRequest;
@@ -109,6 +110,18 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
 
   @Override
   public CompletableFuture<Links> invite(NewInvitation invitation) {
+    if (invitation.request().getGroupsCount() == 0) {
+      return addLinks(invitation);
+    }
+    // A frontend of an earlier release would ignore the groups. It refuses this call instead.
+    GetGroupRequest first =
+        GetGroupRequest.newBuilder().setGroup(invitation.request().getGroups(0)).build();
+    return client
+        .call(ParleyGrpc.getGetGroupMethod(), first)
+        .thenCompose(known -> addLinks(invitation));
+  }
+
+  private CompletableFuture<Links> addLinks(NewInvitation invitation) {
     return client.call(
         ParleyGrpc.getAddInvitationsMethod(),
         invitation.request(),

@@ -106,6 +106,16 @@ final class Messages {
     }
 
     @Override
+    public String group() {
+      return message.getGroup();
+    }
+
+    @Override
+    public long groupId() {
+      return message.getGroupId();
+    }
+
+    @Override
     public List<Picture> pictures() {
       return message.getPicturesList().stream().map(Messages::picture).toList();
     }
@@ -189,6 +199,11 @@ final class Messages {
     @Override
     public String about() {
       return message.getAbout();
+    }
+
+    @Override
+    public String group() {
+      return message.hasPost() ? message.getPost().getGroup() : message.getGroup();
     }
   }
 

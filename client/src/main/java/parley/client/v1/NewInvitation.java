@@ -45,6 +45,14 @@ public final class NewInvitation {
     return new NewInvitation(request.toBuilder().setDays(days));
   }
 
+  /**
+   * Returns the same links, which also make people members of this group. Call it once for each
+   * group.
+   */
+  public NewInvitation withGroup(String group) {
+    return new NewInvitation(request.toBuilder().addGroups(group));
+  }
+
   AddInvitationsRequest request() {
     return request;
   }

@@ -19,7 +19,13 @@ public interface NotificationDetails {
     REPORTED,
 
     /** An administrator has deleted a post of the notified user. The acting user is empty. */
-    MODERATED
+    MODERATED,
+    /** For managers: the user asks to join a group. */
+    GROUP_REQUEST,
+    /**
+     * For managers: the user has joined a group by an invitation, or was added by an administrator.
+     */
+    GROUP_JOINED
   }
 
   Notification notification();
@@ -34,8 +40,13 @@ public interface NotificationDetails {
     return 0;
   }
 
-  /** Returns the reported user; empty unless the matter is a report. */
+  /** Returns the reported user, or the administrator who added a group member; otherwise empty. */
   default String about() {
+    return "";
+  }
+
+  /** Returns the group in which it happened; empty for none. */
+  default String group() {
     return "";
   }
 }

@@ -137,6 +137,11 @@ public interface ParleyClient extends AutoCloseable {
     throw new UnsupportedOperationException("this client has no talks");
   }
 
+  /** Returns the calls for groups, as one user. They need {@link ClientOptions#withGroups}. */
+  default Groups groups(String user) {
+    return new Groups(this, user);
+  }
+
   /** Returns the part of this client that is about members, links, blocks and reports. */
   default Community community() {
     throw new UnsupportedOperationException("this client has no community");

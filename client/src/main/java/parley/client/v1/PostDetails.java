@@ -113,4 +113,17 @@ public interface PostDetails {
   default boolean isMessage() {
     return false;
   }
+
+  /**
+   * Returns the group whose members alone may read the post; empty for a public post. See {@link
+   * ClientOptions#withGroups}.
+   */
+  default String group() {
+    return "";
+  }
+
+  /** Returns the id of that group; 0 for a public post. */
+  default long groupId() {
+    return 0;
+  }
 }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import parley.client.WrongPort;
 import parley.client.v1.ParleyException.Kind;
 import parley.common.StatusWords;
+import parley.proto.v1.CreateGroupPostRequest;
 
 /**
  * Decides whether a status is a final failure, or a reason to repeat the call. No other class
@@ -46,6 +47,10 @@ final class RetryRules {
           "MuteUser",
           "UnmuteUser",
           "MarkRead",
+          "SetGroupMember",
+          "RemoveGroupMember",
+          "UpdateGroup",
+          "UpdateGroupChoices",
           "SetPush",
           "DeletePush",
           "UpdatePicture",
@@ -70,6 +75,9 @@ final class RetryRules {
   /** Gives a request a random {@code request_id}, if it has this field and the field is empty. */
   @SuppressWarnings("unchecked") // A message builds its own type.
   static <Q extends Message> Q withRequestId(Q request) {
+    if (request instanceof CreateGroupPostRequest outer) {
+      return (Q) outer.toBuilder().setPost(withRequestId(outer.getPost())).build();
+    }
     FieldDescriptor id = request.getDescriptorForType().findFieldByName(REQUEST_ID);
     return id == null || request.hasField(id)
         ? request
@@ -78,6 +86,9 @@ final class RetryRules {
 
   /** Returns the rule for an arbitrary call. A write that is not known to be safe is sent once. */
   static Repeat repeat(MethodDescriptor<?, ?> method, Message request) {
+    if (request instanceof CreateGroupPostRequest outer) {
+      return repeat(method, outer.getPost());
+    }
     String name = method.getBareMethodName();
     if (READ.matcher(name).matches()) {
       return Repeat.ALWAYS;

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import parley.client.v1.RetryRules.Repeat;
+import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -39,5 +40,15 @@ class RetryRulesTest {
             .setFullMethodName("parley.v1.Parley/" + name)
             .build();
     assertThat(RetryRules.repeat(method, GetUserRequest.getDefaultInstance())).isEqualTo(expected);
+  }
+
+  @Test
+  void groupPostGetsAKeyAndIsRetried() {
+    CreateGroupPostRequest keyed =
+        RetryRules.withRequestId(CreateGroupPostRequest.getDefaultInstance());
+
+    assertThat(keyed.getPost().getRequestId()).isNotEmpty();
+    assertThat(RetryRules.repeat(ParleyGrpc.getCreateGroupPostMethod(), keyed))
+        .isEqualTo(RetryRules.Repeat.UNLESS_FULL);
   }
 }

@@ -18,6 +18,8 @@ import parley.client.FrontendProxy;
 import parley.client.TestCluster;
 import parley.client.cli.shared.PostPrinter;
 import parley.client.cli.shared.Style;
+import parley.client.v1.ClientOptions;
+import parley.client.v1.NewPost;
 import parley.client.v1.ParleyClient;
 
 /** The shell as a person sees it. */
@@ -27,6 +29,7 @@ class ShellTest {
   private final FrontendProxy frontend = new FrontendProxy();
   @AutoClose private final TestCluster cluster = new TestCluster(List.of(frontend));
   private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
+  private ClientOptions options = ClientOptions.DEFAULT;
 
   @Test
   void chatSaysHowToLeaveItAndTakesCommandsBehindASlashOnly() throws Exception {
@@ -56,6 +59,22 @@ class ShellTest {
   }
 
   @Test
+  void replyToAGroupPostStaysInTheGroup() throws Exception {
+    ClientOptions manager = options.withToken(cluster.store().signUp("bob")).withGroups();
+    options = options.withToken(cluster.store().signUp("alice")).withGroups();
+    cluster.awaitCurrent();
+    try (ParleyClient bob = ParleyClient.connect(frontend.address().toString(), manager)) {
+      ParleyClient.await(bob.groups("bob").create("chess", true));
+      ParleyClient.await(bob.groups("bob").add("chess", "alice"));
+      long post = ParleyClient.await(bob.groups("bob").post("chess", NewPost.of("e4"), List.of()));
+
+      type("CHAT\r/reply %1$d e5\r/thread %1$d\r/quit\r".formatted(post));
+    }
+    assertThat(screen()).contains("alice, to bob, in chess: e5");
+    assertThat(cluster.texts("alice")).isEmpty();
+  }
+
+  @Test
   void blankLinesAreNoPosts() throws Exception {
     type("CHAT\r\r \t\r/post \rtext!\r/quit\r");
     assertThat(cluster.texts("alice")).containsExactly("text!");
@@ -75,7 +94,7 @@ class ShellTest {
 
   private void type(byte[] keys) throws Exception {
     PipedOutputStream keyboard = new PipedOutputStream();
-    try (ParleyClient client = ParleyClient.connect(frontend.address().toString());
+    try (ParleyClient client = ParleyClient.connect(frontend.address().toString(), options);
         LineSource lineSource =
             TerminalLines.on(
                 new ExternalTerminal(

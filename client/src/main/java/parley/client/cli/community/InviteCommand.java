@@ -3,6 +3,7 @@ package parley.client.cli.community;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,7 @@ import picocli.CommandLine.ParameterException;
       "Examples:",
       "  parley invite --links 30 > links.txt",
       "  parley invite --people 200 --days 30",
+      "  parley invite --people 60 --group class5b",
       "  parley invite --for dora",
       "  parley invite --withdraw 4711"
     },
@@ -66,6 +68,12 @@ public final class InviteCommand implements Callable<Integer> {
       paramLabel = "N",
       description = "The links end after this many days; 0 for never (7, and 1 for a password).")
   private Integer days;
+
+  @Option(
+      names = "--group",
+      paramLabel = "NAME",
+      description = "The links also make people members of this group. Can be repeated.")
+  private List<String> groups = new ArrayList<>();
 
   @ArgGroup private Other other = new Other();
 
@@ -135,6 +143,7 @@ public final class InviteCommand implements Callable<Integer> {
     require(
         !other.isGiven() || links == null && people == null,
         "--links and --people are only for links that let new members in");
+    require(!other.isGiven() || groups.isEmpty(), "--group is only for links that let members in");
     require(!other.makesNoLinks() || days == null, "--days is only for new links");
     require(links == null || links > 0, "--links must be 1 or more, not " + links);
     require(people == null || people >= 0, "--people must be 0 or more, not " + people);
@@ -153,6 +162,9 @@ public final class InviteCommand implements Callable<Integer> {
       return NewInvitation.forPasswordOf(other.user);
     }
     NewInvitation wanted = NewInvitation.of(links == null ? 1 : links);
+    for (String group : groups) {
+      wanted = wanted.withGroup(group);
+    }
     return people == null ? wanted : wanted.withPeople(people);
   }
 
@@ -222,7 +234,9 @@ public final class InviteCommand implements Callable<Integer> {
                 .formatted(Words.count(invitation.links(), "link"), invitation.used(), places)
             : "a new password for " + invitation.forUser();
     String end = invitation.ends().map(time -> "until " + Words.of(time)).orElse("without an end");
-    return "%d by %s: %s, %s".formatted(invitation.index(), invitation.by(), what, end);
+    String into =
+        invitation.groups().isEmpty() ? "" : ", into " + String.join(" and ", invitation.groups());
+    return "%d by %s: %s, %s%s".formatted(invitation.index(), invitation.by(), what, end, into);
   }
 
   private void print(String words, Record fields) {

@@ -89,6 +89,37 @@ public final class Callers {
     return operatorOr(user);
   }
 
+  /**
+   * Connects for a command that reads one post. If several users are signed in here and the {@link
+   * #reader} does not find the post, it may be in a group. Then the first user who finds it reads.
+   */
+  public ParleyClient readerOf(long post)
+      throws IOException, InterruptedException, ParleyException {
+    List<String> tokens = cluster.tokens();
+    if (tokens.size() > 1 && !finds(reader(), post)) {
+      for (String token : tokens) {
+        if (finds(cluster.connectWith(token), post)) {
+          return cluster.connectWith(token);
+        }
+      }
+    }
+    return reader();
+  }
+
+  /** Looks for a post, and closes the client. */
+  private static boolean finds(ParleyClient client, long post)
+      throws InterruptedException, ParleyException {
+    try (client) {
+      return ParleyClient.await(client.conversations("").post(post)).isPresent();
+    } catch (ParleyException e) {
+      if (e.kind() == ParleyException.Kind.NOT_SIGNED_IN
+          || e.kind() == ParleyException.Kind.REFUSED) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
   /** Connects with a user's token if it works, and else as an operator. */
   public ParleyClient userOrOperator(String user)
       throws IOException, InterruptedException, ParleyException {

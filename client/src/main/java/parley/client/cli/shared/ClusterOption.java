@@ -51,8 +51,8 @@ public final class ClusterOption {
     return telling(connectSilentlyAs(user));
   }
 
-  /** Connects with a saved token. */
-  ParleyClient connectWith(String token) {
+  /** Connects with a token. */
+  public ParleyClient connectWith(String token) {
     return telling(connect(target(), options().withToken(token)));
   }
 
@@ -99,12 +99,17 @@ public final class ClusterOption {
     return TokenFile.ofThisUser().findAll(frontends());
   }
 
+  /** Returns whether this machine has a token of the user. The token may have expired. */
+  public boolean isSignedIn(String user) throws IOException {
+    return token(user).isPresent();
+  }
+
   Optional<String> token(String user) throws IOException {
     return TokenFile.ofThisUser().find(user, frontends());
   }
 
   private ClientOptions options() {
-    return ClientOptions.DEFAULT.withCallTimeout(timeout).withTrust(target.trust());
+    return ClientOptions.DEFAULT.withCallTimeout(timeout).withTrust(target.trust()).withGroups();
   }
 
   private ParleyClient telling(ParleyClient client) {

@@ -68,7 +68,8 @@ public final class Json {
       Optional<Instant> time,
       Optional<Map<String, Object>> post,
       Integer rule,
-      String about) {}
+      String about,
+      String group) {}
 
   /**
    * A deleted post.
@@ -159,7 +160,8 @@ public final class Json {
             notification.time(),
             notification.post().map(PostFields::of),
             details.rule() == 0 ? null : details.rule(),
-            details.about().isEmpty() ? null : details.about()));
+            details.about().isEmpty() ? null : details.about(),
+            details.group().isEmpty() ? null : details.group()));
   }
 
   /** Writes a record as an object. Its components become fields. */

@@ -53,6 +53,11 @@ public record NotificationPrinter(PostPrinter posts) {
         switch (matter) {
           case WAITS -> user + " has signed up, and waits for approval";
           case REPORTED -> user + " has reported " + details.about();
+          case GROUP_REQUEST -> user + " asks to join " + details.group();
+          case GROUP_JOINED ->
+              details.about().isEmpty()
+                  ? user + " has joined " + details.group()
+                  : "%s has added %s to %s".formatted(details.about(), user, details.group());
           case MODERATED ->
               "an administrator has deleted one of your posts"
                   + (details.rule() == 0 ? "" : " because of rule " + details.rule());

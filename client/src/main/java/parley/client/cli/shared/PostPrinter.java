@@ -7,6 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import parley.client.v1.ConversationListener;
 import parley.client.v1.Conversations;
@@ -28,6 +29,9 @@ public final class PostPrinter {
 
   /** The line to write if a shown post or boost is deleted, by index. Only for the newest ones. */
   private final NavigableMap<Long, String> farewells = new TreeMap<>();
+
+  /** The groups of the newest group posts that were shown, by index. */
+  private final NavigableMap<Long, String> groups = new ConcurrentSkipListMap<>();
 
   /**
    * @param showsIndexes also shows what people need to answer a post: its index, and the author
@@ -84,7 +88,10 @@ public final class PostPrinter {
         if (farewells.containsKey(index)) {
           String who = Printable.of(author) + " edited this post";
           EditedPosts.read(conversations, index)
-              .ifPresent(post -> lines.accept(line(post.post().time(), index, who, text(post))));
+              .ifPresent(
+                  post ->
+                      lines.accept(
+                          line(post.post().time(), index, who + audience(post), text(post))));
         }
       }
 
@@ -93,6 +100,11 @@ public final class PostPrinter {
         lines.accept(style.faint(Printable.of(author) + " was deleted, with all posts"));
       }
     };
+  }
+
+  /** Returns the group of a post that this printer has shown. Any thread may call it. */
+  public Optional<String> groupOf(long index) {
+    return Optional.ofNullable(groups.get(index));
   }
 
   /** Writes a post as one line. */
@@ -139,8 +151,11 @@ public final class PostPrinter {
   }
 
   private String line(Optional<Instant> time, PostDetails post, String who, String text) {
+    if (!post.group().isEmpty()) {
+      keepNewest(groups, post.post().index(), post.group());
+    }
     // The mark comes last, so that scripts find the author and the text at their places.
-    return line(time, post.post().index(), who, text)
+    return line(time, post.post().index(), who + audience(post), text)
         + (post.edited().isPresent() ? " " + style.faint("(edited)") : "");
   }
 
@@ -156,6 +171,10 @@ public final class PostPrinter {
         + style.strong(who + ":")
         + " "
         + Printable.of(text);
+  }
+
+  private static String audience(PostDetails post) {
+    return post.group().isEmpty() ? "" : ", in " + Printable.of(post.group());
   }
 
   /** Returns the text and the descriptions of the pictures. */
@@ -178,9 +197,13 @@ public final class PostPrinter {
   }
 
   private void remember(long index, Optional<Instant> time, String farewell) {
-    farewells.put(index, shown(time) + " " + farewell);
-    if (farewells.size() > REMEMBERED_MAX) {
-      farewells.pollFirstEntry();
+    keepNewest(farewells, index, shown(time) + " " + farewell);
+  }
+
+  private static void keepNewest(NavigableMap<Long, String> byIndex, long index, String value) {
+    byIndex.put(index, value);
+    if (byIndex.size() > REMEMBERED_MAX) {
+      byIndex.pollFirstEntry();
     }
   }
 

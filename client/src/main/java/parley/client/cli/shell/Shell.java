@@ -214,11 +214,28 @@ final class Shell {
     if (shellInput instanceof ShellInput.Post post) {
       post(NewPost.of(post.text()), outbox, receipts);
     } else if (shellInput instanceof ShellInput.Reply reply) {
-      post(NewPost.of(reply.text()).inReplyTo(reply.post()), outbox, receipts);
+      reply(NewPost.of(reply.text()).inReplyTo(reply.post()), outbox, receipts);
     } else {
       return maybeExecute(shellInput);
     }
     return true;
+  }
+
+  /**
+   * Keeps a reply in the group of a shown post. The outbox refuses a reply to any other group post.
+   */
+  private void reply(NewPost reply, Outbox outbox, Receipts receipts)
+      throws InterruptedException, ParleyException, UserError {
+    Optional<String> group = postPrinter.groupOf(reply.replyTo());
+    if (group.isEmpty()) {
+      post(reply, outbox, receipts);
+      return;
+    }
+    try {
+      ParleyClient.await(client.groups(user).post(group.get(), reply, List.of()));
+    } catch (ParleyException e) {
+      report(e);
+    }
   }
 
   private void post(NewPost post, Outbox outbox, Receipts receipts)
