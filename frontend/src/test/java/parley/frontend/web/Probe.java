@@ -39,7 +39,8 @@ sealed interface Probe {
    *
    * @param authorization the header of this name; empty for none
    */
-  record Caller(ParleyClient client, Browser browser, String authorization) {}
+  record Caller(
+      ParleyClient client, Browser browser, String authorization, boolean asksForGroups) {}
 
   /**
    * An answer, which may still grow.
@@ -143,6 +144,9 @@ sealed interface Probe {
                   json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
       if (!caller.authorization().isEmpty()) {
         request.header("authorization", caller.authorization());
+      }
+      if (caller.asksForGroups()) {
+        request.header("parley-features", "groups");
       }
       Queue<String> parts = new ConcurrentLinkedQueue<>();
       BodyHandler<Void> collect =

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
+import parley.log.GroupRef;
 import parley.proto.hw2.MessengerServerGrpc;
 import parley.proto.v1.DeletePictureRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -31,8 +33,10 @@ import parley.proto.v1.ParleyGrpc;
  * @param names the users in whose names the requests act; each of the two names the other one
  * @param word the text to search for
  * @param picture the name of a picture
+ * @param list the id of a list of people
  */
-record Probes(List<String> names, long index, String word, String picture) {
+record Probes(
+    List<String> names, long index, String word, String picture, GroupRef group, String list) {
   /** These texts would only make a request wrong or slow. All unknown texts get a user's name. */
   private static final Pattern EMPTY =
       Pattern.compile(
@@ -53,7 +57,45 @@ record Probes(List<String> names, long index, String word, String picture) {
     Stream<Probe> requests =
         GateTest.routes().stream()
             .flatMap(route -> names.stream().flatMap(name -> requests(route, name)));
-    return Stream.concat(calls, requests).distinct().toList();
+    return Stream.concat(calls, requests)
+        .flatMap(probe -> Stream.concat(Stream.of(probe), variants(probe)))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Asks for the smallest page, whose token or link may reveal a hidden entry, and for the list,
+   * the tag and the group.
+   */
+  private Stream<Probe> variants(Probe probe) {
+    if (probe instanceof Probe.Call call) {
+      Message request = call.messages().get(0);
+      Map<String, Object> values = Map.of("page_size", 1, "list", list, "tag", word);
+      return request.getDescriptorForType().getFields().stream()
+          .filter(field -> values.containsKey(field.getName()))
+          .map(field -> request.toBuilder().setField(field, values.get(field.getName())).build())
+          .map(changed -> new Probe.Call(call.method(), List.of(changed), false));
+    }
+    Probe.Http http = (Probe.Http) probe;
+    String address = http.address();
+    int account = group.id() + 1;
+    return Stream.concat(
+            Stream.of(
+                address,
+                address.replace("/accounts/1", "/accounts/" + account),
+                address.replace("/v2/search?", "/v2/search?account_id=" + account + "&")),
+            Stream.of(list, "group:" + account)
+                .map(
+                    id ->
+                        address
+                            .replaceAll("(?<=/lists?/)\\d+", id)
+                            .replace("/list?", "/list?list=" + id + "&")))
+        .flatMap(
+            it ->
+                it.matches("/api/v./(?!streaming).*\\?.*")
+                    ? Stream.of(it, it + "&limit=1")
+                    : Stream.of(it))
+        .map(it -> new Probe.Http(http.route(), it, http.json()));
   }
 
   private String other(String name) {
@@ -76,6 +118,10 @@ record Probes(List<String> names, long index, String word, String picture) {
     choices.add(field -> !isIndex(field));
     choices.add(field -> !isIndex(field) && !field.getName().equals("with_messages"));
     choices.add(field -> !isIndex(field) && field.getType() != FieldDescriptor.Type.BOOL);
+    choices.add(field -> !isIndex(field) && !field.getName().matches("groups?|query"));
+    if (method.equals(ParleyGrpc.getSearchPostsMethod())) {
+      choices.add(field -> field.getName().matches("query|viewer"));
+    }
     indexFields(empty.getDescriptorForType())
         .forEach(one -> choices.add(field -> field.equals(one) || isNeeded(field, one)));
     return choices.stream()
@@ -149,7 +195,7 @@ record Probes(List<String> names, long index, String word, String picture) {
       case BOOLEAN -> Optional.of(true);
       case BYTE_STRING -> Optional.of(photo());
       case ENUM ->
-          Optional.of(field.getEnumType().getValues().get(1))
+          Optional.of(field.getEnumType().getValues().get(field.getName().equals("role") ? 2 : 1))
               .filter(it -> !field.isRepeated() || field.getName().equals("contexts"));
       case MESSAGE ->
           Optional.of(field)
@@ -179,6 +225,13 @@ record Probes(List<String> names, long index, String word, String picture) {
       return Optional.of(FakeStore.PASSWORD);
     } else if (field.getFullName().equals("parley.v1.TagRequest.tag")) {
       return Optional.of(word);
+    } else if (field.getName().matches("groups?")) {
+      return Optional.of(group.name());
+    } else if (field.getName().equals("member")) {
+      // An administrator who added herself would rightly read everything.
+      return Optional.of(names.get(0));
+    } else if (field.getName().equals("for_user")) {
+      return Optional.of(other(name)).filter(it -> it.equals(names.get(0)));
     } else if (EMPTY.matcher(field.getName()).matches()) {
       return Optional.empty();
     } else if (WORDS.contains(field.getName())) {
@@ -200,6 +253,8 @@ record Probes(List<String> names, long index, String word, String picture) {
             .replaceAll(USER, name)
             .replaceAll("\\{(followee|muted|other|blocked)}", other(name))
             .replace("{reaction}", "LIKE")
+            .replace("{group}", group.name())
+            .replace("{member}", names.get(0))
             .replaceAll("\\{(tag|action|code|tokenId)}", word);
     assertThat(path).as("a part of a path that this class cannot fill").doesNotContain("{");
     if (path.startsWith("/v1/")) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static parley.frontend.fake.Simulation.runUntil;
 import static parley.frontend.fake.Simulation.runUntilAsserted;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -19,23 +21,34 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakePhone;
+import parley.frontend.fake.FakePushService;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.log.Command;
+import parley.log.Deed;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.Standing;
+import parley.proto.hw2.MessengerServerGrpc;
+import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
 
 /**
- * Nobody outside a talk learns that a message exists. Two clusters get the same commands, but where
- * one has a message, the other has a MarkRead that changes nothing. Strangers send the same {@link
- * Probes} to both, and all answers must be equal.
+ * Nobody outside a talk or a group learns what is written there, or that anything is. Two clusters
+ * get the same commands, but where one has a secret, the other has a MarkRead that changes nothing.
+ * Outsiders send the same {@link Probes} to both, and all answers must be equal.
  */
 class SecrecyTest {
   private static final String WORD = "hush";
@@ -62,6 +75,7 @@ class SecrecyTest {
       Stream.of(
               "/(blocked|muted)/|/(block|mute)$",
               "^DELETE /v1/pictures/",
+              "^DELETE /v1/groups/\\{group}$",
               "/(standing|password|revoke)$|^DELETE .*/tokens",
               "^DELETE /v1/users/\\{name}$")
           .map(Pattern::compile)
@@ -70,10 +84,49 @@ class SecrecyTest {
   /** The {@link #turn} of the first of these. */
   private static final int FIRST_OF_LAST = 3;
 
-  @AutoClose private final Side with = new Side(true);
-  @AutoClose private final Side without = new Side(false);
+  @AutoClose private Side with;
+  @AutoClose private Side without;
 
-  /** The callers. Alice writes to Bob, and in a talk that Carol has left. */
+  /** What the clusters differ in, with some of the doors that show it to a reader. */
+  private enum Secret {
+    MESSAGES(
+        "ListMessages",
+        "ListTalks",
+        "ListNotifications",
+        "GET /v1/users/{user}/talks/{talk}",
+        "GET /api/v1/conversations",
+        "GET /api/v1/statuses/{id}"),
+    GROUP_POSTS(
+        "ListGroupPosts",
+        "ListGroups",
+        "GetPost",
+        "GetThread",
+        "ListHomeTimeline",
+        "SearchPosts",
+        "ListReactors",
+        "ListReactedPosts",
+        "ListNotifications",
+        "ListAnnouncements",
+        "GET /v1/groups/{group}/posts",
+        "GET /api/v1/statuses/{id}",
+        "GET /api/v1/accounts/{id}/statuses",
+        "GET /api/v1/timelines/list/{id}",
+        "GET /api/v2/search");
+
+    final ImmutableList<String> doors;
+
+    Secret(String... doors) {
+      this.doors = ImmutableList.copyOf(doors);
+    }
+
+    Stream<Who> strangers() {
+      return Stream.of(Who.values())
+          .filter(who -> who != Who.READER)
+          .filter(who -> this == GROUP_POSTS || who != Who.REQUESTER && who != Who.WITHOUT_HEADER);
+    }
+  }
+
+  /** The callers. Alice writes to Bob, and in a talk and a group that Carol has left. */
   private enum Who {
     NOBODY(""),
     FOLLOWER("fred"),
@@ -81,6 +134,9 @@ class SecrecyTest {
     ADMINISTRATOR("ann"),
     LEFT("carol"),
     OPERATOR(""),
+    REQUESTER("rita"),
+    /** A member of the group whose client does not ask for groups. All others do. */
+    WITHOUT_HEADER("ida"),
     /** No stranger: his answers show that the test can find a difference. */
     READER("bob");
 
@@ -89,27 +145,34 @@ class SecrecyTest {
     Who(String user) {
       this.user = user;
     }
-
-    static Stream<Who> strangers() {
-      return Stream.of(values()).filter(who -> who != READER);
-    }
   }
 
   /** One of the two clusters. */
   private static final class Side implements AutoCloseable {
-    private static final List<String> USERS = List.of("alice", "bob", "carol", "fred", "ann");
+    private static final List<String> USERS =
+        List.of("alice", "bob", "carol", "fred", "ann", "rita", "ida");
+    private static final List<String> FANS =
+        IntStream.range(0, 50).mapToObj(i -> "fan" + i).toList();
+    private static final String TEXT = "%s #%1$s @fred @dora @ann @carol".formatted(WORD);
 
-    private final FakeCluster cluster = FakeCluster.with("shareCalls", 100_000);
-    private final FakeStore store = cluster.store();
+    private final FakeCluster cluster;
+    private final FakeStore store;
     private final Map<Who, Probe.Caller> callers = new EnumMap<>(Who.class);
     private final Map<String, String> tokens = new HashMap<>();
-    private final boolean hasMessages;
+    private final Secret secret;
+    private final boolean hasSecrets;
+    private final GroupRef group;
+    private final long carolsPost;
+    private final String list;
     private final long post;
     private final long talk;
     private final Picture picture;
 
-    Side(boolean hasMessages) {
-      this.hasMessages = hasMessages;
+    Side(FakeCluster cluster, Secret secret, boolean hasSecrets) {
+      this.cluster = cluster;
+      this.secret = secret;
+      this.hasSecrets = hasSecrets;
+      store = cluster.store();
       USERS.forEach(user -> tokens.put(user, store.signUp(user)));
       store.createUsers("dora", "zed");
       store.setStanding("ann", Standing.ADMINISTRATOR);
@@ -121,21 +184,109 @@ class SecrecyTest {
       picture = ((Command.AddPicture) store.command(upload)).picture().withUpload(upload);
       talk = store.commit(message(0, "bob", "carol"));
       store.commit(new Command.LeaveTalk("carol", talk, List.of("alice", "bob"), 0));
+      group = store.createGroup("class5b", "alice", "bob", "carol", "ida");
+      store.createGroup("choir", "fred", "alice");
+      for (String fan : secret == Secret.GROUP_POSTS ? FANS : List.<String>of()) {
+        store.signUp(fan);
+        setRole("alice", fan, GroupRole.MEMBER);
+      }
+      carolsPost = store.commitIn(group, Deed.NONE, new Command.Post("carol", "bye", 0, 0, false));
+      setRole("alice", "carol", GroupRole.NONE);
+      setRole("rita", "rita", GroupRole.REQUESTED);
+      store.post("alice", "#" + WORD);
+      list = subscribeFred();
+    }
+
+    private void setRole(String sender, String member, GroupRole role) {
+      store.commitIn(group, Deed.NONE, new Command.SetMembership(sender, member, role));
+    }
+
+    /** Follows Alice's posts in every further way. Returns the id of a list with her and Zed. */
+    private String subscribeFred() {
+      ParleyClient fred = connect(Who.FOLLOWER).client();
+      fred.call(ParleyGrpc.getFollowTagMethod(), "user: 'fred' tag: '%s'".formatted(WORD));
+      fred.call(
+          ParleyGrpc.getUpdateRelationshipMethod(), "user: 'fred' other: 'alice' notify: true");
+      long zed = fred.call(ParleyGrpc.getGetUserMethod(), "name: 'zed'").getId();
+      return fred.call(
+              ParleyGrpc.getCreateUserListMethod(),
+              "user: 'fred' title: 'x' request_id: '1' add_member_ids: [1, %d]".formatted(zed))
+          .getId();
     }
 
     /** Returns a message with all that would put a post into some list. */
     private Command message(long in, String... others) {
       More more = new More(post, "fred", List.of(), "").withPictures(List.of(picture));
-      String text = "%s #%1$s @fred @dora @ann @carol".formatted(WORD);
+
       return new Command.TalkMessage(
-          "alice", in, List.of(others), text, more, Command.PostKey.NONE);
+          "alice", in, List.of(others), TEXT, more, Command.PostKey.NONE);
     }
 
-    /** Commits the two commands in which the clusters differ. */
+    /** Commits the commands in which the clusters differ. */
     void commitSecrets() {
-      for (Command message : List.of(message(0, "bob"), message(talk, "bob"))) {
-        store.commit(hasMessages ? message : new Command.MarkRead("alice", 0));
+      if (secret == Secret.MESSAGES) {
+        commitSecret(GroupRef.NONE, Deed.NONE, message(0, "bob"));
+        commitSecret(GroupRef.NONE, Deed.NONE, message(talk, "bob"));
+        return;
       }
+      // Outsiders are mentioned, too, as if they had left while the post was on its way.
+      More more = new More(0, "", USERS, "").withPictures(List.of(picture));
+      Command.Post first = new Command.Post("alice", TEXT, 0, 0, false).with(more);
+      long index = inGroup(first);
+      inGroup(reply(index, "alice"));
+      inGroup(reply(carolsPost, "carol"));
+      inGroup(new Command.EditPost("alice", index, TEXT + "!", more, 0));
+      inGroup(new Command.RemovePost("bob", inGroup(reply(index, "alice"))));
+      commitSecret(group, new Deed("alice", 0), first);
+      like("alice", carolsPost, "carol");
+      like("bob", index, "alice");
+      FANS.forEach(fan -> like(fan, index, "alice"));
+    }
+
+    private static Command reply(long to, String author) {
+      return new Command.Post("bob", TEXT, 0, 0, false)
+          .with(new More(to, author, List.of(), ""))
+          .withParent(to);
+    }
+
+    private void like(String user, long index, String author) {
+      inGroup(new Command.React(user, author, index, Command.React.Kind.LIKE, 0, store.index(), 0));
+    }
+
+    private long inGroup(Command command) {
+      return commitSecret(group, Deed.NONE, command);
+    }
+
+    private long commitSecret(GroupRef in, Deed deed, Command command) {
+      return hasSecrets
+          ? store.commitIn(in, deed, command)
+          : store.commit(new Command.MarkRead("alice", 0));
+    }
+
+    /** Commits the secrets, and returns what each phone shows up to a later mention. */
+    Map<Who, List<String>> pushes(FakePushService service) {
+      Map<Who, FakePhone> phones = new EnumMap<>(Who.class);
+      for (Who who :
+          List.of(Who.FOLLOWER, Who.ADMINISTRATOR, Who.LEFT, Who.REQUESTER, Who.READER)) {
+        phones.put(who, service.phone());
+        connect(who)
+            .client()
+            .call(
+                ParleyGrpc.getSetPushMethod(),
+                phones.get(who).request(who.user) + " alerts: ['mention', 'favourite', 'status']");
+      }
+      commitSecrets();
+      long late = store.reply("zed", LATE, 0, USERS.toArray(String[]::new));
+      phones
+          .values()
+          .forEach(
+              phone -> runUntil(() -> phone.rings().stream().anyMatch(ring -> ring.id() == late)));
+      return Maps.transformValues(
+          phones,
+          phone ->
+              phone.rings().stream()
+                  .map(ring -> ring.text("title") + ": " + ring.text("body"))
+                  .toList());
     }
 
     Probe.Answer send(Who who, Probe probe) {
@@ -144,10 +295,16 @@ class SecrecyTest {
 
     private Probe.Caller connect(Who who) {
       if (who == Who.NOBODY || who == Who.WITHOUT_PASSWORD) {
-        return new Probe.Caller(cluster.parleyClient(1), cluster.browser(1), "");
+        return new Probe.Caller(cluster.parleyClient(1), cluster.browser(1), "", true);
       }
       String header = who == Who.OPERATOR ? FakeCluster.OPERATOR : "Bearer " + tokens.get(who.user);
-      return new Probe.Caller(cluster.parleyClient(1, header), cluster.browser(1), header);
+      return new Probe.Caller(
+          who == Who.WITHOUT_HEADER
+              ? cluster.parleyClient(1, header)
+              : cluster.groupClient(1, header),
+          cluster.browser(1),
+          header,
+          who != Who.WITHOUT_HEADER);
     }
 
     @Override
@@ -156,7 +313,7 @@ class SecrecyTest {
     }
   }
 
-  /** A request, and the answers of the cluster with the messages and of the other one. */
+  /** A request, and the answers of the cluster with the secrets and of the other one. */
   private record Asked(Who who, Probe probe, Probe.Answer one, Probe.Answer other) {
     boolean differs() {
       return !shown(one).equals(shown(other));
@@ -201,13 +358,24 @@ class SecrecyTest {
    */
   private List<Probe> probes(Who who, long secrets) {
     List<String> names = List.of("alice", who.user.isEmpty() ? "bob" : who.user);
-    return new Probes(names, who == Who.LEFT ? secrets + 1 : secrets, WORD, with.picture.name())
-        .all();
+    long index = who == Who.LEFT && with.secret == Secret.MESSAGES ? secrets + 1 : secrets;
+    return new Probes(names, index, WORD, with.picture.name(), with.group, with.list)
+        .all().stream()
+            // Mastodon's apps always ask for groups.
+            .filter(probe -> who != Who.WITHOUT_HEADER || !probe.route().contains(" /api/"))
+            .toList();
   }
 
+  private void start(Secret secret) {
+    with = new Side(FakeCluster.with("shareCalls", 100_000), secret, true);
+    without = new Side(FakeCluster.with("shareCalls", 100_000), secret, false);
+  }
+
+  /** Returns the index of the first secret. */
   private long commitSecrets() {
+    long first = with.store.index() + 1;
     both(Side::commitSecrets);
-    return with.store.index() - 1;
+    return first;
   }
 
   private void both(Consumer<Side> step) {
@@ -238,11 +406,14 @@ class SecrecyTest {
     return last >= 0 ? FIRST_OF_LAST + last : route.startsWith("DELETE ") ? 2 : 1;
   }
 
-  @Test
-  void noAnswerToAStrangerDependsOnAMessage() {
+  @ParameterizedTest
+  @EnumSource
+  void noAnswerToAStrangerDependsOnASecret(Secret secret) {
+    start(secret);
     long secrets = commitSecrets();
     Map<Integer, List<Map.Entry<Who, Probe>>> turns =
-        Who.strangers()
+        secret
+            .strangers()
             .flatMap(who -> probes(who, secrets).stream().map(probe -> Map.entry(who, probe)))
             .filter(request -> !isLive(request.getValue()))
             .collect(
@@ -252,18 +423,12 @@ class SecrecyTest {
     turns.forEach(
         (turn, requests) -> {
           if (turn == FIRST_OF_LAST) {
-            assertThat(doorsThatTellTheReader(secrets)).as("so far").contains("ListMessages");
+            assertThat(doorsThatTellTheReader(secrets)).as("so far").contains(secret.doors.get(0));
           }
           List<Asked> asked = requests.stream().map(it -> ask(it.getKey(), it.getValue())).toList();
           if (turn == 0) {
             awaitEqual(asked.stream().filter(Asked::differs).toList());
-            assertThat(doorsThatTellTheReader(secrets))
-                .contains(
-                    "ListTalks",
-                    "ListNotifications",
-                    "GET /v1/users/{user}/talks/{talk}",
-                    "GET /api/v1/conversations",
-                    "GET /api/v1/statuses/{id}");
+            assertThat(doorsThatTellTheReader(secrets)).containsAll(secret.doors);
           } else {
             assertThat(asked).filteredOn(Asked::differs).isEmpty();
           }
@@ -281,12 +446,16 @@ class SecrecyTest {
                 .isEmpty());
   }
 
-  /** Shows that the messages are still there, and that the requests would find them. */
+  /** Shows that the secrets are still there, and that the requests would find them. */
   private Stream<String> doorsThatTellTheReader(long secrets) {
     return probes(Who.READER, secrets).stream()
         .filter(
             probe ->
-                probe.route().matches("GET .*/(talks|notifications|conversations|statuses/).*"))
+                probe
+                    .route()
+                    .matches(
+                        "GET .*/(talks|notifications|conversations|statuses|posts|groups|home|reactions|announcements|list|search).*"))
+        .filter(probe -> !isLive(probe))
         .filter(probe -> ask(Who.READER, probe).differs())
         .map(Probe::door);
   }
@@ -295,7 +464,13 @@ class SecrecyTest {
   private static void assertThatEachMethodWasUnderstood(List<Asked> all) {
     List<Asked> calls = all.stream().filter(it -> it.probe() instanceof Probe.Call).toList();
     Set<String> unknown = new TreeSet<>();
-    calls.forEach(it -> unknown.add(it.probe().door()));
+    Stream.of(ParleyGrpc.getServiceDescriptor(), MessengerServerGrpc.getServiceDescriptor())
+        .flatMap(service -> service.getMethods().stream())
+        .forEach(method -> unknown.add(method.getBareMethodName()));
+    // The test of live answers demands posts from these.
+    unknown.removeAll(Set.of("WatchHomeTimeline", "Chat"));
+    assertThat(all.stream().map(it -> it.probe().door()).distinct())
+        .containsAll(GateTest.routes().stream().filter(LIVE.asPredicate().negate()).toList());
     calls.stream()
         .filter(it -> !it.one().has("INVALID_ARGUMENT") && !it.one().has("UNIMPLEMENTED"))
         .filter(it -> it.who() == Who.OPERATOR || it.one().has("OK null"))
@@ -304,9 +479,40 @@ class SecrecyTest {
   }
 
   @Test
-  void noLiveAnswerToAStrangerDependsOnAMessage() {
+  void noOtherIndexOfAGroupTellsAStrangerAnything() {
+    start(Secret.GROUP_POSTS);
+    long first = commitSecrets();
+    for (long index = first + 1; index <= with.store.index() - Side.FANS.size(); index++) {
+      for (Who who : List.of(Who.ADMINISTRATOR, Who.LEFT, Who.WITHOUT_HEADER)) {
+        assertThat(
+                probes(who, index).stream()
+                    .filter(probe -> probe.route().matches("GET .*/(posts|statuses)/\\{.*"))
+                    .map(probe -> ask(who, probe)))
+            .isNotEmpty()
+            .filteredOn(Asked::differs)
+            .isEmpty();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void noPushToAStrangerDependsOnASecret(Secret secret) {
+    try (FakePushService one = FakePushService.inMemory();
+        FakePushService other = FakePushService.inMemory()) {
+      with = new Side(one.cluster(), secret, true);
+      without = new Side(other.cluster(), secret, false);
+      assertThat(Maps.difference(with.pushes(one), without.pushes(other)).entriesDiffering())
+          .containsOnlyKeys(Who.READER);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void noLiveAnswerToAStrangerDependsOnASecret(Secret secret) {
+    start(secret);
     List<Asked> streams = new ArrayList<>();
-    for (Who who : Who.values()) {
+    for (Who who : Stream.concat(secret.strangers(), Stream.of(Who.READER)).toList()) {
       probes(who, 1).stream()
           .filter(SecrecyTest::isLive)
           // Only one Chat can have Bob's name, and that is the operator's.
@@ -344,7 +550,8 @@ class SecrecyTest {
   }
 
   private static boolean isSilent(Asked stream) {
-    return SILENT.matcher(stream.probe().route()).find();
+    return SILENT.matcher(stream.probe().route()).find()
+        || stream.probe().toString().contains("list=group:");
   }
 
   private static boolean bringsPosts(Asked stream) {
