@@ -31,14 +31,10 @@ public sealed interface Principal {
   boolean administers();
 
   /** Returns whether the caller has shown a user's token, and has asked for groups. */
-  default boolean readsGroups() {
-    return false;
-  }
+  boolean readsGroups();
 
   /** Returns the same caller after asking for groups, which changes only a signed-in user. */
-  default Principal withGroups() {
-    return this;
-  }
+  Principal withGroups();
 
   /**
    * Returns who reads posts and users with this identity.
@@ -56,6 +52,16 @@ public sealed interface Principal {
    * @param why what is wrong with the identity that it has shown; empty if it has shown none
    */
   record Anybody(String why) implements Principal {
+    @Override
+    public boolean readsGroups() {
+      return false;
+    }
+
+    @Override
+    public Principal withGroups() {
+      return this;
+    }
+
     @Override
     public boolean mayActAs(String user) {
       return false;
@@ -89,6 +95,16 @@ public sealed interface Principal {
 
   /** An operator of this host. */
   record Operator() implements Principal {
+    @Override
+    public boolean readsGroups() {
+      return false;
+    }
+
+    @Override
+    public Principal withGroups() {
+      return this;
+    }
+
     @Override
     public boolean mayActAs(String user) {
       return true;
