@@ -116,6 +116,16 @@ final class Messages {
     }
 
     @Override
+    public List<String> matchedFilters() {
+      return message.getFilteredList().stream().map(match -> match.getFilter().getTitle()).toList();
+    }
+
+    @Override
+    public boolean isThreadMuted() {
+      return message.getThreadMuted();
+    }
+
+    @Override
     public List<Picture> pictures() {
       return message.getPicturesList().stream().map(Messages::picture).toList();
     }

@@ -126,4 +126,17 @@ public interface PostDetails {
   default long groupId() {
     return 0;
   }
+
+  /** Returns the titles of the viewer's filters that match the post, in any context. */
+  default List<String> matchedFilters() {
+    return List.of();
+  }
+
+  /**
+   * Returns whether the viewer has muted the post's thread; false for posts from a {@link
+   * Subscription}.
+   */
+  default boolean isThreadMuted() {
+    return false;
+  }
 }
