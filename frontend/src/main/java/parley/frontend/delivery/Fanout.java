@@ -444,7 +444,7 @@ public final class Fanout {
 
   /** Delivers the event at the newest index to a live subscription, or lets it fall behind. */
   private void deliver(Subscription subscription, TimelineEvent event) {
-    if (subscription.subscriber.isReady() && isHere(event, subscription)) {
+    if (subscription.subscriber.isReady() && isHere(recent.lastIndex(), event, subscription)) {
       deliver(subscription, recent.lastIndex(), event);
     } else {
       subscription.lagFrom(recent.lastIndex() - 1);
@@ -475,10 +475,14 @@ public final class Fanout {
   }
 
   /**
-   * Returns whether the boosted post or the seat is known, if the event needs one. If not, the
-   * subscription waits for it.
+   * Returns whether the boosted post, the seat or the edit is known, if the event needs one. If
+   * not, the subscription waits for it.
    */
-  private boolean isHere(TimelineEvent event, Subscription subscription) {
+  private boolean isHere(long index, TimelineEvent event, Subscription subscription) {
+    if (event instanceof TimelineEvent.Posted post) {
+      return !post.isInGroup()
+          || subscription.edits.isPassed(index, post, () -> onReady(subscription));
+    }
     if (event instanceof TimelineEvent.Messaged message && subscription.needsSeat(message)) {
       return subscription.seats.isKnown(message.talk(), () -> onReady(subscription));
     }
@@ -597,7 +601,7 @@ public final class Fanout {
     DONE,
     /** The slice has too many posts for one turn. */
     FULL,
-    /** The client can take no more, or a boosted post or a seat is not known yet. */
+    /** The client can take no more, or a boosted post, a seat or an edit is not known yet. */
     STALLED
   }
 
@@ -623,7 +627,7 @@ public final class Fanout {
         if (posts++ == SLICE_POSTS) {
           return Slice.FULL;
         }
-        if (!subscription.subscriber.isReady() || !isHere(event, subscription)) {
+        if (!subscription.subscriber.isReady() || !isHere(index, event, subscription)) {
           return Slice.STALLED;
         }
         deliver(subscription, index, event);

@@ -57,6 +57,16 @@ public interface Subscriber {
    */
   default void deliverGroupsChanged(long index) {}
 
+  /**
+   * Continues once this frontend has applied all that was committed before this call. Only
+   * subscriptions with groups need it.
+   *
+   * @param then called once, on the loop, unless the subscription has ended
+   */
+  default void whenCurrent(Runnable then) {
+    throw new UnsupportedOperationException("this subscriber has no groups");
+  }
+
   /** Adds to the memory that is held because of this client; a negative number frees some. */
   void hold(long bytes);
 

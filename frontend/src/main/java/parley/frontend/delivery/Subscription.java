@@ -37,6 +37,7 @@ public final class Subscription {
   final Subscriber subscriber;
   final Seats seats = new Seats(this);
   final Memberships memberships;
+  final EditBarrier edits;
 
   /**
    * The followed users, and the groups of {@link #memberships}. Null once closed, to free the
@@ -93,6 +94,7 @@ public final class Subscription {
     this.user = followees.user();
     this.selection = selection;
     this.subscriber = subscriber;
+    this.edits = new EditBarrier(subscriber);
     this.startIndex = startIndex;
     this.position = startIndex;
     // Later follows are added when the subscription comes to their events.
@@ -306,7 +308,7 @@ public final class Subscription {
   void deliver(long index, TimelineEvent.Posted post) {
     Destinations to = destinations(post);
     remember(index, to);
-    subscriber.deliver(index, post, to);
+    subscriber.deliver(index, edits.take(index, post), to);
   }
 
   void deliver(long index, TimelineEvent.Boosted boost, TimelineEvent.Posted post) {

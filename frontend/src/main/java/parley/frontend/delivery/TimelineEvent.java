@@ -240,14 +240,15 @@ public sealed interface TimelineEvent {
    * @param timeMs when it came to the cluster, in milliseconds since 1970; 0 if unknown
    * @param message the message for followers; encoded once for all of them, and never changed
    * @param more the parts of the post beside its text
+   * @param edited whether the text comes from an edit, which may be newer than the applied index
    */
-  record Posted(Scope scope, int author, long timeMs, byte[] message, More more)
+  record Posted(Scope scope, int author, long timeMs, byte[] message, More more, boolean edited)
       implements Content {
     private static final int TAG_BYTES = 48;
 
     /** Creates a public post that has only a text. */
     public Posted(int author, long timeMs, byte[] message) {
-      this(Scope.PUBLIC, author, timeMs, message, More.NONE);
+      this(Scope.PUBLIC, author, timeMs, message, More.NONE, false);
     }
 
     @Override

@@ -97,7 +97,8 @@ public final class EventDecoder {
         TimelineEvent.NOBODY,
         post.timeMs(),
         posts.encode(post),
-        new TimelineEvent.More(TimelineEvent.NOBODY, watches.more(post, GroupRef.NONE)));
+        new TimelineEvent.More(TimelineEvent.NOBODY, watches.more(post, GroupRef.NONE)),
+        post.editedMs() != 0);
   }
 
   private TimelineEvent event(long index, Entry entry, Iterator<Integer> users) {
@@ -111,7 +112,12 @@ public final class EventDecoder {
       case POST ->
           command instanceof Command.Post post
               ? new TimelineEvent.Posted(
-                  group.scope(), user, post.timeMs(), posts.encode(post), more(post, group, other))
+                  group.scope(),
+                  user,
+                  post.timeMs(),
+                  posts.encode(post),
+                  more(post, group, other),
+                  post.editedMs() != 0)
               : new TimelineEvent.Other();
       case REACT ->
           group.isNone()
@@ -190,7 +196,8 @@ public final class EventDecoder {
                 before.author(),
                 before.timeMs(),
                 posts.withText(before.message(), edit.text()),
-                new TimelineEvent.More(before.more().answered(), more, tags));
+                new TimelineEvent.More(before.more().answered(), more, tags),
+                true);
     return new TimelineEvent.Edited(
         group.scope(),
         author,

@@ -216,7 +216,8 @@ class FanoutTest {
                   one,
                   0,
                   bytes("post " + (log.size() + 1)),
-                  new TimelineEvent.More(answered, new byte[0]));
+                  new TimelineEvent.More(answered, new byte[0]),
+                  false);
         }
       }
       if (event != null) {

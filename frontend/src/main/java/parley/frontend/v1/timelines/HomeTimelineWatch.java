@@ -210,6 +210,11 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   @Override
+  public void whenCurrent(Runnable then) {
+    services.access().whenCurrent(this::isPending, then);
+  }
+
+  @Override
   public void hold(long bytes) {
     client().hold(bytes);
   }

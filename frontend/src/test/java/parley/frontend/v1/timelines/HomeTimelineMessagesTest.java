@@ -46,7 +46,8 @@ class HomeTimelineMessagesTest {
                 0,
                 post.timeMs(),
                 new OutgoingMessages().encode(post),
-                new TimelineEvent.More(1, new HomeTimelineMessages().more(post, GroupRef.NONE)))));
+                new TimelineEvent.More(1, new HomeTimelineMessages().more(post, GroupRef.NONE)),
+                false)));
   }
 
   @ParameterizedTest
