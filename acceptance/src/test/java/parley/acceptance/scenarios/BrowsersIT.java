@@ -5,4 +5,11 @@ import org.junit.jupiter.api.Tag;
 /** People use the page, also while hosts break. */
 @Tag("system")
 class BrowsersIT extends SharedHosts
-    implements Browsers, Communities, Corrections, Filtering, Messages, OwnTimelines, Ringing {}
+    implements Browsers,
+        Communities,
+        Corrections,
+        GroupsOnThePage,
+        Filtering,
+        Messages,
+        OwnTimelines,
+        Ringing {}

@@ -3,6 +3,9 @@ package parley.acceptance.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -154,6 +157,37 @@ final class Reader implements AutoCloseable {
           "ServiceWorker.deliverPushMessage",
           Map.of("origin", "http://" + host, "registrationId", "" + id, "data", message));
     }
+  }
+
+  /** Gives this tab the screen of a small phone. */
+  void usePhone() {
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", 360, "height", 740, "deviceScaleFactor", 1, "mobile", false));
+  }
+
+  /** Requires that axe-core finds no violation, and that the page fits the window's width. */
+  void assertAccessible() throws IOException {
+    progressWait.await(
+        "the view has loaded",
+        () -> run("return !document.querySelector('main[aria-busy], main .gap')").equals(true));
+    if (run("return !window.axe").equals(true)) {
+      try (InputStream script = Reader.class.getResourceAsStream("/axe.min.js")) {
+        run(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    }
+    assertThat(
+            runAsync(
+                """
+                document.getAnimations().forEach(animation => animation.finish());
+                const { violations } = await axe.run({ preload: false });
+                return violations.flatMap(({ id, nodes }) => nodes.map(node => `${id}: ${node.html}`));
+                """))
+        .as(driver.getCurrentUrl())
+        .isEqualTo(List.of());
+    assertThat(run("return document.documentElement.scrollWidth <= innerWidth"))
+        .as("whether %s fits the window", driver.getCurrentUrl())
+        .isEqualTo(true);
   }
 
   /** Closes the page, as one closes a tab. */

@@ -41,6 +41,8 @@ public final class Web implements AutoCloseable {
           "/settings",
           "/cluster",
           "/people",
+          "/groups",
+          "/groups/{group}",
           "/lists",
           "/lists/{id}",
           "/notifications",

@@ -1,6 +1,7 @@
-/** Shows what administrators announce, above the home timeline, until the reader has marked it as read on any device. */
+/** Shows announcements above the home timeline, until the reader has marked it as read on any device. */
 import { community } from './community.js';
 import { h, icon, say } from './dom.js';
+import { groupMark } from './group/labels.js';
 import { call, path, query } from './net.js';
 import { nameLink } from './people.js';
 import { currentContent, meetPosts } from './post.js';
@@ -52,9 +53,9 @@ export class Announcements {
     }
   }
 
-  /** Takes a new or deleted post. It may be an announcement if an administrator has written it. */
+  /** Takes a new or deleted post. A new one may be an announcement if an administrator has written it. */
   notice({ author }) {
-    if (community.administrators?.includes(author)) {
+    if (community.administrators?.includes(author) || this.#posts.some(post => post.author === author)) {
       this.refresh();
     }
   }
@@ -122,6 +123,7 @@ export class Announcements {
         edited,
         time && h('a', { href: address, class: 'when' }, timeOf(time)),
       ),
+      groupMark(post.group),
       currentContent(post, edited),
       h(
         'footer',

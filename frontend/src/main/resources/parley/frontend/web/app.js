@@ -1,20 +1,24 @@
 /** Starts the page. Shows the view for its address, and brings readers back to where they were. */
 import { applyTheme, settingsView } from './account.js';
 import { clusterView } from './cluster.js';
-import { access, administers, audience, community, communityKnown, toDecide } from './community.js';
+import { access, administers, community, communityKnown, toDecide } from './community.js';
 import { communityView } from './community-view.js';
 import { write } from './composer.js';
-import { h, openDialog, soon } from './dom.js';
+import { badge, drawCount, h, openDialog, soon } from './dom.js';
 import { drawEdits } from './edits.js';
 import { expired, inviteView, loginView, signupView, waitingView } from './entrance.js';
 import { followedTagsView } from './followed-tags/views.js';
+import { groupsView } from './group/directory.js';
+import { drawGroups } from './group/labels.js';
+import { groupsKnown } from './group/memberships.js';
+import { groupView } from './group/view.js';
 import { homeView } from './home.js';
 import { inbox, listen } from './inbox.js';
 import { cluster, connection } from './net.js';
 import { notificationsView } from './notifications.js';
 import { avatar, drawPeople } from './people.js';
 import { drawReactions } from './reactions.js';
-import { bus, me } from './session.js';
+import { bus, me, tell } from './session.js';
 import { recall } from './storage.js';
 import { messagesView } from './talks.js';
 import { threadView } from './thread.js';
@@ -52,11 +56,16 @@ function viewOf(url, place) {
   const [, tag] = url.pathname.match(/^\/tags\/([^/]+)$/) ?? [];
   const [messages, part] = url.pathname.match(/^\/messages(?:\/(new|\d+))?$/) ?? [];
   const [, list] = url.pathname.match(/^\/lists\/([^/]+)$/) ?? [];
+  const [, group] = url.pathname.match(/^\/groups\/([^/]+)$/) ?? [];
   if (index) {
     const view = parameters.show ? reactorsView : threadView;
     return view({ ...parameters, name: decodeURIComponent(name), index });
   } else if (name) {
-    return userView({ ...parameters, name: decodeURIComponent(name), place });
+    const asked = { ...parameters, name: decodeURIComponent(name), place };
+    // Apps show a group as an account, and link to it like one.
+    return userView(asked).catch(error => (error.status === 404 ? groupView(asked) : Promise.reject(error)));
+  } else if (group) {
+    return groupView({ ...parameters, name: decodeURIComponent(group), place });
   } else if (tag) {
     return tagView({ tag: decodeURIComponent(tag) });
   } else if (list) {
@@ -79,6 +88,8 @@ function viewOf(url, place) {
       return publicView({ place });
     case '/search':
       return searchView(parameters);
+    case '/groups':
+      return groupsView(parameters);
     case '/people':
       return peopleView();
     case '/community':
@@ -122,7 +133,7 @@ async function show(url, { back = false, place } = {}) {
   if (!view) {
     main.setAttribute('aria-busy', 'true');
     try {
-      await Promise.race([communityKnown(), soon()]);
+      await Promise.race([Promise.all([communityKnown(), groupsKnown()]), soon()]);
       if (turn !== going) {
         return;
       }
@@ -226,14 +237,10 @@ function drawNavigation() {
   document.getElementById('waiting').textContent = badge(waiting);
 }
 
-const badge = number => (number > 99 ? '99+' : number || '');
-
-/** Shows "Notifications, 3 new". The number is part of the links, so a screen reader tells it only there. */
 function drawNumber(attribute, number, words) {
-  const unseen = text => h('span', { class: 'unseen' }, text);
   for (const element of document.querySelectorAll(`[${attribute}]`)) {
     element.setAttribute(attribute, number);
-    element.replaceChildren(...(number ? [unseen(', '), badge(number), unseen(words)] : []));
+    drawCount(element, number, words);
   }
 }
 
@@ -249,7 +256,8 @@ function drawCommunity() {
   classList.toggle('administers', administers());
   classList.toggle('administered', community.administrators?.length > 0);
   document.querySelector('.brand bdi').textContent = community.name || 'Parley';
-  document.querySelectorAll('[data-audience]').forEach(line => line.replaceChildren(...audience()));
+  document.querySelectorAll('[data-audience]').forEach(line => line.draw());
+  drawGroups();
   drawNumber('data-to-decide', toDecide(), ' open');
   drawNavigation();
 }
@@ -426,6 +434,14 @@ bus.addEventListener('login', ({ detail }) => go(`/login?name=${encodeURICompone
 bus.addEventListener('open', ({ detail: address }) => go(address)); // the reader has tapped a notification
 bus.addEventListener('home', () => drop('/')); // the home timeline has other posts now
 bus.addEventListener('inbox', drawInbox);
+bus.addEventListener('groups', drawCommunity);
+bus.addEventListener('membership', ({ detail: group }) => {
+  if (shown?.group === group && shown.address === addressOf(location)) {
+    redraw();
+  } else {
+    tell('outdated');
+  }
+});
 bus.addEventListener('outdated', () => [...views.keys()].filter(address => address !== shown?.address).forEach(drop));
 bus.addEventListener('redraw', ({ detail: address }) => (address ? go(address, { replace: true }) : redraw()));
 bus.addEventListener('community', () => {

@@ -12,8 +12,9 @@ import {
   toDecide,
 } from './community.js';
 import { settingsPart, warnings } from './community-settings.js';
-import { ask, h, say } from './dom.js';
+import { actionButton, ask, h, say } from './dom.js';
 import { pagedFeed, settle } from './feed.js';
+import { groupMark } from './group/labels.js';
 import { linksPart } from './invitations.js';
 import { manageButton, removeAccount, removeMessage, removePost, setStanding, standingTag } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
@@ -58,10 +59,6 @@ function aboutPart() {
   };
 }
 
-/** Creates a button whose action may fail. */
-const actionButton = (action, label, act, attributes) =>
-  h('button', { 'data-action': action, onclick: () => act().catch(error => say(error.message)), ...attributes }, label);
-
 // ------------------------------------------------------------ to decide
 
 function requestRow(user) {
@@ -99,11 +96,13 @@ function requestRow(user) {
 function copyOf(post) {
   const remove = async () => (await removePost(post)) && settle(post, button, 'Deleted');
   const button = actionButton('remove-post', 'Delete post', remove, { class: 'link' });
+  // Administrators cannot open a post in a group of which they are not members.
+  const source = groupMark(post.group) ?? h('a', { href: `/@${post.author}/${post.index}` }, 'Open post');
   return h(
     'blockquote',
     {},
     contentOf(post),
-    h('footer', {}, h('a', { href: `/@${post.author}/${post.index}` }, 'Open post'), post.outcome ?? button),
+    h('footer', {}, source, post.outcome ?? button),
   );
 }
 
@@ -276,7 +275,7 @@ const PARTS = new Map([
   [undefined, ['About', aboutPart]],
   ['decide', ['To decide', decisionsPart]],
   ['members', ['Members', membersPart]],
-  ['links', ['Links', linksPart]],
+  ['links', ['Links', () => linksPart()]],
   ['settings', ['Settings', settingsPart]],
   ['log', ['Log', logPart]],
 ]);

@@ -1,10 +1,11 @@
 /** The form for a post. The draft of a new post or reply survives a reload. */
 import { Attachments } from './attachments.js';
-import { administers, audience } from './community.js';
-import { choice, h, icon, openDialog, say } from './dom.js';
+import { h, icon, openDialog, say } from './dom.js';
+import { Audience } from './group/audience.js';
 import { nameCompletion } from './names.js';
 import { send } from './outbox.js';
-import { me } from './session.js';
+import { privateKey, rememberOwn } from './private.js';
+import { bus, me } from './session.js';
 import { keys, recall, remember } from './storage.js';
 import { bytes, count, isBlank } from './text.js';
 
@@ -14,20 +15,40 @@ const ANSWERS_MAX = 100;
 
 let forms = 0;
 
-const draftName = answered => `draft.${me()}${answered ? ` ${answered.index}` : ''}`; // names have no spaces
-const indexIn = name => Number(name.split(' ')[1]);
+/**
+ * Returns where a form stores its draft. A draft for a group has a private key, so that a tab of an older release never
+ * offers it as a public post. The form in which the writer chooses the audience has both keys, and uses one at a time.
+ *
+ * @param {{index: string}} [answered]
+ * @param {string} [group]
+ * @returns {{open?: string, inGroup?: string}}
+ */
+function draftKeys(answered, group) {
+  const suffix = answered ? ` ${answered.index}` : group ? `.${group}` : ''; // names have no spaces
+  return {
+    open: group ? undefined : `draft.${me()}${suffix}`,
+    inGroup: group || !answered ? privateKey(`group-draft${suffix}`) : undefined,
+  };
+}
+
+const indexIn = name => Number(name.split(' ').at(-1));
 
 /** Returns a stored draft: its text, and its warning and pictures if it has them. */
-function draftOf(answered) {
-  const draft = recall(draftName(answered));
+function draftOf({ open, inGroup }) {
+  const draft = (inGroup && recall(inGroup)) ?? (open && recall(open));
   return typeof draft === 'string' ? { text: draft } : (draft ?? {});
 }
 
 /** Stores a draft. Of unsent replies, it keeps those to the 100 newest posts. */
-function keepDraft(answered, { text, warning, pictures, sensitive, announce } = {}) {
-  const whole = { text, warning: warning || undefined, pictures, sensitive, announce };
-  remember(draftName(answered), warning || pictures?.length || announce ? whole : text || null);
-  const answers = keys(`draft.${me()} `).sort((a, b) => indexIn(a) - indexIn(b));
+function keepDraft({ open, inGroup }, { text, warning, pictures, sensitive, announce, group } = {}) {
+  const whole = { text, warning: warning || undefined, pictures, sensitive, announce, group };
+  if (open) {
+    remember(open, group ? null : warning || pictures?.length || announce ? whole : text || null);
+  }
+  if (inGroup) {
+    rememberOwn(inGroup, group ? whole : null);
+  }
+  const answers = [`draft.${me()} `, privateKey('group-draft ')].flatMap(keys).sort((a, b) => indexIn(a) - indexIn(b));
   answers.slice(0, -ANSWERS_MAX).forEach(old => remember(old, null));
 }
 
@@ -35,13 +56,14 @@ function keepDraft(answered, { text, warning, pictures, sensitive, announce } = 
 const picturesIn = ({ pictures, sensitive }) => ({ pictures, sensitive });
 
 const attached = new Map();
+bus.addEventListener('session', () => attached.clear()); // pictures must not outlast the audience of their draft
 
 /** Returns the pictures of a draft. Their upload continues in any form that shows them, and also in none. */
-function attachmentsOf(answered) {
-  const name = draftName(answered);
+function attachmentsOf(stored) {
+  const name = stored.open ?? stored.inGroup;
   if (!attached.has(name)) {
     attached.set(name, new Attachments());
-    Object.assign(attached.get(name), picturesIn(draftOf(answered)));
+    Object.assign(attached.get(name), picturesIn(draftOf(stored)));
   }
   return attached.get(name);
 }
@@ -200,66 +222,63 @@ export function postForm(options) {
   return Object.assign(form, { fill, written, isSending: () => isSending });
 }
 
-/** Creates the box with which administrators make a post an announcement. */
-function announceBox() {
-  const effect = h('small', {}, 'Phones ring, and everybody sees it above Home until they have read it.');
-  const label = choice({ type: 'checkbox', name: 'announce' }, 'Announce to everybody', effect);
-  label.classList.add('announce', 'for-administrators');
-  return label;
-}
-
 /**
  * Creates a form for a new post.
  *
  * @param answered the post to which this one replies, if any
+ * @param group the name of the group that gets the post. Without it, the writer of a new post chooses
  * @param done called when a post has gone to the outbox
  */
-export function composer({ answered, done = () => {} } = {}) {
+export function composer({ answered, group = answered?.group, done = () => {} } = {}) {
   const beginning = answered && answered.author !== me() ? `@${answered.author} ` : '';
   const label = answered ? `Reply to ${answered.author}` : 'Write a post';
-  const attachments = attachmentsOf(answered);
-  const announces = () => (administers() && form.elements.announce?.checked) || undefined;
+  const stored = draftKeys(answered, group);
+  const attachments = attachmentsOf(stored);
+  const audience = new Audience(group, Boolean(answered));
+  /** A chosen group stays chosen, so that the next post is not public by surprise. */
+  const emptyDraft = () => (group ? {} : { group: audience.group });
 
   function keep() {
     const { text, warning } = form.elements;
     const isNew = text.value === beginning && !warning.value && !attachments.count;
-    const draft = { text: text.value, warning: warning.value, announce: announces(), ...picturesIn(attachments) };
-    keepDraft(answered, isNew ? {} : draft);
+    const draft = { text: text.value, warning: warning.value, ...audience.chosen, ...picturesIn(attachments) };
+    keepDraft(stored, isNew ? emptyDraft() : draft);
   }
 
   function show(draft) {
     form.fill({ text: beginning, ...draft });
-    if (!answered) {
-      form.elements.announce.checked = Boolean(draft.announce);
-    }
+    audience.show(draft);
   }
 
   function post(written) {
     send({
       ...written,
       ...(answered && { replyTo: String(answered.index), replyToAuthor: answered.author }),
-      announce: announces(),
+      ...audience.chosen,
     });
     Object.assign(attachments, picturesIn({}));
-    keepDraft(answered);
-    show({});
+    keepDraft(stored, emptyDraft());
+    show(emptyDraft());
     done();
   }
 
   const form = postForm({
     label,
-    placeholder: answered ? label : 'What’s happening?',
+    placeholder: answered ? label : group ? 'Write to the group' : 'What’s happening?',
     action: answered ? 'answer' : 'post',
     verb: answered ? 'Reply' : 'Post',
     beginning,
     attachments,
-    notes: !answered && announceBox(),
-    footer: h('small', { 'data-audience': true }, audience()),
+    notes: !answered && audience.announceBox,
+    footer: audience.line,
     onchange: keep,
     submit: post,
   });
-  form.setAttribute(...(answered ? ['data-answer', answered.index] : ['data-composer', '']));
-  form.refresh = () => show(draftOf(answered));
+  form.setAttribute(...(answered ? ['data-answer', answered.index] : ['data-composer', group ?? '']));
+  form.prepend(audience.picker);
+  form.refresh = () => show(draftOf(stored));
+  // A dialog may have changed the draft and its audience while this form was not in the page.
+  form.resume = () => form.contains(attachments.element) || form.refresh();
   form.refresh();
   return form;
 }
@@ -272,17 +291,19 @@ export function composer({ answered, done = () => {} } = {}) {
  */
 export function write(post) {
   const answered = post?.replyTo && { index: post.replyTo, author: post.replyToAuthor };
-  const here = answered ? null : document.querySelector('main [data-composer]');
+  const group = post ? post.group : document.querySelector('main [data-writes-to]')?.dataset.writesTo;
+  const stored = draftKeys(answered, group);
+  const here = answered ? null : document.querySelector(`main [data-composer="${group ?? ''}"]`);
   if (post) {
-    keepDraft(answered, post);
-    Object.assign(attachmentsOf(answered), picturesIn(post));
+    keepDraft(stored, post);
+    Object.assign(attachmentsOf(stored), picturesIn(post));
     here?.refresh();
   }
   if (here && here.getBoundingClientRect().bottom > 60) {
     here.elements.text.focus();
     return here;
   }
-  const form = composer({ answered, done: () => dialog.close() });
+  const form = composer({ answered, group, done: () => dialog.close() });
   const { dialog, closed } = openDialog(answered ? 'Reply' : 'New post', form);
   form.elements.text.focus();
   closed.then(() => here?.refresh());

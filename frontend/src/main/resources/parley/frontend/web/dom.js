@@ -114,6 +114,25 @@ export async function ask(question, fields, button, action, look = 'danger') {
   return outcome; // the reader may have closed the dialog while the action ran
 }
 
+/** Creates a button whose action may fail. */
+export const actionButton = (action, label, act, attributes) =>
+  h('button', { 'data-action': action, onclick: () => act().catch(error => say(error.message)), ...attributes }, label);
+
+/** @param {number} [number] */
+export const badge = number => (number > 99 ? '99+' : number || '');
+
+/**
+ * Shows a number inside a link, which a screen reader reads as "Notifications, 3 new".
+ *
+ * @param {Element} element
+ * @param {number | undefined} number
+ * @param {string} words
+ */
+export function drawCount(element, number, words) {
+  const unseen = text => h('span', { class: 'unseen' }, text);
+  element.replaceChildren(...(number ? [unseen(', '), badge(number), unseen(words)] : []));
+}
+
 /** Creates a checkbox or a radio button with its label. */
 export const choice = (attributes, ...label) =>
   h('label', { class: 'choice' }, h('input', attributes), h('span', {}, label));

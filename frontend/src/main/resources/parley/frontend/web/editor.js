@@ -6,6 +6,7 @@ import { Attachments } from './attachments.js';
 import { postForm } from './composer.js';
 import { h, say, sure } from './dom.js';
 import { learnEdit } from './edits.js';
+import { groupAudience } from './group/labels.js';
 import { linksIn } from './links.js';
 import { call, path } from './net.js';
 import { introduce, metNames } from './people.js';
@@ -126,6 +127,7 @@ function editor(post, close) {
     verb: 'Save',
     attachments,
     notes: [mentions, problem],
+    footer: post.group ? h('small', {}, groupAudience(post.group)) : undefined,
     buttons: h('button', { type: 'button', 'data-action': 'cancel', onclick: cancel }, 'Cancel'),
     onchange: () => mentions.draw(form.elements.text.value),
     submit: save,

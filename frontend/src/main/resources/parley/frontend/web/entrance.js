@@ -11,6 +11,8 @@ import {
   refreshCommunity,
 } from './community.js';
 import { ask, field, form, h, say, sure, wrong } from './dom.js';
+import { groupAddress } from './group/labels.js';
+import { invitedGroups, joinForm } from './group/invited.js';
 import { call, path, query } from './net.js';
 import { holdBack, unsent, unsentMessages } from './outbox.js';
 import { me, renewing, setSession, tell, token } from './session.js';
@@ -92,7 +94,17 @@ export async function signOut(everywhere) {
     return;
   }
   if (
-    unsent().length &&
+    unsent().some(post => post.group) &&
+    !(await sure(
+      'You have unsent posts for groups',
+      'Signing out deletes them, so that nobody finds them here.',
+      'Sign out',
+    ))
+  ) {
+    return;
+  }
+  if (
+    unsent().some(post => !post.group) &&
     !(await sure(
       'You have unsent posts',
       'They stay in this browser, and will be sent when you sign in here again.',
@@ -148,8 +160,10 @@ function entrance(title, ...content) {
 
 const notice = (...words) => h('p', { class: 'notice' }, ...words);
 
-const orSignIn = () =>
-  !me() && h('p', { class: 'muted' }, 'Already have an account? ', h('a', { href: '/login' }, 'Sign in'));
+/** @param {string} [invitation] the code of a link to return to */
+const orSignIn = invitation =>
+  !me() &&
+  h('p', { class: 'muted' }, 'Already have an account? ', h('a', { href: `/login${query({ invitation })}` }, 'Sign in'));
 
 const orSignUp = () =>
   h(
@@ -260,7 +274,7 @@ function suspendedView(name, reason) {
 }
 
 /** The view to sign in. In a closed community, strangers get it at each address. `go` shows another view. */
-export function loginView({ name = '', go }) {
+export function loginView({ name = '', invitation, go }) {
   const kept = name ? unsent(name).length : 0;
   const view = entrance(
     'Sign in',
@@ -294,7 +308,7 @@ export function loginView({ name = '', go }) {
           return view.element.querySelector('h1').focus();
         }
         if (location.pathname === '/login') {
-          go('/');
+          go(invitation ? path`/invite/${invitation}` : '/');
         } // any other address shows its own view now
       },
     ),
@@ -433,9 +447,14 @@ export async function inviteView({ code, go }) {
       me() ? h('a', { class: 'button', href: '/' }, 'Go to Home') : orSignIn(),
     );
   }
-  const { by, forUser } = invitation;
+  const { by, forUser, groups = [] } = invitation;
   const title = forUser ? 'Choose a new password' : 'You’re invited';
   const waits = !forUser && community.standing === 'WAITING';
+  const leave = address => go(address, { replace: true }); // the back button would lead to a link that has ended
+  if (me() && !waits && groups.length) {
+    const other = h('p', { class: 'muted' }, 'If this link is for somebody else, sign out first.');
+    return entrance(title, invitedGroups(groups), joinForm(groups, code, leave), other, signOutButton());
+  }
   if (me() && me() !== forUser && !waits) {
     const words = [
       'This link works, but you’re signed in as ',
@@ -444,7 +463,6 @@ export async function inviteView({ code, go }) {
     ];
     return entrance(title, notice(words), signOutButton());
   }
-  const leave = address => go(address, { replace: true }); // the back button would lead to a link that has ended
   if (forUser) {
     return entrance(
       title,
@@ -457,7 +475,7 @@ export async function inviteView({ code, go }) {
     if (!isOperator(by)) {
       await call('PUT', path`/v1/users/${me()}/followees/${by}`).catch(() => {}); // the account works without it
     }
-    leave('/public');
+    leave(groups.length ? groupAddress(groups[0]) : '/public');
   };
   const joinWithoutWaiting = async () => {
     await call('POST', '/v1/users', { body: { name: me(), invitation: code } });
@@ -466,9 +484,14 @@ export async function inviteView({ code, go }) {
   };
   const view = entrance(
     title,
-    notice(isOperator(by) ? 'This link lets you join.' : [h('bdi', {}, by), ' invites you to join.'], ' ', audience()),
-    waits ? form([], 'Join', joinWithoutWaiting) : signupForm(code, welcome),
-    orSignIn(),
+    notice(isOperator(by) ? 'This link lets you join.' : [h('bdi', {}, by), ' invites you to join.'], ' ', groups.length ? [] : audience()),
+    groups.length > 0 && invitedGroups(groups),
+    waits
+      ? form([], 'Join', joinWithoutWaiting)
+      : groups.length && !takesPasswords
+        ? unencrypted(USE_HTTPS)
+        : signupForm(code, welcome),
+    orSignIn(groups.length ? code : undefined),
   );
   view.element.classList.add('invited');
   return view;

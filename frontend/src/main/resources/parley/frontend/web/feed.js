@@ -417,6 +417,11 @@ export class Feed {
     return this.#count ? Math.min(index, this.#since) : index;
   }
 
+  /** Whether the reader is at the very top, and no posts wait. */
+  get isCaughtUp() {
+    return scrollY <= TOP_PX && !this.#count;
+  }
+
   /** The post at the top of the screen and its height there. {@link start} and {@link goTo} return to it. */
   get place() {
     const element = this.#visible()[0];
@@ -476,12 +481,14 @@ export class Feed {
  *
  * @param list the field of the answer that has the items
  * @param parameters further parameters of the call
+ * @param options those of a Feed. Items with the same `key` as one in `without` are left out
  */
-export function pagedFeed(address, list, { parameters, ...options }) {
+export function pagedFeed(address, list, { parameters = {}, ...options }) {
   const load = async ({ token }) => {
     const page = query({ ...parameters, pageSize: 50, pageToken: token });
     const answer = await call('GET', address + page, { patience: Infinity });
-    return { items: answer[list] ?? [], next: answer.nextPageToken };
+    const items = (answer[list] ?? []).filter(item => !options.without?.some(one => feed.key(one) === feed.key(item)));
+    return { items, next: answer.nextPageToken };
   };
   const feed = new Feed({ ...options, load });
   feed.start();

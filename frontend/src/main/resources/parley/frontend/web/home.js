@@ -3,6 +3,7 @@ import { Announcements } from './announcements.js';
 import { composer } from './composer.js';
 import { h } from './dom.js';
 import { Feed, placeOf } from './feed.js';
+import { groupNamed } from './group/memberships.js';
 import { listen, wanted } from './inbox.js';
 import { call, path, query } from './net.js';
 import { recognize } from './outbox.js';
@@ -22,6 +23,7 @@ const VISIT_MS = 30 * 60_000;
 export function homeView({ place, onwaiting }) {
   const name = me();
   const address = path`/v1/users/${name}/home`;
+  const form = composer();
   const outbox = unsentList();
   const notice = h('div', { class: 'notice', role: 'status', hidden: true });
   let cursor;
@@ -43,6 +45,7 @@ export function homeView({ place, onwaiting }) {
   feed.onwaiting = onwaiting;
   const announcements = new Announcements(change => feed.above(change));
 
+  const isKeptOut = post => groupNamed(post.group).hideFromHome;
   const isOwn = post => (post.boost?.user ?? post.author) === name;
 
   /** Handles the first page. It says where live posts continue, and how far the reader has come on any device. */
@@ -58,8 +61,14 @@ export function homeView({ place, onwaiting }) {
     const arrived = [];
     const arrive = () => feed.arrive(arrived.splice(0));
     listen(cursor, {
-      event: ({ post, removed }) => {
+      event: ({ post, removed, announcementIndex }) => {
+        if (Number(announcementIndex)) {
+          announcements.refresh();
+        }
         announcements.notice(post ?? removed ?? {});
+        if (post && isKeptOut(post)) {
+          return;
+        }
         if (post && isOwn(post)) {
           recognize([post]);
           feed.add([post]); // the reader wrote it, perhaps on another device
@@ -132,7 +141,7 @@ export function homeView({ place, onwaiting }) {
   }, 3_000);
 
   const endNumbers = refreshNumbers(feed, postsFrom(address, wanted()));
-  const onPosted = ({ detail }) => detail.author === name && feed.add([detail]);
+  const onPosted = ({ detail }) => detail.author === name && !isKeptOut(detail) && feed.add([detail]);
   const onRemoved = ({ detail }) => feed.remove(detail.author, detail.index);
   const onOutbox = () => feed.above(outbox.draw);
   bus.addEventListener('outbox', onOutbox);
@@ -153,7 +162,8 @@ export function homeView({ place, onwaiting }) {
         h('a', { href: '/lists' }, 'Lists'),
         h('a', { href: '/tags' }, 'Followed hashtags'),
       ),
-      composer(),
+      h('nav', { class: 'group-chips', 'aria-label': 'Your groups', 'data-my-groups': true }),
+      form,
       announcements.element,
       notice,
       outbox,
@@ -161,7 +171,10 @@ export function homeView({ place, onwaiting }) {
     ),
     feed,
     ready: feed.ready && Promise.all([feed.ready, announcements.ready]),
-    shown: () => announcements.refresh(),
+    shown: () => {
+      form.resume();
+      announcements.refresh();
+    },
     end: () => {
       announcements.end();
       listen();

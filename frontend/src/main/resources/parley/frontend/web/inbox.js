@@ -4,8 +4,9 @@
  *
  * The event `message` announces a TalkMessage. The event `listening` says that a connection has begun at a new cursor.
  * Messages from before that cursor may not have come, so their views read them again.
+ * `groupPost` has a new post of a group, `withdrawn` a deletion, and `groupsChanged` means that a role has changed.
  */
-import { call, path, watch } from './net.js';
+import { call, hasGroups, path, watch } from './net.js';
 import { bus, me, tell, token } from './session.js';
 import { recall } from './storage.js';
 
@@ -24,6 +25,7 @@ export const wanted = () => ({ withOwn: true, withBoosts: true, fewerReplies: re
 export let inbox = NOTHING;
 
 let stop = () => {};
+let onGroups = () => {};
 
 function receive(news) {
   inbox = news;
@@ -33,7 +35,13 @@ function receive(news) {
 /** Starts to listen, and ends the previous connection. With a cursor, it also brings the home timeline behind it. */
 export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
   let hasBegun = false;
-  const take = ({ data }) => {
+  const withHiddenGroups = hasGroups; // older hosts refuse this parameter
+  onGroups = () => withHiddenGroups === hasGroups || listen(cursor, { event, lost });
+  const take = ({ id, data }) => {
+    cursor = id ?? cursor;
+    if (data.groupsChanged) {
+      tell('groupsChanged');
+    }
     if (!hasBegun) {
       hasBegun = true;
       tell('listening');
@@ -50,6 +58,11 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
       if (data.removed && !Number(data.removed.index)) {
         tell('deletedUser', data.removed.author);
       }
+      if (data.post?.group) {
+        tell('groupPost', data.post);
+      } else if (data.removed) {
+        tell('withdrawn', { author: data.removed.author, index: Number(data.removed.index ?? 0) });
+      }
       event(data);
     }
   };
@@ -57,8 +70,8 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
   stop = me()
     ? watch(
         path`/v1/users/${me()}/home/events`,
-        { ...wanted(), cursor, withInbox: true, withFilters: true, withPostAlerts: true, withMessages: Boolean(token()) },
-        { event: take, lost },
+        { ...wanted(), cursor, withHiddenGroups, withInbox: true, withMessages: Boolean(token()) },
+        { event: take, lost, optional: { withFilters: true, withPostAlerts: true } },
       )
     : () => {};
 }
@@ -71,6 +84,7 @@ export function markSeen(index) {
   call('PUT', path`/v1/users/${me()}/home/read`, { body: { notificationsIndex: index } }).catch(() => {}); // the next visit sends it again
 }
 
+bus.addEventListener('groups', () => onGroups());
 bus.addEventListener('session', () => {
   receive(NOTHING);
   listen();

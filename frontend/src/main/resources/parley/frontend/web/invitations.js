@@ -1,9 +1,9 @@
 /** Lets administrators make, list and withdraw the links that let people in. */
-import { isOperator } from './community.js';
+import { administers, isOperator } from './community.js';
 import { ask, field, form, h, openDialog, say, wrong } from './dom.js';
 import { pagedFeed, settle } from './feed.js';
 import { call, path, pages, unlessGone } from './net.js';
-import { count, dayOf, until } from './text.js';
+import { count, dayOf, sentence, until } from './text.js';
 
 const LINKS_MAX = 1_000;
 const PEOPLE_MAX = 1_000_000;
@@ -23,10 +23,11 @@ export async function linksForMany() {
 }
 
 /** Describes an invitation: what it is for, and below that how far it is used, and when it ends. */
-export function linkWords({ by, forUser, links, people = 0, used = 0, createTime, endTime }) {
+export function linkWords({ by, forUser, links, people = 0, used = 0, groups = [], createTime, endTime }) {
   const each = `${people ? count(people, 'person', 'people') : 'any number of people'}${links > 1 ? ' each' : ''}`;
   return [
     h('span', {}, forUser ? ['New password for ', h('bdi', {}, forUser)] : `${count(links, 'link')} for ${each}`),
+    groups.length > 0 && h('small', {}, sentence('People also join {groups}.', { groups: groups.join(', ') })),
     h(
       'small',
       {},
@@ -209,12 +210,21 @@ function wholeNumber(values, name, most) {
   return number;
 }
 
-/** The part of the community's view that is about links. */
-export function linksPart() {
+/**
+ * The part of the community's view, or of a group's, that is about links. A group's managers can only withdraw them.
+ *
+ * @param {{group?: string}} [parameters]
+ */
+export function linksPart({ group } = {}) {
   const place = h('div');
   function list() {
     const nothing = 'No link works at the moment.';
-    const feed = pagedFeed('/v1/invitations', 'invitations', { label: 'Links', nothing, render: invitationRow });
+    const feed = pagedFeed('/v1/invitations', 'invitations', {
+      label: 'Links',
+      nothing,
+      render: invitationRow,
+      parameters: { group },
+    });
     place.replaceChildren(feed.element);
     return feed.ready;
   }
@@ -231,13 +241,19 @@ export function linksPart() {
         field('People per link', number('people', PEOPLE_MAX)),
         field('End after', h('select', { name: 'days' }, days)),
       ),
+      field(
+        'Groups (optional)',
+        h('input', { name: 'groups', value: group, autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' }),
+        'People also join these groups, and can read all their posts. Separate short names with commas.',
+      ),
       h('p', { class: 'muted' }, 'A link for several people can be passed on, and lets a suspended person back in.'),
     ],
     'Make links',
     async values => {
       const links = wholeNumber(values, 'links', LINKS_MAX);
       const people = wholeNumber(values, 'people', PEOPLE_MAX);
-      const made = await makeLinks({ links, people, days: Number(values.days) }, { limited: true });
+      const groups = values.groups.match(/[^\s,;@]+/g) ?? undefined; // older hosts refuse the field
+      const made = await makeLinks({ links, people, groups, days: Number(values.days) }, { limited: true });
       list();
       await handOver(made, 'Anyone who has a link can join.');
     },
@@ -246,15 +262,18 @@ export function linksPart() {
   return {
     ready: list(),
     content: [
-      h('div', { class: 'settings' }, h('section', {}, h('h2', {}, 'Invite people'), making)),
+      administers()
+        ? h('div', { class: 'settings' }, h('section', {}, h('h2', {}, 'Invite people'), making))
+        : h('p', { class: 'notice' }, 'Ask an administrator for a link that lets people into this group.'),
       h('h2', {}, 'Links that work'),
       place,
-      h(
-        'p',
-        { class: 'muted footnote' },
-        'A member forgot their password? Choose Manage under Members. ',
-        h('button', { class: 'link', onclick: offer }, 'Find users without a password'),
-      ),
+      !group &&
+        h(
+          'p',
+          { class: 'muted footnote' },
+          'A member forgot their password? Choose Manage under Members. ',
+          h('button', { class: 'link', onclick: offer }, 'Find users without a password'),
+        ),
     ],
   };
 }

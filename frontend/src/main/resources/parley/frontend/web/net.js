@@ -106,10 +106,23 @@ function pause(attempt) {
   });
 }
 
-function headers(more) {
+/** Whether the reader has a role in a group. If so, all hosts run a release with groups. */
+export let hasGroups = Boolean(recall('hasGroups'));
+
+/** @param {boolean} value */
+export function setHasGroups(value) {
+  hasGroups = value;
+  remember('hasGroups', value || null);
+}
+
+function headers(base, more) {
   const all = { ...more };
   if (token()) {
     all.Authorization = `Bearer ${token()}`;
+    // Releases 0.1 and 0.2 do not allow this header in a cross-origin request.
+    if (hasGroups || base === location.origin) {
+      all['Parley-Features'] = 'groups';
+    }
   }
   return all;
 }
@@ -125,15 +138,16 @@ async function refusal(response) {
  *
  * @param {string} method
  * @param {string} path
- * @param {{body?: object, key?: string, patience?: number, proving?: boolean, limited?: boolean, isWanted?: Function}} [options]
+ * @param {{body?: object, key?: string, patience?: number, proving?: boolean, limited?: boolean, optional?: boolean, isWanted?: Function}} [options]
  * @param limited whether the cluster limits how many of such things there are. Status 429 is then a refusal, and does
  *     not mean that a host is busy
+ * @param optional whether a host that does not know the call refuses it. Otherwise the page looks for a newer host
  * @param isWanted asked before each attempt. If it returns false, the call ends with an error
  */
 export async function call(
   method,
   path,
-  { body, key, patience = 30_000, proving = false, limited = false, isWanted = () => true } = {},
+  { body, key, patience = 30_000, proving = false, limited = false, optional = false, isWanted = () => true } = {},
 ) {
   const end = Date.now() + patience;
   for (let attempt = 0, unsure = false; ; attempt++) {
@@ -145,7 +159,7 @@ export async function call(
     try {
       const response = await fetch(base + path, {
         method,
-        headers: headers({
+        headers: headers(base, {
           ...(body && { 'Content-Type': 'application/json' }),
           ...(key && { 'Idempotency-Key': key }),
         }),
@@ -166,7 +180,7 @@ export async function call(
       if (
         (response.status !== 429 || limited) &&
         (response.status < 500 || response.status === 501) &&
-        !refused.outdated
+        (optional || !refused.outdated)
       ) {
         refused.unsure = unsure;
         if (refused.status === 401 && !proving && (await hasEnded(used))) {
@@ -245,7 +259,7 @@ export async function upload(address, file, { progress, signal }) {
   await new Promise(resolve => {
     request.open('POST', base + address);
     request.responseType = 'json';
-    Object.entries(headers({ 'Content-Type': file.type })).forEach(([name, value]) =>
+    Object.entries(headers(base, { 'Content-Type': file.type })).forEach(([name, value]) =>
       request.setRequestHeader(name, value),
     );
     request.upload.onprogress = ({ loaded, total }) => {
@@ -358,8 +372,9 @@ addEventListener('pagehide', () => {
  * ends this. A hidden page closes its connection, because browsers have few, and continues later.
  *
  * `lost` is called if the cluster does not know the cursor. A reader whose token has ended must sign in again.
+ * `optional` has further parameters, which are left out at a host that does not know them.
  */
-export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost }) {
+export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost, optional }) {
   let stopped = false;
   let abort = () => {};
   let attempt = 0;
@@ -378,7 +393,7 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
 
   let timeouts = 0; // since the last event
 
-  async function listen(base) {
+  async function listen(base, more) {
     const controller = new AbortController();
     abort = () => controller.abort();
     const giveUp = () => {
@@ -386,14 +401,18 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       abort();
     };
     const late = setTimeout(giveUp, timeouts < 2 ? ANSWER_MS : BUSY_ANSWER_MS);
-    const response = await fetch(base + eventsPath + query({ ...parameters, cursor }), {
-      headers: headers({ Accept: 'text/event-stream' }),
+    const response = await fetch(base + eventsPath + query({ ...parameters, ...more, cursor }), {
+      headers: headers(base, { Accept: 'text/event-stream' }),
       credentials: 'omit',
       cache: 'no-store',
       signal: controller.signal,
     }).finally(() => clearTimeout(late));
     if (!response.ok) {
-      throw await refusal(response);
+      const refused = await refusal(response);
+      if (more && refused.outdated && !stopped) {
+        return listen(base);
+      }
+      throw refused;
     }
     for await (const event of eventsOf(response, abort)) {
       if (stopped) {
@@ -412,7 +431,7 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       const base = bases[0];
       const used = token();
       try {
-        await listen(base);
+        await listen(base, optional);
       } catch (error) {
         if (error instanceof Refused && error.status < 429 && !error.outdated) {
           if (error.status === 400) {

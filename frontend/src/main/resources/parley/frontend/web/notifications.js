@@ -1,14 +1,16 @@
 /** Shows notifications. Many likes of one post are one line: "bob, carol and 98 others like your post". */
-import { communityKnown, ruleWords } from './community.js';
+import { communityKnown, isOperator, ruleWords } from './community.js';
 import { h, icon } from './dom.js';
 import { followEdits } from './edits.js';
 import { Feed } from './feed.js';
+import { groupAddress } from './group/labels.js';
+import { groupNamed, groupsKnown, titleOf } from './group/memberships.js';
 import { inbox, markSeen } from './inbox.js';
 import { call, path, query } from './net.js';
 import { avatar, userLink } from './people.js';
 import { meetPosts, postElement } from './post.js';
 import { bus, me } from './session.js';
-import { count, dayOf, listed, timeOf } from './text.js';
+import { count, dayOf, listed, sentence, timeOf } from './text.js';
 
 const NAMED_MAX = 3;
 const FACES_MAX = 7;
@@ -45,6 +47,20 @@ const OFFICIAL = {
     '/community?show=decide',
     [h('bdi', {}, user), ' reported ', h('bdi', {}, about)],
   ],
+  GROUP_REQUEST: ({ user, group }) => [
+    'group',
+    `${groupAddress(group)}?show=requests`,
+    sentence('{user} asked to join {group}.', { user, group: titleOf(groupNamed(group)) }),
+  ],
+  GROUP_JOINED: ({ user, group, about }) => {
+    const text = !about
+      ? '{user} joined {group} with a link.'
+      : isOperator(about)
+        ? 'An operator added {user} to {group}.'
+        : 'The administrator {about} added {user} to {group}.';
+    const names = { user, about, group: titleOf(groupNamed(group)) };
+    return ['group', `${groupAddress(group)}?show=members`, sentence(text, names)];
+  },
   MODERATED: ({ rule }) => [
     'remove',
     '/community',
@@ -155,6 +171,7 @@ export function notificationsView({ show }) {
         const { notifications = [], nextPageToken } = page;
         await meetPosts(notifications.flatMap(({ post }) => post ?? []));
         await communityKnown(); // a notification may quote a rule
+        await groupsKnown();
         if (!token) {
           read = Number(page.readIndex ?? 0);
           const first = Number(notifications[0]?.index ?? 0);

@@ -4,7 +4,8 @@
  * Each post has one key for all attempts. The cluster recognizes it, so a second attempt has no effect. A wish says
  * whether the reader likes, boosts or bookmarks a post. Only the last wish counts, and replaces earlier ones.
  *
- * A message is kept like a post, but it is private: it leaves the browser when its author signs out.
+ * A message is kept like a post, but it is private: it leaves the browser when its author signs out. So does a post for a
+ * group.
  *
  * A tab sends its own posts, in order. If a tab is gone, another one sends the rest:
  *
@@ -23,14 +24,15 @@ const SETTLED_MS = 2_000;
 const FORGOTTEN_MS = 60_000; // after this time, the cluster may have forgotten our key, because it has seen too many others
 const TAB = newKey();
 
-const namesMessage = key => key.includes(' outbox ');
+const namesPrivateEntry = key => key.includes(' outbox ') || key.includes(' group-post ');
 
 /**
  * All entries, by the name under which they are stored. Posts are `outbox.KEY`, wishes are `wish.USER REACTION INDEX`,
- * and messages are `private.USER outbox KEY`. A tab of an older release must never take a message for a post.
+ * messages are `private.USER outbox KEY`, and posts for groups are `private.USER group-post KEY`. A tab of an older
+ * release publishes what it takes for a post, so each new kind of entry needs a name that such a tab ignores.
  */
 const entries = new Map(
-  [...keys('outbox.'), ...keys('wish.'), ...keys(PRIVATE).filter(namesMessage)]
+  [...keys('outbox.'), ...keys('wish.'), ...keys(PRIVATE).filter(namesPrivateEntry)]
     .map(key => [key, recall(key)])
     .filter(([, entry]) => entry),
 );
@@ -83,10 +85,12 @@ export function holdBack(author, problem) {
 /**
  * Sends a post now, or as soon as a host can be reached.
  *
- * @param post the fields of a CreatePostRequest. Only the page needs `replyToAuthor`, and the rest of each picture
+ * @param post the fields of a CreatePostRequest. Only the page needs `replyToAuthor`, and the rest of each picture.
+ *     With `group`, only that group gets it
  */
 export function send(post) {
-  enqueue({ ...post, request: requestOf(post), key: newKey() });
+  const key = newKey();
+  enqueue({ ...post, request: requestOf(post), key, name: post.group ? privateKey(`group-post ${key}`) : undefined });
 }
 
 function enqueue(entry) {
@@ -107,7 +111,7 @@ function enqueue(entry) {
 }
 
 /** Returns a post without the parts that only the page needs. The host refuses fields that it does not know. */
-const requestOf = ({ replyToAuthor, pictures, ...fields }) => ({
+const requestOf = ({ replyToAuthor, group, pictures, ...fields }) => ({
   ...fields,
   pictures: pictures?.map(({ id, description }) => ({ id, description })),
 });
@@ -128,7 +132,10 @@ export function recognize(posts) {
   for (const entry of unsent()) {
     const post = posts.find(
       post =>
-        post.author === entry.author && Date.parse(post.authorTime) === entry.time && (post.text ?? '') === entry.text,
+        post.author === entry.author &&
+        (post.group ?? '') === (entry.group ?? '') &&
+        Date.parse(post.authorTime) === entry.time &&
+        (post.text ?? '') === entry.text,
     );
     if (post) {
       confirm(entry, post);
@@ -137,17 +144,20 @@ export function recognize(posts) {
 }
 
 async function sendPost(entry) {
-  const isWanted = () => entry.author === me() && entry.state === 'sending'; // both may change between two attempts
+  // Each of these may change between two attempts.
+  const isWanted = () => entry.author === me() && entry.state === 'sending' && entries.has(nameOf(entry));
+  const address = entry.group ? path`/v1/groups/${entry.group}/posts` : path`/v1/users/${entry.author}/posts`;
   if (entry.attempts && Date.now() - entry.time > FORGOTTEN_MS) {
-    const { posts = [] } = await call('GET', path`/v1/users/${entry.author}/posts` + query({ pageSize: 200 }));
+    const { posts = [] } = await call('GET', address + query({ pageSize: 200 }));
     recognize(posts);
     if (entry.state === 'safe') {
       return;
     }
   }
   keep(entry, { attempts: entry.attempts + 1 });
-  const post = await call('POST', path`/v1/users/${entry.author}/posts`, {
-    body: { ...(entry.request ?? olderRequestOf(entry)), authorTime: new Date(entry.time).toISOString() },
+  const request = { ...(entry.request ?? olderRequestOf(entry)), authorTime: new Date(entry.time).toISOString() };
+  const post = await call('POST', address, {
+    body: entry.group ? { post: { ...request, author: entry.author } } : request,
     key: entry.key,
     isWanted,
   });
@@ -306,7 +316,7 @@ async function pump() {
   }
 }
 
-onElsewhere('outbox.', (entry, key) => {
+function onEntryElsewhere(entry, key) {
   const before = entries.get(key);
   if (entry) {
     entries.set(key, entry);
@@ -317,13 +327,10 @@ onElsewhere('outbox.', (entry, key) => {
     entries.delete(key);
   }
   tell('outbox');
-});
-onElsewhere(PRIVATE, (entry, key) => {
-  if (namesMessage(key)) {
-    entry ? entries.set(key, entry) : entries.delete(key);
-    tell('outbox');
-  }
-});
+}
+
+onElsewhere('outbox.', onEntryElsewhere);
+onElsewhere(PRIVATE, (entry, key) => namesPrivateEntry(key) && onEntryElsewhere(entry, key));
 onElsewhere('wish.', (entry, key) => {
   const before = entries.get(key);
   if (entry) {

@@ -3,6 +3,8 @@ import { composer } from './composer.js';
 import { h, icon, say, sure } from './dom.js';
 import { edit } from './editor.js';
 import { followEdits, learnEdit } from './edits.js';
+import { forManagers, groupMark } from './group/labels.js';
+import { groupNamed, isManager } from './group/memberships.js';
 import { linked } from './links.js';
 import { removePost, report } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
@@ -114,6 +116,10 @@ function answer(article, post, button) {
   if (!me()) {
     return tell('login', '');
   }
+  const group = groupNamed(post.group);
+  if (group.managersOnly && !isManager(group)) {
+    return say('Only managers can post in this group.');
+  }
   const close = () => {
     form.remove();
     button.setAttribute('aria-expanded', 'false');
@@ -179,6 +185,7 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
       edited,
       time && h('a', { href: address, class: 'when' }, timeOf(time)),
     ),
+    groupMark(post.group),
     Number(post.replyTo) && !inThread ? answeredLink(post) : null,
     currentContent(post, edited, decorate, context),
   );
@@ -195,6 +202,13 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
     row.append(
       correct,
       rare('remove', 'remove', 'Delete post', () => remove(post)),
+    );
+  } else if (post.group) {
+    // Administrators can delete a group's post only after a report.
+    const moderate = rare('moderate', 'remove', 'Delete post', () => removePost(post));
+    row.append(
+      rare('report', 'report', 'Report post', () => report(post.author, post), 'if-administered'),
+      forManagers(moderate, post.group),
     );
   } else if (me()) {
     row.append(

@@ -1,4 +1,4 @@
-/** Stores drafts of messages, and unsent ones. They belong to the signed-in user, and leave the browser with this user. */
+/** Stores unsent messages and group posts. They belong to the signed-in user, and leave the browser with this user. */
 import { bus, me } from './session.js';
 import { keys, remember } from './storage.js';
 

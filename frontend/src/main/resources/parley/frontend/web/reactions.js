@@ -81,10 +81,12 @@ function draw(row) {
   const index = row.dataset.reactions;
   const { replies, boosts, likes } = numbersOf(index);
   drawReplies(row, replies);
-  drawNumber(row, 'boost', 'Boost', boosts, 'boost');
+  if (row.querySelector('[data-action=boost]')) {
+    drawNumber(row, 'boost', 'Boost', boosts, 'boost');
+  }
   drawNumber(row, 'like', 'Like', likes, 'like');
   for (const reaction of Object.keys(REACTIONS)) {
-    row.querySelector(`[data-action=${reaction}]`).setAttribute('aria-pressed', isOn(reaction, index));
+    row.querySelector(`[data-action=${reaction}]`)?.setAttribute('aria-pressed', isOn(reaction, index));
   }
 }
 
@@ -130,7 +132,9 @@ export function reactionsTo(post, reply) {
     'div',
     { class: 'reactions', 'data-reactions': post.index },
     button('reply', 'Reply', 'r', reply, { 'aria-expanded': 'false' }),
-    Object.entries(REACTIONS).map(([reaction, { label, key }]) => button(reaction, label, key, toggle)),
+    Object.entries(REACTIONS)
+      .filter(([reaction]) => !(post.group && reaction === 'boost'))
+      .map(([reaction, { label, key }]) => button(reaction, label, key, toggle)),
   );
   draw(row);
   return row;

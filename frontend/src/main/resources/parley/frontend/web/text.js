@@ -87,3 +87,13 @@ export const listed = parts => parts.flatMap((part, i) => [i ? (i === parts.leng
 export function count(number, one, many = `${one}s`) {
   return `${Number(number ?? 0).toLocaleString(LANGUAGE)} ${Number(number) === 1 ? one : many}`;
 }
+
+/**
+ * Puts names into a whole sentence, such as "{user} joined {group}.", so that a translation can reorder them.
+ *
+ * @param {string} text
+ * @param {Record<string, string>} names
+ * @returns {(string | HTMLElement)[]}
+ */
+export const sentence = (text, names) =>
+  text.split(/\{(\w+)}/).map((part, i) => (i % 2 ? h('bdi', {}, names[part]) : part));

@@ -148,7 +148,7 @@ export async function threadView({ name, index }) {
 
   const element = h(
     'div',
-    { class: 'feed' },
+    { class: 'feed', 'data-writes-to': post.group || null },
     h('div', { class: 'fresh' }, fresh),
     h(
       'ol',
@@ -172,6 +172,7 @@ export async function threadView({ name, index }) {
   draw();
   return {
     title: `Post by ${name}`,
+    group: post.group,
     element,
     feed: { reveal },
     shown: () => {

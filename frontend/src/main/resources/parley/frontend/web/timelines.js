@@ -7,18 +7,26 @@ import { parseQuery } from './full-text/query.js';
 import { searchTips } from './full-text/tips.js';
 import { addressTo } from './message.js';
 import { manageButton, report, standingTag } from './moderation.js';
-import { call, path, query } from './net.js';
+import { call, inTurn, path, query } from './net.js';
 import { avatar, blockButton, followButton, meet, muteButton, peopleFeed, personRow } from './people.js';
 import { relationshipControls } from './personal/controls.js';
 import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post.js';
-import { bus, me, tell } from './session.js';
+import { hear, me, tell } from './session.js';
 import { count, dayOf } from './text.js';
 import { listsButton } from './user-lists/dialogs.js';
 
 const POLL_MS = 10_000;
 
-/** Creates a feed of posts that polls for new ones while it is on the screen. */
-export function pollingFeed(address, label, nothing, more = {}) {
+/**
+ * Creates a feed of posts that polls for new ones while it is on the screen. `seenIndex` returns how far it was read.
+ *
+ * @param {string} address
+ * @param {string} label
+ * @param {unknown} nothing
+ * @param {object} [more]
+ * @param {string} [group] the group that the address lists. Its feed also polls when the stream brings one of its posts
+ */
+export function pollingFeed(address, label, nothing, more = {}, group = undefined) {
   const source = postsFrom(address, { viewer: me(), ...more });
   let newest; // the feed has all posts up to here; the reader's own may be newer, with others in between
   const load = async gap => {
@@ -26,31 +34,35 @@ export function pollingFeed(address, label, nothing, more = {}) {
     newest = Math.max(newest ?? 0, ...page.items.slice(0, 1).map(placeOf));
     return page;
   };
-  const context = address === '/v1/posts' ? 'PUBLIC' : address.endsWith('/home') ? 'HOME' : 'ACCOUNT';
+  const context = address === '/v1/posts' ? 'PUBLIC' : group || address.endsWith('/home') ? 'HOME' : 'ACCOUNT';
   const feed = new Feed({ label, load, nothing, render: post => postElement(post, { context }) });
   const posted = ({ detail }) =>
-    ['/v1/posts', path`/v1/users/${detail.author}/posts`].includes(address) &&
+    (detail.group
+      ? detail.group === group
+      : ['/v1/posts', path`/v1/users/${detail.author}/posts`].includes(address)) &&
     !(more.withoutReplies && Number(detail.replyTo)) &&
     !(context === 'PUBLIC' && detail.unlisted) &&
     feed.add([detail]);
   const removed = ({ detail }) => feed.remove(detail.author, detail.index);
-  bus.addEventListener('posted', posted);
-  bus.addEventListener('removed', removed);
-  const endPolls = whileSeen(feed, POLL_MS, async () => {
+  const poll = inTurn(async () => {
     if (newest !== undefined) {
       const after = newest;
-      const page = await load({ after, size: 50 });
+      const page = await load({ after, size: 50 }).catch(() => ({ items: [] })); // the next poll asks again
       feed.arrive(page.items.toReversed(), page.next ? after : undefined);
     }
   });
+  const groupPost = ({ detail }) => detail.group === group && feed.element.isConnected && poll();
+  const endListening = hear({ posted, removed, ...(group && { groupPost, withdrawn: removed }) });
+  const endPolls = whileSeen(feed, POLL_MS, poll);
   const endNumbers = refreshNumbers(feed, source);
   return {
     feed,
+    // A filter may hide the newest posts. They count as read at the top of the feed.
+    seenIndex: () => (feed.isCaughtUp ? (newest ?? 0) : Math.min(newest ?? 0, feed.readIndex)),
     end: () => {
       endPolls();
       endNumbers();
-      bus.removeEventListener('posted', posted);
-      bus.removeEventListener('removed', removed);
+      endListening();
     },
   };
 }
@@ -297,6 +309,27 @@ export function searchForm(words, label, more, action = '/search') {
   );
 }
 
+/**
+ * Creates the feed of a search, with its matches marked.
+ *
+ * @param {string} address
+ * @param {string} q
+ * @param {object} [parameters]
+ */
+export function searchFeed(address, q, parameters) {
+  const { terms } = parseQuery(q);
+  return tokenFeed(
+    address,
+    'Posts',
+    ['No posts found for “', h('bdi', {}, q), '”.'],
+    { query: q, ...parameters },
+    {
+      render: post => postElement(post, { context: 'PUBLIC', decorate: content => highlight(content, post, terms) }),
+      stillLoading: 'Still searching older posts…',
+    },
+  );
+}
+
 /** The view of a search for posts and people. `from` limits it to the posts of one person. */
 export function searchView({ q = '', from = '', show }) {
   const form = searchForm(
@@ -325,18 +358,8 @@ export function searchView({ q = '', from = '', show }) {
   if (show === 'people') {
     view.feed = peopleFeed('People', '/v1/users', ['No people found for “', h('bdi', {}, q), '”.'], { query: q });
   } else {
-    const { terms, hasOperators } = parseQuery(q);
-    view.feed = tokenFeed(
-      '/v1/posts:search',
-      'Posts',
-      ['No posts found for “', h('bdi', {}, q), '”.'],
-      // Frontends of older releases refuse `operators`, so other searches leave it out.
-      { query: q, author: from, operators: hasOperators },
-      {
-        render: post => postElement(post, { context: 'PUBLIC', decorate: content => highlight(content, post, terms) }),
-        stillLoading: 'Still searching older posts…',
-      },
-    );
+    // Frontends of older releases refuse `operators`, so other searches leave it out.
+    view.feed = searchFeed('/v1/posts:search', q, { author: from, operators: parseQuery(q).hasOperators });
   }
   view.element.append(view.feed.element);
   return view;

@@ -1,12 +1,17 @@
 /** Shows the posts that the cluster does not have yet. */
 import { write } from './composer.js';
 import { h } from './dom.js';
+import { groupMark } from './group/labels.js';
 import { isCut } from './net.js';
 import { discard, unsent } from './outbox.js';
 import { avatar, nameLink } from './people.js';
 import { contentOf } from './post.js';
 
-/** Creates a list of the unsent posts that `belongs` accepts, newest first. Its `draw` updates it. */
+/**
+ * Creates a list of the unsent posts that `belongs` accepts, newest first. Its `draw` updates it.
+ *
+ * @param {(entry: object) => boolean} belongs
+ */
 export function unsentList(belongs = () => true) {
   const element = h('div', { class: 'outbox', 'data-outbox': true });
   element.draw = () => element.replaceChildren(...unsent().filter(belongs).toReversed().map(unsentPost));
@@ -33,6 +38,7 @@ function unsentPost(entry) {
         entry.state === 'refused' ? 'not posted' : isCut() ? 'waiting for connection' : 'sending',
       ),
     ),
+    groupMark(entry.group),
     contentOf(entry),
     entry.state === 'refused' &&
       h(

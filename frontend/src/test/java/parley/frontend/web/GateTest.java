@@ -203,6 +203,8 @@ class GateTest {
       200 200 200 200 200 GET /settings
       200 200 200 200 200 GET /cluster
       200 200 200 200 200 GET /people
+      200 200 200 200 200 GET /groups
+      200 200 200 200 200 GET /groups/{group}
       200 200 200 200 200 GET /lists
       200 200 200 200 200 GET /lists/{id}
       200 200 200 200 200 GET /tags

@@ -1,0 +1,36 @@
+/** The parts of an invitation's view that are about its groups. */
+import { form, h } from '../dom.js';
+import { me } from '../session.js';
+import { sentence } from '../text.js';
+import { signInNotice } from './directory.js';
+import { groupAddress } from './labels.js';
+import { groupNamed, isMember, join, refreshGroups } from './memberships.js';
+
+/** @param {string[]} names */
+export function invitedGroups(names) {
+  const text =
+    names.length > 1
+      ? 'This link makes you a member of these groups: {names}.'
+      : 'This link makes you a member of the group {names}.';
+  return h('p', { class: 'notice' }, sentence(text, { names: names.join(', ') }));
+}
+
+/**
+ * Creates the form in which a signed-in user accepts a link.
+ *
+ * @param {string[]} names
+ * @param {string} code
+ * @param {(address: string) => void} go
+ */
+export function joinForm(names, code, go) {
+  async function accept() {
+    for (const name of names) {
+      await refreshGroups();
+      if (!isMember(groupNamed(name))) {
+        await join(name, code);
+      }
+    }
+    go(groupAddress(names[0]));
+  }
+  return signInNotice() ?? form([h('p', {}, sentence('You’re signed in as {user}.', { user: me() }))], 'Join', accept);
+}

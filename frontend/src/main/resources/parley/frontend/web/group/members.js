@@ -1,0 +1,182 @@
+/** Lists a group's members and requests. Managers and administrators change them here. */
+import { actionButton, ask, field, form, h, openDialog, say, wrong } from '../dom.js';
+import { pagedFeed, settle } from '../feed.js';
+import { nameCompletion } from '../names.js';
+import { call, path, Refused } from '../net.js';
+import { avatar, meet, nameLink } from '../people.js';
+import { me, tell } from '../session.js';
+import { sentence } from '../text.js';
+import { isManager, refreshGroups, removeMember } from './memberships.js';
+
+/**
+ * @typedef {import('./memberships.js').Group} Group
+ * @typedef {{user: {name: string}, role: Group['role'], outcome?: HTMLElement}} Member
+ */
+
+/** @param {Group} group @param {string} member @param {Group['role']} [role] if absent, adds and never demotes */
+const setMember = (group, member, role) =>
+  call('PUT', path`/v1/groups/${group.name}/members/${member}`, { body: { user: me(), role }, limited: true });
+
+/** The label, question and explanation for each new role. */
+const CHANGES = {
+  MANAGER: [
+    'Make manager',
+    'Make {user} a manager?',
+    'Managers add and remove members, including you. They can also delete posts, and the whole group.',
+  ],
+  GROUP_MEMBER: ['Remove as manager', 'Remove {user} as manager?', 'They stay a member.'],
+  NONE: [
+    'Remove from group',
+    'Remove {user} from the group?',
+    'Their posts stay. They can come back if the group is open, or if they have a link that still works.',
+  ],
+};
+
+/** Asks what to do with a member, and does it. Returns the new role, if any. @param {Group} group @param {Member} member */
+async function manage(group, { user, role }) {
+  const values = { user: user.name };
+  const heading = h('h2', {}, sentence('Manage {user}', values));
+  const offered = Object.entries(CHANGES).filter(([value]) => value !== role);
+  /** @type {keyof CHANGES | ''} */
+  const chosen = await openDialog(
+    heading.textContent,
+    heading,
+    h(
+      'form',
+      { method: 'dialog', class: 'menu' },
+      offered.map(([value, [label]]) => h('button', { value }, label)),
+      h('button', { value: '', class: 'link' }, 'Cancel'),
+    ),
+  ).closed;
+  if (!chosen) {
+    return undefined;
+  }
+  const [label, question, effect] = CHANGES[chosen];
+  const change = () =>
+    chosen === 'NONE' ? removeMember(group.name, user.name) : setMember(group, user.name, chosen).then(refreshGroups);
+  return (await ask(sentence(question, values), [h('p', {}, effect)], label, change)) ? chosen : undefined;
+}
+
+/** @param {Member} member @param {HTMLElement | null} buttons @param {HTMLElement} [tag] */
+function row({ user, outcome }, buttons, tag) {
+  meet([user]);
+  return h(
+    'article',
+    { class: 'person', 'data-user': user.name, tabindex: '-1' },
+    avatar(user.name),
+    h('div', { class: 'who' }, nameLink(user.name), tag),
+    outcome ?? buttons,
+  );
+}
+
+/** @param {Group} group @param {Member} member @param {boolean} manages */
+function memberRow(group, member, manages) {
+  const tag = h('span', { class: 'tag', hidden: member.role !== 'MANAGER' }, 'manager');
+  const act = async () => {
+    const role = await manage(group, member);
+    if (role === 'NONE') {
+      settle(member, button, 'Removed');
+    } else if (role) {
+      member.role = role;
+      tag.hidden = role !== 'MANAGER';
+      say('The role was changed.', true);
+    }
+  };
+  const button = actionButton('manage-member', 'Manage', act, { 'aria-label': `Manage ${member.user.name}` });
+  return row(member, manages ? button : null, tag);
+}
+
+/** @param {Group} group @param {Member} member */
+function requestRow(group, member) {
+  const { name } = member.user;
+  const approve = async () => {
+    await setMember(group, name);
+    settle(member, buttons, 'Approved');
+    await refreshGroups();
+  };
+  const decline = async () => {
+    // Another manager may have approved. Declining would then remove a member. One page holds all requests.
+    /** @type {{members?: Member[]}} */
+    const { members = [] } = await call('GET', path`/v1/groups/${group.name}/members?requests=true&pageSize=1000`);
+    const waits = members.some(other => other.user.name === name);
+    if (waits) {
+      await removeMember(group.name, name);
+    }
+    settle(member, buttons, waits ? 'Declined' : 'Decided already');
+  };
+  const buttons = h(
+    'div',
+    { class: 'buttons' },
+    actionButton('decline', 'Decline', decline, { 'aria-label': `Decline ${name}` }),
+    actionButton('approve', 'Approve', approve, { 'aria-label': `Approve ${name}`, class: 'primary' }),
+  );
+  return row(member, buttons);
+}
+
+/** Creates the form that adds people. Names that fail stay in its field. @param {Group} group @param {() => void} added */
+function additionForm(group, added) {
+  const input = h('textarea', { name: 'members', rows: '1', autocapitalize: 'none', spellcheck: 'false' });
+  const hint = 'Separate usernames with commas or spaces. New members can read all earlier posts.';
+  const element = form(
+    [
+      field('Add members', input, hint),
+      !isManager(group) && h('p', { class: 'muted' }, 'The managers are notified of everybody you add.'),
+    ],
+    'Add',
+    async () => {
+      const names = new Set(String(input.value).match(/[^\s,;]+/g));
+      if (!names.size) {
+        throw wrong('members', 'Enter a username.');
+      }
+      const problems = new Map();
+      for (const name of names) {
+        await setMember(group, name.replace(/^@/, '')).catch(error => {
+          if (!(error instanceof Refused)) {
+            throw error;
+          }
+          problems.set(name, `Couldn’t add ${name}: ${error.message}`);
+        });
+      }
+      input.value = [...problems.keys()].join(', ');
+      added();
+      await refreshGroups();
+      if (problems.size) {
+        throw wrong('members', [...problems.values()].join('\n'));
+      }
+      say('Everybody was added.');
+    },
+  );
+  element.append(nameCompletion(input, { plain: true }));
+  return h('div', { class: 'settings' }, h('section', {}, element));
+}
+
+/** @param {Member} member */
+const key = member => member.user.name;
+
+/** @param {Group} group @param {{manages: boolean}} options */
+export function membersPart(group, { manages }) {
+  const place = h('div');
+  function list() {
+    const feed = pagedFeed(path`/v1/groups/${group.name}/members`, 'members', {
+      label: 'Members',
+      nothing: 'This group has no members.',
+      render: (/** @type {Member} */ member) => memberRow(group, member, manages),
+      key,
+    });
+    place.replaceChildren(feed.element);
+    return feed.ready;
+  }
+  return { ready: list(), content: [manages && additionForm(group, list), place] };
+}
+
+/** @param {Group} group */
+export function requestsPart(group) {
+  const feed = pagedFeed(path`/v1/groups/${group.name}/members`, 'members', {
+    label: 'Requests to join',
+    nothing: 'Nobody is waiting.',
+    render: (/** @type {Member} */ member) => requestRow(group, member),
+    key,
+    parameters: { requests: true },
+  });
+  return { ready: feed.ready, content: feed.element, feed: { reveal: () => tell('redraw') } };
+}

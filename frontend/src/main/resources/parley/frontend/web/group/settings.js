@@ -1,0 +1,137 @@
+/** A group's settings: each member's own choices, and what managers and administrators decide for all. */
+import { actionButton, ask, choice, field, form, h, say, sure, wrong } from '../dom.js';
+import { call, inTurn, path, query, unlessGone } from '../net.js';
+import { me, tell } from '../session.js';
+import { sentence } from '../text.js';
+import { descriptionFields } from './directory.js';
+import { isMember, refreshGroups, removeMember, saveChoices, titleOf } from './memberships.js';
+
+/** @typedef {import('./memberships.js').Group} Group */
+
+/** Creates a box that saves itself. @param {Group} group @param {'notify' | 'hideFromHome'} name @param {string} label */
+function ownChoice(group, name, label) {
+  let saved = Boolean(group[name]);
+  const onchange = inTurn(() => {
+    const { checked } = box.firstChild;
+    return saveChoices(group.name, { [name]: checked }).then(
+      () => {
+        saved = checked;
+        say('Your choice was saved.');
+      },
+      error => {
+        box.firstChild.checked = saved;
+        say(error.message);
+      },
+    );
+  });
+  const box = choice({ type: 'checkbox', name, checked: saved, onchange }, label);
+  return box;
+}
+
+/** @param {Group} group */
+function leave(group) {
+  const effect = group.closed
+    ? 'Your posts stay, but you can no longer read or delete them. To come back, you need a manager or a link.'
+    : 'Your posts stay. You can join again while the group is open.';
+  return ask(sentence('Leave {group}?', { group: titleOf(group) }), [h('p', {}, effect)], 'Leave group', () =>
+    removeMember(group.name, me()).catch(error => {
+      throw error.reason === 'LAST_GROUP_MANAGER'
+        ? new Error('You are the last manager. Make another member a manager first.')
+        : error;
+    }),
+  );
+}
+
+/** @param {Group} group */
+function settingsForm(group) {
+  /** @param {Record<string, string>} values */
+  async function save({ displayName, about, closed, managersOnly }) {
+    if (
+      closed &&
+      !(await sure('Close this group?', 'All members stay. It can never be opened again.', 'Close group'))
+    ) {
+      return;
+    }
+    const body = {
+      user: me(),
+      displayName,
+      about,
+      managersOnly: Boolean(managersOnly),
+      ...(closed && { closed: true }),
+    };
+    await call('PATCH', path`/v1/groups/${group.name}`, { body });
+    await refreshGroups();
+    say('The settings were saved.');
+    tell('redraw');
+  }
+  return form(
+    [
+      ...descriptionFields(group),
+      choice(
+        { type: 'checkbox', name: 'managersOnly', checked: group.managersOnly },
+        'Only managers can post and reply',
+      ),
+      !group.closed &&
+        choice({ type: 'checkbox', name: 'closed' }, 'Close the group, so that managers decide who joins'),
+    ],
+    'Save',
+    save,
+  );
+}
+
+/** @param {Group} group */
+async function remove(group) {
+  const status = h('p', { class: 'status', role: 'status' });
+  const isGone = await ask(
+    sentence('Delete {group}?', { group: titleOf(group) }),
+    [
+      h('p', {}, 'This deletes all of its posts for everyone. It can’t be undone, and no one can use its name again.'),
+      field(
+        sentence('Type {name} to confirm.', { name: group.name }),
+        h('input', { name: 'name', autocomplete: 'off', autocapitalize: 'none' }),
+      ),
+      status,
+    ],
+    'Delete group',
+    async (/** @type {{name: string}} */ { name }) => {
+      if (name.trim().toLowerCase() !== group.name.toLowerCase()) {
+        throw wrong('name', 'That is not the short name of this group.');
+      }
+      status.textContent = 'Keep this page open. If the deletion is interrupted, start it again.';
+      const address = path`/v1/groups/${group.name}` + query({ user: me() });
+      for (let isDone = false; !isDone; ) {
+        const answer = await unlessGone(call('DELETE', address));
+        isDone = !answer || answer.done;
+      }
+    },
+  );
+  if (isGone) {
+    say('The group was deleted.');
+    tell('redraw', '/groups');
+  }
+}
+
+/** @param {Group} group @param {{manages: boolean}} options */
+export function settingsPart(group, { manages }) {
+  const own = h(
+    'section',
+    {},
+    h('h2', {}, 'Your choices'),
+    ownChoice(group, 'notify', 'Notify me of every post'),
+    ownChoice(group, 'hideFromHome', 'Keep this group’s posts out of Home'),
+  );
+  return {
+    content: h(
+      'div',
+      { class: 'settings' },
+      isMember(group) && own,
+      manages && h('section', {}, h('h2', {}, 'Settings for all members'), settingsForm(group)),
+      h(
+        'div',
+        { class: 'buttons start' },
+        isMember(group) && actionButton('leave', 'Leave group', () => leave(group)),
+        manages && actionButton('delete-group', 'Delete group', () => remove(group), { class: 'danger' }),
+      ),
+    ),
+  };
+}

@@ -1,0 +1,157 @@
+/** The view of one group. */
+import { administers, communityKnown } from '../community.js';
+import { composer } from '../composer.js';
+import { drawCount, h, icon } from '../dom.js';
+import { linksPart } from '../invitations.js';
+import { linked } from '../links.js';
+import { call, path, query } from '../net.js';
+import { whileSeen } from '../post.js';
+import { hear } from '../session.js';
+import { pollingFeed, searchFeed, searchForm } from '../timelines.js';
+import { unsentList } from '../unsent.js';
+import { groupFacts, groupIcon, joinButton, signInNotice } from './directory.js';
+import { groupAddress } from './labels.js';
+import { membersPart, requestsPart } from './members.js';
+import { groupNamed, isManager, isMember, mayPost, refreshGroups, saveChoices, titleOf } from './memberships.js';
+import { settingsPart } from './settings.js';
+
+/**
+ * @typedef {import('./memberships.js').Group} Group
+ * @typedef {{manages: boolean, q: string, place?: object}} Options
+ * @typedef {(group: Group, options: Options) => {content: unknown, feed?: object, shown?: Function, end?: Function}} Part
+ */
+
+const MARKING_MS = 1_000;
+
+/** @type {Part} */
+function postsPart(group, { place }) {
+  const { name } = group;
+  const nothing = 'Nobody has posted in this group yet.';
+  const { feed, end, seenIndex } = pollingFeed(path`/v1/groups/${name}/posts`, 'Posts of the group', nothing, {}, name);
+  const outbox = unsentList((/** @type {{group?: string}} */ entry) => entry.group === name);
+  const drawOutbox = () => feed.above(outbox.draw);
+  const endListening = hear({ outbox: drawOutbox, connection: drawOutbox });
+  let readIndex = Number(group.readIndex ?? 0);
+  const endMarking = whileSeen(feed, MARKING_MS, async () => {
+    if (seenIndex() > readIndex) {
+      readIndex = seenIndex();
+      // After a failure, the posts stay unread until the next post or visit.
+      await saveChoices(name, { readIndex: String(readIndex) }).catch(() => {});
+    }
+  });
+  feed.start(place);
+  if (groupNamed(name).unreadCount) {
+    feed.drawLineAt(readIndex);
+  }
+  const form = mayPost(group) && composer({ group: name });
+  return {
+    feed,
+    content: [form || h('p', { class: 'notice' }, 'Only managers can post in this group.'), outbox, feed.element],
+    shown: form.resume,
+    end: () => {
+      end();
+      endListening();
+      endMarking();
+    },
+  };
+}
+
+/** @type {Part} */
+function searchPart({ name }, { q }) {
+  const stay = h('input', { type: 'hidden', name: 'show', value: 'search' });
+  const form = searchForm(q, 'Search this group', stay, groupAddress(name));
+  const feed = q.trim() ? searchFeed(path`/v1/groups/${name}/posts`, q) : undefined;
+  return { feed, content: [form, feed?.element], shown: () => feed || form.elements.q.focus() };
+}
+
+/** @type {Part} */
+function outsidePart(group) {
+  const text =
+    group.role === 'REQUESTED'
+      ? 'You have asked to join. You can read this group once a manager approves.'
+      : 'Only members can read the posts of this group.';
+  return { content: [h('p', { class: 'notice' }, text), signInNotice()] };
+}
+
+/**
+ * Returns the tabs that the reader may see.
+ *
+ * @param {Group} group
+ * @param {boolean} manages
+ * @returns {{show?: string, label: unknown, part: Part}[]}
+ */
+function tabsOf(group, manages) {
+  const reads = isMember(group);
+  const requests = ['Requests', h('b', { class: 'number', 'data-requests': true })];
+  const search = [icon('search'), h('span', { class: 'unseen' }, 'Search this group')];
+  return [
+    { label: 'Posts', part: reads ? postsPart : outsidePart, isShown: true },
+    { show: 'members', label: 'Members', part: membersPart, isShown: reads || manages },
+    { show: 'requests', label: requests, part: requestsPart, isShown: manages && group.closed },
+    { show: 'links', label: 'Links', part: () => linksPart({ group: group.name }), isShown: manages },
+    { show: 'settings', label: 'Settings', part: settingsPart, isShown: reads || manages },
+    { show: 'search', label: search, part: searchPart, isShown: reads },
+  ].filter(tab => tab.isShown);
+}
+
+/** @param {{name: string, show?: string, q?: string, place?: object}} parameters */
+export async function groupView({ name: written, show, q = '', place }) {
+  /** @type {[Group, unknown, unknown]} */
+  const [group] = await Promise.all([
+    call('GET', path`/v1/groups/${written}`, { optional: true }),
+    refreshGroups(),
+    communityKnown(),
+  ]);
+  const { name } = group;
+  const manages = isManager(group) || administers();
+  const tabs = tabsOf(group, manages);
+  const current = tabs.find(tab => tab.show === show) ?? tabs[0];
+  const { content, ...view } = current.part(group, { manages, q, place });
+  const links = tabs.map(tab =>
+    h(
+      'a',
+      { href: groupAddress(name) + query({ show: tab.show }), 'aria-current': tab === current && 'page' },
+      tab.label,
+    ),
+  );
+  const facts = h('span');
+  const element = h(
+    'div',
+    { class: 'group', 'data-writes-to': isMember(group) && name },
+    h(
+      'section',
+      { class: 'profile' },
+      groupIcon(group),
+      h(
+        'div',
+        { class: 'who' },
+        h('h1', { tabindex: '-1' }, h('bdi', {}, titleOf(group))),
+        h('small', {}, h('bdi', { class: 'handle' }, `@${name}`), ' · ', facts),
+      ),
+      joinButton(group),
+      group.about && h('div', { class: 'about' }, h('p', { class: 'text', dir: 'auto' }, linked(group.about, []))),
+    ),
+    tabs.length > 1 && h('nav', { class: 'views', 'aria-label': 'Group' }, links),
+    content,
+  );
+
+  function draw() {
+    const now = isMember(groupNamed(name)) ? groupNamed(name) : group;
+    facts.textContent = groupFacts(now);
+    for (const badge of element.querySelectorAll('[data-requests]')) {
+      drawCount(badge, now.requestCount, ' open');
+    }
+  }
+  draw();
+  const endListening = hear({ groups: draw });
+  return {
+    ...view,
+    title: titleOf(group),
+    group: name,
+    element,
+    end: () => {
+      view.end?.();
+      endListening();
+    },
+  };
+}
