@@ -142,7 +142,8 @@ class EditedPostsTest {
               false,
               Optional.empty(),
               Optional.empty(),
-              Set.of("tag0", "tag1"));
+              Set.of("tag0", "tag1"),
+              TimelineReads.Sources.PUBLIC);
       assertThat(replica.reads.posts(home).posts()).isEqualTo(model.posts(home).posts());
     }
     for (long key : RandomTexts.keys().toArray()) {
