@@ -15,15 +15,15 @@ interface GroupsOnThePage extends Operated {
   @Test
   default void aTeacherRunsAClosedGroupThatAParentReadsOnAPhone() throws Exception {
     try (Reader tutor = signedUp("tutor", 1);
-        Reader parent = signedUp("parent", 2)) {
-      parent.usePhone();
+        Reader father = signedUp("father", 2)) {
+      father.usePhone();
       createGroup(tutor, "class5b", "Class 5b");
-      askAndApprove(tutor, parent);
-      announceAndReply(tutor, parent);
-      chooseTheAudience(tutor, parent);
-      keepOutOfHomeAndSearch(tutor, parent);
-      moderateAndRemove(tutor, parent);
-      assertThat(operate("GET", "/v1/users/parent/posts", ""))
+      askAndApprove(tutor, father);
+      announceAndReply(tutor, father);
+      chooseTheAudience(tutor, father);
+      keepOutOfHomeAndSearch(tutor, father);
+      moderateAndRemove(tutor, father);
+      assertThat(operate("GET", "/v1/users/father/posts", ""))
           .contains("Hello, all")
           .doesNotContain("cake", "boots", "Too late");
       openTab(tutor, "settings");
@@ -36,97 +36,97 @@ interface GroupsOnThePage extends Operated {
     }
   }
 
-  private static void askAndApprove(Reader tutor, Reader parent) throws IOException {
-    parent.choose("#navigation [href='/groups']");
-    parent.fill(".groups [name=q]", "5b\n");
-    parent.await("[name=q][value='5b']");
-    parent.choose("[data-group=class5b] [data-action=join]");
-    parent.await("[data-action=withdraw-request]");
-    parent.assertAccessible();
-    parent.press("\n");
-    parent.awaitShown("You have asked to join.");
+  private static void askAndApprove(Reader tutor, Reader father) throws IOException {
+    father.choose("#navigation [href='/groups']");
+    father.fill(".groups [name=q]", "5b\n");
+    father.await("[name=q][value='5b']");
+    father.choose("[data-group=class5b] [data-action=join]");
+    father.await("[data-action=withdraw-request]");
+    father.assertAccessible();
+    father.press("\n");
+    father.awaitShown("You have asked to join.");
 
     tutor.await("#navigation [data-unread='1']");
     tutor.choose("#navigation [href='/notifications']");
-    tutor.awaitShown("parent asked to join Class 5b.");
+    tutor.awaitShown("father asked to join Class 5b.");
     tutor.choose("[data-kind=GROUP_REQUEST] a");
     tutor.await("[data-action=approve]");
     tutor.assertAccessible();
     tutor.choose("[data-action=approve]");
-    parent.awaitShown("Only members of Class 5b (@class5b) can read this.");
+    father.awaitShown("Only members of Class 5b (@class5b) can read this.");
   }
 
-  private static void announceAndReply(Reader tutor, Reader parent) throws IOException {
-    parent.choose("#navigation [href='/']");
-    parent.await(".group-chips a");
+  private static void announceAndReply(Reader tutor, Reader father) throws IOException {
+    father.choose("#navigation [href='/']");
+    father.await(".group-chips a");
     tutor.choose("main [href='/groups/class5b']");
     tutor.fill(
         "[data-composer=class5b] textarea", "We hike on Friday" + Keys.TAB + " " + SUBMIT_POST);
-    parent.await(".announcement [data-group-mark=class5b]");
-    parent.await("[data-unread-groups]:not(:empty)");
-    parent.assertAccessible();
-    parent.choose(".group-chips a");
-    parent.await("[data-unread-groups]:empty");
-    parent.await("main .post:has([data-group-mark]):not(:has([data-action=boost]))");
-    parent.press("j");
-    parent.press("r");
-    parent.await("[data-answer] [data-audience=class5b]");
-    parent.assertAccessible();
-    parent.press("With boots?" + SUBMIT_POST);
+    father.await(".announcement [data-group-mark=class5b]");
+    father.await("[data-unread-groups]:not(:empty)");
+    father.assertAccessible();
+    father.choose(".group-chips a");
+    father.await("[data-unread-groups]:empty");
+    father.await("main .post:has([data-group-mark]):not(:has([data-action=boost]))");
+    father.press("j");
+    father.press("r");
+    father.await("[data-answer] [data-audience=class5b]");
+    father.assertAccessible();
+    father.press("With boots?" + SUBMIT_POST);
     tutor.awaitRead(List.of("@tutor With boots?", "We hike on Friday"));
     tutor.assertAccessible();
   }
 
   /** The audience stays with the text: in a draft, in the outbox, and for the next post. */
-  private static void chooseTheAudience(Reader tutor, Reader parent) {
-    parent.goTo("/");
-    parent.awaitShown("Everybody can read this.");
-    parent.fill("main textarea", "Hello, all" + SUBMIT_POST);
-    parent.await("[data-state=safe], [data-author=parent]:not(:has(.group-mark))");
-    parent.press("I bring cake");
-    parent.fill(".post-to:not([hidden]) select", Keys.ARROW_DOWN.toString());
-    assertThat(parent.run("return localStorage['parley.draft.parent']"))
+  private static void chooseTheAudience(Reader tutor, Reader father) {
+    father.goTo("/");
+    father.awaitShown("Everybody can read this.");
+    father.fill("main textarea", "Hello, all" + SUBMIT_POST);
+    father.await("[data-state=safe], [data-author=father]:not(:has(.group-mark))");
+    father.press("I bring cake");
+    father.fill(".post-to:not([hidden]) select", Keys.ARROW_DOWN.toString());
+    assertThat(father.run("return localStorage['parley.draft.father']"))
         .as("the draft that older tabs read")
         .isNull();
-    parent.reload();
-    parent.await("[data-audience=class5b]");
-    parent.setOffline(true);
-    parent.fill("main textarea", SUBMIT_POST);
-    parent.await(".outbox [data-group-mark=class5b]");
-    parent.leave();
-    parent.setOffline(false);
-    parent.goTo("/");
-    parent.await("[data-audience=class5b]");
+    father.reload();
+    father.await("[data-audience=class5b]");
+    father.setOffline(true);
+    father.fill("main textarea", SUBMIT_POST);
+    father.await(".outbox [data-group-mark=class5b]");
+    father.leave();
+    father.setOffline(false);
+    father.goTo("/");
+    father.await("[data-audience=class5b]");
     tutor.awaitRead(List.of("I bring cake", "@tutor With boots?", "We hike on Friday"));
   }
 
-  private static void keepOutOfHomeAndSearch(Reader tutor, Reader parent) throws IOException {
-    parent.goTo("/groups/class5b?show=settings");
-    parent.fill("[name=hideFromHome]", " ");
-    parent.awaitShown("Your choice was saved.");
-    parent.assertAccessible();
-    parent.reload();
-    parent.fill("[name=notify]", " ");
-    parent.awaitShown("Your choice was saved.");
-    parent.choose("#navigation [href='/']");
-    parent.awaitRead(List.of("Hello, all"));
+  private static void keepOutOfHomeAndSearch(Reader tutor, Reader father) throws IOException {
+    father.goTo("/groups/class5b?show=settings");
+    father.fill("[name=hideFromHome]", " ");
+    father.awaitShown("Your choice was saved.");
+    father.assertAccessible();
+    father.reload();
+    father.fill("[name=notify]", " ");
+    father.awaitShown("Your choice was saved.");
+    father.choose("#navigation [href='/']");
+    father.awaitRead(List.of("Hello, all"));
     tutor.fill("main textarea", "The bus leaves at eight" + SUBMIT_POST);
-    parent.await("[data-unread-in=class5b]:not(:empty)");
-    parent.awaitRead(List.of("Hello, all"));
-    parent.goTo("/notifications");
-    parent.awaitShown("The bus leaves at eight");
-    parent.goTo("/groups/class5b?show=search");
-    parent.fill("main [name=q]", "friday\n");
-    parent.awaitRead(List.of("We hike on Friday"));
-    parent.assertAccessible();
+    father.await("[data-unread-in=class5b]:not(:empty)");
+    father.awaitRead(List.of("Hello, all"));
+    father.goTo("/notifications");
+    father.awaitShown("The bus leaves at eight");
+    father.goTo("/groups/class5b?show=search");
+    father.fill("main [name=q]", "friday\n");
+    father.awaitRead(List.of("We hike on Friday"));
+    father.assertAccessible();
   }
 
-  private static void moderateAndRemove(Reader tutor, Reader parent) throws IOException {
-    parent.choose("main .views a");
-    parent.awaitShown("I bring cake");
-    tutor.choose("[data-author=parent] [data-action=moderate]");
+  private static void moderateAndRemove(Reader tutor, Reader father) throws IOException {
+    father.choose("main .views a");
+    father.awaitShown("I bring cake");
+    tutor.choose("[data-author=father] [data-action=moderate]");
     tutor.choose(Communities.CONFIRM);
-    parent.awaitRead(List.of("The bus leaves at eight", "@tutor With boots?", "We hike on Friday"));
+    father.awaitRead(List.of("The bus leaves at eight", "@tutor With boots?", "We hike on Friday"));
     tutor.awaitShown("Post deleted");
 
     openTab(tutor, "settings");
@@ -137,48 +137,49 @@ interface GroupsOnThePage extends Operated {
     tutor.press(Keys.ESCAPE.toString());
     tutor.fill("[name=managersOnly]", " \n");
     tutor.await("[name=managersOnly][checked]");
-    parent.reload();
-    parent.awaitShown("Only managers can post in this group.");
+    father.reload();
+    father.awaitShown("Only managers can post in this group.");
 
     openTab(tutor, "members");
     changeRole(tutor, "MANAGER");
-    parent.await("[data-composer=class5b]");
-    parent.assertAccessible();
+    father.await("[data-composer=class5b]");
+    father.assertAccessible();
     changeRole(tutor, "NONE");
-    parent.awaitShown("Only members can read the posts of this group.");
-    assertThat(parent.shown()).isEmpty();
-    parent.choose("#navigation [href='/']");
-    parent.fill("main textarea", "Too late" + SUBMIT_POST);
-    parent.await("[data-state=refused] [data-group-mark=class5b]");
+    father.awaitShown("Only members can read the posts of this group.");
+    assertThat(father.shown()).isEmpty();
+    father.choose("#navigation [href='/']");
+    father.fill("main textarea", "Too late" + SUBMIT_POST);
+    father.await("[data-state=refused] [data-group-mark=class5b]");
 
-    tutor.fill("[name=members]", "no-such-user, @parent " + Keys.TAB + Keys.ENTER);
+    tutor.fill("[name=members]", "no-such-user, @father " + Keys.TAB + Keys.ENTER);
     tutor.awaitShown("Couldn’t add no-such-user");
     tutor.assertAccessible();
-    parent.await(".group-chips a");
+    father.await(".group-chips a");
   }
 
   @Test
   default void oneLinkLeadsNewAndExistingUsersIntoItsGroups() throws Exception {
-    try (Reader head = signedUp("head", 1)) {
-      operate("PUT", "/v1/users/head/standing", "{'standing': 'ADMINISTRATOR'}");
+    try (Reader cantor = signedUp("cantor", 1)) {
+      operate("PUT", "/v1/users/cantor/standing", "{'standing': 'ADMINISTRATOR'}");
       try {
-        createGroup(head, "band", "Band");
-        createGroup(head, "choir", "Choir");
-        head.fill("main textarea", "Welcome to the choir" + SUBMIT_POST);
-        openTab(head, "links");
-        head.assertAccessible();
-        head.fill("[name=people]", "2");
-        head.fill("[name=groups]", Keys.END + ", band\n");
-        String link = URI.create(head.await("dialog .links").getDomProperty("value")).getPath();
+        createGroup(cantor, "band", "Band");
+        createGroup(cantor, "choir", "Choir");
+        cantor.fill("main textarea", "Welcome to the choir" + SUBMIT_POST);
+        openTab(cantor, "links");
+        cantor.assertAccessible();
+        cantor.fill("[name=people]", "2");
+        cantor.fill("[name=groups]", Keys.END + ", band\n");
+        String link = URI.create(cantor.await("dialog .links").getDomProperty("value")).getPath();
         operate(
             "POST", "/v1/users", "{'name': 'tenor', 'password': '" + Communities.PASSWORD + "'}");
         followLink(link, "alto", false);
         followLink(link, "tenor", true);
-        head.goTo("/notifications");
-        head.awaitShown("alto joined Choir with a link.");
-        head.awaitShown("tenor joined Choir with a link.");
+        cantor.goTo("/notifications");
+        // A sign-up makes one notification, which names one of its groups.
+        cantor.awaitShown("alto joined Band with a link.");
+        cantor.awaitShown("tenor joined Choir with a link.");
       } finally {
-        operate("PUT", "/v1/users/head/standing", "{'standing': 'MEMBER'}");
+        operate("PUT", "/v1/users/cantor/standing", "{'standing': 'MEMBER'}");
       }
     }
   }
@@ -200,7 +201,9 @@ interface GroupsOnThePage extends Operated {
       }
       singer.await("[data-composer=choir]");
       singer.awaitRead(List.of("Welcome to the choir"));
-      singer.goTo("/groups/band?show=settings");
+      singer.goTo("/groups");
+      singer.await("section [data-group=band]");
+      singer.goTo("/groups/choir?show=settings");
       singer.choose("[data-action=leave]");
       singer.choose(Communities.CONFIRM);
       singer.await("[data-action=join]");
@@ -210,9 +213,9 @@ interface GroupsOnThePage extends Operated {
   @Test
   default void aUserWithoutAPasswordSeesGroupsAndLearnsWhatJoiningTakes() throws Exception {
     operate("POST", "/v1/users", "{'name': 'onlooker'}");
-    try (Reader coach = signedUp("coach", 1);
+    try (Reader cox = signedUp("cox", 1);
         Reader onlooker = Reader.open(hosts().web(2), PATIENCE)) {
-      createGroup(coach, "rowing", "Rowing");
+      createGroup(cox, "rowing", "Rowing");
       onlooker.signIn("onlooker");
       onlooker.goTo("/groups");
       onlooker.await("[data-group=rowing]:not(:has(button))");
@@ -246,7 +249,7 @@ interface GroupsOnThePage extends Operated {
   }
 
   private static void changeRole(Reader manager, String role) {
-    manager.choose("[data-user=parent] [data-action=manage-member]");
+    manager.choose("[data-user=father] [data-action=manage-member]");
     manager.choose("dialog [value=" + role + "]");
     manager.choose(Communities.CONFIRM);
     manager.await("body:not(:has(dialog))");

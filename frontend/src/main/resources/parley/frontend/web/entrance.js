@@ -453,7 +453,7 @@ export async function inviteView({ code, go }) {
   const leave = address => go(address, { replace: true }); // the back button would lead to a link that has ended
   if (me() && !waits && groups.length) {
     const other = h('p', { class: 'muted' }, 'If this link is for somebody else, sign out first.');
-    return entrance(title, invitedGroups(groups), joinForm(groups, code, leave), other, signOutButton());
+    return entrance(title, notice(invitedGroups(groups)), joinForm(groups, code, leave), other, signOutButton());
   }
   if (me() && me() !== forUser && !waits) {
     const words = [
@@ -484,14 +484,18 @@ export async function inviteView({ code, go }) {
   };
   const view = entrance(
     title,
-    notice(isOperator(by) ? 'This link lets you join.' : [h('bdi', {}, by), ' invites you to join.'], ' ', groups.length ? [] : audience()),
-    groups.length > 0 && invitedGroups(groups),
+    notice(
+      isOperator(by) ? 'This link lets you join.' : [h('bdi', {}, by), ' invites you to join.'],
+      ' ',
+      groups.length ? invitedGroups(groups) : audience(),
+    ),
+    groups.length > 0 && orSignIn(code),
     waits
       ? form([], 'Join', joinWithoutWaiting)
       : groups.length && !takesPasswords
         ? unencrypted(USE_HTTPS)
         : signupForm(code, welcome),
-    orSignIn(groups.length ? code : undefined),
+    !groups.length && orSignIn(),
   );
   view.element.classList.add('invited');
   return view;

@@ -61,10 +61,17 @@ const OFFICIAL = {
     const names = { user, about, group: titleOf(groupNamed(group)) };
     return ['group', `${groupAddress(group)}?show=members`, sentence(text, names)];
   },
-  MODERATED: ({ rule }) => [
+  MODERATED: ({ rule, group }) => [
     'remove',
     '/community',
-    ['An administrator deleted one of your posts', ...(rule ? [' because of ', ...ruleWords(rule)] : [])],
+    group
+      ? sentence(
+          rule
+            ? 'One of your posts in {group} was deleted because of rule {rule}.'
+            : 'A manager or an administrator deleted one of your posts in {group}.',
+          { group: titleOf(groupNamed(group)), rule },
+        )
+      : ['An administrator deleted one of your posts', ...(rule ? [' because of ', ...ruleWords(rule)] : [])],
   ],
 };
 
@@ -165,9 +172,11 @@ export function notificationsView({ show }) {
         return element;
       },
       load: async ({ token }) => {
-        const page = await call('GET', address + query({ pageSize: 100, pageToken: token }) + kinds, {
-          patience: Infinity,
-        });
+        const plain = address + query({ pageSize: 100, pageToken: token });
+        // Older hosts know no post alerts.
+        const page = await call('GET', plain + kinds, { patience: Infinity, optional: show !== 'replies' }).catch(
+          error => (error.outdated ? call('GET', plain, { patience: Infinity }) : Promise.reject(error)),
+        );
         const { notifications = [], nextPageToken } = page;
         await meetPosts(notifications.flatMap(({ post }) => post ?? []));
         await communityKnown(); // a notification may quote a rule

@@ -1,5 +1,5 @@
 /** The parts of an invitation's view that are about its groups. */
-import { form, h } from '../dom.js';
+import { form, h, say } from '../dom.js';
 import { me } from '../session.js';
 import { sentence } from '../text.js';
 import { signInNotice } from './directory.js';
@@ -12,7 +12,7 @@ export function invitedGroups(names) {
     names.length > 1
       ? 'This link makes you a member of these groups: {names}.'
       : 'This link makes you a member of the group {names}.';
-  return h('p', { class: 'notice' }, sentence(text, { names: names.join(', ') }));
+  return sentence(text, { names: names.join(', ') });
 }
 
 /**
@@ -27,7 +27,16 @@ export function joinForm(names, code, go) {
     for (const name of names) {
       await refreshGroups();
       if (!isMember(groupNamed(name))) {
-        await join(name, code);
+        await join(name, code).catch(async error => {
+          if (name === names[0] || error.status !== 403) {
+            throw error;
+          }
+          // Each closed group counts as a use, so an earlier one may have used the link up.
+          await join(name);
+          say(
+            sentence('The link is used up, so you have asked the managers of {group} to let you in.', { group: name }),
+          );
+        });
       }
     }
     go(groupAddress(names[0]));

@@ -126,7 +126,7 @@ export async function groupView({ name: written, show, q = '', place }) {
         'div',
         { class: 'who' },
         h('h1', { tabindex: '-1' }, h('bdi', {}, titleOf(group))),
-        h('small', {}, h('bdi', { class: 'handle' }, `@${name}`), ' · ', facts),
+        h('small', {}, h('bdi', { class: 'handle' }, `@${name}`), ' ', facts),
       ),
       joinButton(group),
       group.about && h('div', { class: 'about' }, h('p', { class: 'text', dir: 'auto' }, linked(group.about, []))),
