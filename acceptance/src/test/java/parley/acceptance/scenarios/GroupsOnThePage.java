@@ -171,13 +171,15 @@ interface GroupsOnThePage extends Operated {
         cantor.fill("[name=groups]", Keys.END + ", band\n");
         String link = URI.create(cantor.await("dialog .links").getDomProperty("value")).getPath();
         operate(
-            "POST", "/v1/users", "{'name': 'tenor', 'password': '" + Communities.PASSWORD + "'}");
+            "POST",
+            "/v1/users",
+            "{'name': 'baritone', 'password': '" + Communities.PASSWORD + "'}");
         followLink(link, "alto", false);
-        followLink(link, "tenor", true);
+        followLink(link, "baritone", true);
         cantor.goTo("/notifications");
         // A sign-up makes one notification, which names one of its groups.
         cantor.awaitShown("alto joined Band with a link.");
-        cantor.awaitShown("tenor joined Choir with a link.");
+        cantor.awaitShown("baritone joined Choir with a link.");
       } finally {
         operate("PUT", "/v1/users/cantor/standing", "{'standing': 'MEMBER'}");
       }
