@@ -230,6 +230,9 @@ interface GroupsOnThePage extends Operated {
 
   private Reader signedUp(String name, int host) {
     Reader reader = Reader.open(hosts().web(host), PATIENCE);
+    // The refresh once a minute would hide a missing live update.
+    reader.prepare(
+        "const set = setInterval; window.setInterval = (act, ms) => ms < 60_000 && set(act, ms);");
     reader.signUp(name, Communities.PASSWORD);
     reader.await("[aria-label=Everyone]");
     return reader;

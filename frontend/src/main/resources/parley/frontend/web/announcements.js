@@ -28,6 +28,7 @@ export class Announcements {
   #listeners = {
     community: () => this.refresh(), // each minute, and when the reader returns to the page
     pushed: () => this.refresh(),
+    listening: () => this.refresh(), // the stream reports only announcements that are made while it is open
     posted: ({ detail }) => this.notice(detail),
     removed: ({ detail }) => this.notice(detail),
   };
