@@ -82,7 +82,7 @@ final class GroupEndpoints {
   }
 
   @SuppressWarnings("DoNotCallSuggester") // A handler refuses by throwing.
-static Response refuse(AppRequest request, Group group) {
+  static Response refuse(AppRequest request, Group group) {
     throw AppErrors.impossible(
         "@%s is a group. Unfollow it to leave. Its members and settings are on the web page."
             .formatted(group.getName()));
