@@ -47,7 +47,9 @@ final class GroupAddress {
     written = request.value("status");
     users = Lists.transform(AddressedText.users(request, written), User::getName);
     // Most texts name only users, or the group itself, and need no list of groups.
-    joined = Suppliers.memoize(() -> Lists.transform(request.groups().joined(), Group::getName));
+    joined =
+        Suppliers.memoize(
+            () -> Lists.transform(request.groups().joinedOrRequested(), Group::getName));
     group = context.map(Post::getGroup).orElseGet(this::firstGroup);
     names = namesIn(written);
     refuseMistakes();

@@ -89,11 +89,13 @@ record GroupLookup(AppRequest request) {
                     .orElseThrow(() -> AppErrors.notFound("you have no list " + id)));
   }
 
-  /** Reads the groups of which the app's user is a member. All of them fit on one page. */
+  /** Reads the groups that the app's user is in, or has asked to join. All fit on one page. */
+  List<Group> joinedOrRequested() {
+    return list(ListGroupsRequest.newBuilder().setMine(true));
+  }
+
   List<Group> joined() {
-    return list(ListGroupsRequest.newBuilder().setMine(true)).stream()
-        .filter(GroupLookup::isMember)
-        .toList();
+    return joinedOrRequested().stream().filter(GroupLookup::isMember).toList();
   }
 
   List<Group> matching(String query) {

@@ -170,6 +170,12 @@ final class StatusEndpoints {
   private static Response reply(AppRequest request, Post parent) {
     GroupAddress address = GroupAddress.within(request, parent);
     if (address.isGroup() && request.value("visibility").equals(Entities.DIRECT)) {
+      if (AddressedText.read(request, address.text()).first().isEmpty()) {
+        // Otherwise "@class5b about @dora" would go to Dora.
+        throw AppErrors.impossible(
+            "Begin a private reply with the names of its readers. For the group, choose another"
+                + " visibility.");
+      }
       // The recipients need not be members, so the message must not reveal the post.
       return MessageEndpoints.write(request, address.text(), 0);
     }

@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,12 +71,20 @@ public final class PostReferences {
     return TextLinks.names(text(command));
   }
 
-  /** Returns the text whose names may be mentions. In a message they are only text. */
+  /**
+   * Returns the text and the warning, which may name users and groups. In a message, names are only
+   * text.
+   */
   private static String text(Command command) {
     if (command instanceof Command.Post post) {
-      return post.text();
+      return withWarning(post.text(), post.more());
     }
-    return command instanceof Command.EditPost edit ? edit.text() : "";
+    return command instanceof Command.EditPost edit ? withWarning(edit.text(), edit.more()) : "";
+  }
+
+  private static String withWarning(String text, ByteString more) {
+    String warning = More.decode(more).warning();
+    return warning.isEmpty() ? text : text + "\n" + warning;
   }
 
   /**

@@ -292,7 +292,8 @@ class GroupsInAppsTest extends MastodonTest {
     assertThat(fields(message, "visibility", "text")).isEqualTo("direct @alice @carol I am ill");
     assertThat(message.getAsJsonObject().get("in_reply_to_id").isJsonNull()).isTrue();
     assertThat(ids(alice, HOME)).containsExactly(id);
-    for (String text : List.of("@class5b I am ill", "@alice @class5b, @carol is ill")) {
+    for (String text :
+        List.of("@class5b I am ill", "@class5b about @carol", "@alice @class5b, @carol is ill")) {
       assertRefused("422", bob, POST, "status", text, "in_reply_to_id", id, "visibility", "direct");
     }
   }
@@ -349,6 +350,12 @@ class GroupsInAppsTest extends MastodonTest {
 
     assertThat(each(json(bob, "GET /api/v2/search?q=trip"), "statuses", "visibility"))
         .containsExactly("private");
+  }
+
+  @Test
+  void userWhoHasOnlyAskedToJoinPublishesNoTypingError() throws Exception {
+    change(closed, "follow");
+    assertRefused("422 There is no @clas5b", carol, POST, "status", "@clas5b Hi");
   }
 
   @Test

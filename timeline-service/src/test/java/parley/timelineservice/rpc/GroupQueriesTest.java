@@ -8,6 +8,7 @@ import static parley.timelineservice.rpc.GroupLog.CLASS;
 import static parley.timelineservice.rpc.GroupLog.post;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Int64Value;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -75,10 +76,7 @@ class GroupQueriesTest {
     return replica
         .commitProven(
             kind.put(
-                "bob",
-                CLASS.id(),
-                ByteString.copyFromUtf8(Long.toString(value)),
-                Command.RecordWrite.ANY))
+                "bob", CLASS.id(), Int64Value.of(value).toByteString(), Command.RecordWrite.ANY))
         .lastIndex();
   }
 

@@ -50,8 +50,10 @@ public record UserMethods(Pages pages) {
               ParleyGrpc.getBatchGetUsersMethod(), "GET /v1/users:batchGet", UserMethods::batchGet),
           Rpc.of(ParleyGrpc.getGetUserMethod(), "GET /v1/users/{name}", UserMethods::get),
           Rpc.of(ParleyGrpc.getUpdateUserMethod(), "PATCH /v1/users/{name}", UserMethods::update)
-              .allowAnybodyIf(
-                  UpdateUserRequest.class, it -> it.getName().equals(InputRules.CHECK_NAME)),
+              .allowIf(
+                  Audience.ANYBODY,
+                  UpdateUserRequest.class,
+                  it -> it.getName().equals(InputRules.CHECK_NAME)),
           Rpc.of(ParleyGrpc.getDeleteUserMethod(), "DELETE /v1/users/{name}", UserMethods::delete)
               .allow(Audience.SIGNED_IN));
 

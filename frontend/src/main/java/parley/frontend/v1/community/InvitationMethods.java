@@ -52,6 +52,10 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
                   ParleyGrpc.getListInvitationsMethod(),
                   "GET /v1/invitations",
                   InvitationMethods::list)
+              .allowIf(
+                  Audience.ADMINISTRATORS,
+                  ListInvitationsRequest.class,
+                  request -> request.getGroup().isEmpty())
               .since(EntryCodec.COMMUNITY_FORMAT),
           Rpc.of(
                   ParleyGrpc.getRemoveInvitationMethod(),
@@ -191,9 +195,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
             : GroupAccess.manage(call, "", GroupAccess.find(call, request.getGroup()))
                 .group()
                 .name();
-    if (group.isEmpty() && !administers(call)) {
-      throw CallError.notAdministrator(call.caller());
-    }
+
     int size = PageSize.of(request.getPageSize());
     Stretch stretch = pages.range(call, ResumeToken.INVITATIONS, request.getPageToken());
     List<CommunityView.Invitation> rest =

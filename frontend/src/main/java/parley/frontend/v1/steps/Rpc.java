@@ -136,9 +136,9 @@ public final class Rpc<F> {
     return this;
   }
 
-  /** Opens some requests to strangers. */
-  public <Q> Rpc<F> allowAnybodyIf(Class<Q> type, Predicate<Q> test) {
-    audience = request -> test.test(type.cast(request)) ? Audience.ANYBODY : Audience.MEMBERS;
+  /** Sets who may send some requests. The others are for members. */
+  public <Q> Rpc<F> allowIf(Audience callers, Class<Q> type, Predicate<Q> test) {
+    audience = request -> test.test(type.cast(request)) ? callers : Audience.MEMBERS;
     return this;
   }
 

@@ -167,6 +167,11 @@ class GroupPostsTest {
     assertRefused(ErrorReason.GROUP_NAMED_IN_TEXT, () -> mia.post("@choir hello"));
     assertRefused(
         ErrorReason.GROUP_NAMED_IN_TEXT,
+        () ->
+            mia.call(
+                getUpdatePostMethod(), "author: ME text: 'x' warning: '@class5b' index: " + open));
+    assertRefused(
+        ErrorReason.GROUP_NAMED_IN_TEXT,
         () -> mia.call(getUpdatePostMethod(), "author: ME text: '@class5b' index: " + open));
     assertThat(store.index()).isEqualTo(open);
     var stream = mia.client().posting("mia", 7);
