@@ -247,12 +247,31 @@ final class Reader implements AutoCloseable {
     driver.switchTo().activeElement().sendKeys(key);
   }
 
-  /** Presses Tab until this has the focus. */
+  /**
+   * Presses Tab until this has the focus, or Shift+Tab if it precedes the focus: the way around the
+   * end of the page would lead through a timeline of any length.
+   */
   void tabTo(String selector) {
+    boolean backward = precedesFocus(selector);
     for (int tabs = 0; !hasFocus(selector); tabs++) {
       assertThat(tabs).as("how often Tab has not led to " + selector).isLessThan(100);
-      new Actions(driver).sendKeys(Keys.TAB).perform(); // much cheaper than keys for an element
+      Actions keys = new Actions(driver); // much cheaper than keys for an element
+      if (backward) {
+        keys.keyDown(Keys.SHIFT).sendKeys(Keys.TAB).keyUp(Keys.SHIFT).perform();
+      } else {
+        keys.sendKeys(Keys.TAB).perform();
+      }
     }
+  }
+
+  private boolean precedesFocus(String selector) {
+    return run(
+            """
+            const last = [...document.querySelectorAll(arguments[0])].findLast(one => one.checkVisibility());
+            return Boolean(last?.compareDocumentPosition(document.activeElement) & Node.DOCUMENT_POSITION_FOLLOWING);
+            """,
+            selector)
+        .equals(true);
   }
 
   /** Waits for a button or link, goes there with Tab, and presses Enter. */
