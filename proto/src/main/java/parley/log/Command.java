@@ -97,6 +97,8 @@ public sealed interface Command {
     R of(SetGroup set);
 
     R of(SetMembership set);
+
+    R of(Vote vote);
   }
 
   /** Returns the answer for this kind of command. */
@@ -665,6 +667,42 @@ public sealed interface Command {
     @Override
     public List<String> users() {
       return List.of(name, author);
+    }
+  }
+
+  /**
+   * Casts a user's only vote in a poll. A second one gets {@link Outcome#ALREADY_POSTED}, and a
+   * late one {@link Outcome#POLL_ENDED}.
+   *
+   * @param author that of the post; the caller has read the post
+   * @param index that of the post
+   * @param choices the caller has checked them with {@link Poll#allows}
+   * @param endsMs a copy of {@link Poll#endsMs}
+   * @param checkedIndex the caller has found no vote of this user up to this index. After {@link
+   *     Outcome#OUT_OF_SEQUENCE}, it must check again
+   * @param timeMs as in {@link Post}, but the outcome depends on it
+   */
+  record Vote(
+      String name,
+      String author,
+      long index,
+      List<Integer> choices,
+      long endsMs,
+      long checkedIndex,
+      long timeMs)
+      implements Command {
+    public Vote {
+      choices = List.copyOf(choices);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    /** Returns the key that all votes in this poll have among their user's reactions. */
+    public PostKey key() {
+      return new PostKey(Long.MIN_VALUE | index, 1);
     }
   }
 

@@ -65,6 +65,10 @@ final class EntryLimits {
       report.copied().forEach(post -> check(post.more()));
     } else if (command instanceof Command.InTalk inTalk) {
       check(inTalk);
+    } else if (command instanceof Command.Vote vote
+        && !Poll.areChoices(vote.choices(), Poll.OPTIONS_MAX)) {
+      throw new MalformedEntries(
+          "a vote needs distinct choices from 0 to " + (Poll.OPTIONS_MAX - 1));
     }
   }
 
@@ -76,6 +80,9 @@ final class EntryLimits {
     }
     if (command instanceof Command.TalkMessage message) {
       check(message.more());
+      if (More.decode(message.more()).poll().isPresent()) {
+        throw new MalformedEntries("a direct message cannot have a poll");
+      }
     }
   }
 
@@ -100,13 +107,23 @@ final class EntryLimits {
       More whole = More.decodeWhole(more);
       checkSize("a post", whole.mentions().size(), "mentions", TextLinks.EACH_MAX);
       checkSize("a post", whole.pictures().size(), "pictures", Picture.EACH_MAX);
+      checkSize("a post", whole.documents().size(), "documents", Picture.EACH_MAX);
       More.Flaw flaw = whole.flaw().orElse(null);
       if (flaw != null) {
         throw new MalformedEntries("the %s of a post %s".formatted(flaw.field(), flaw.reason()));
       }
-      whole.pictures().forEach(EntryLimits::check);
+      whole.files().forEach(EntryLimits::check);
+      whole.poll().ifPresent(EntryLimits::check);
     } catch (InvalidProtocolBufferException e) {
       throw new MalformedEntries("what belongs to a post cannot be decoded", e);
+    }
+  }
+
+  private static void check(Poll poll) {
+    checkSize("a poll", poll.options().size(), "options", Poll.OPTIONS_MAX);
+    for (String option : poll.options()) {
+      checkSize(
+          "a poll's option", option.codePointCount(0, option.length()), Poll.OPTION_CHARS_MAX);
     }
   }
 

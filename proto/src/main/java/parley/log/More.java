@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The additions to a post's text, as one message that is copied whole. The log holds them as bytes
@@ -90,6 +91,23 @@ public record More(parley.proto.store.More message) {
     return message.getPicturesList().stream().map(Picture::of).toList();
   }
 
+  /** Returns the documents in the order in which they are listed. */
+  public List<Picture> documents() {
+    return message.getDocumentsList().stream().map(Picture::of).toList();
+  }
+
+  /** Returns the pictures, and then the documents. */
+  List<Picture> files() {
+    return Stream.concat(message.getPicturesList().stream(), message.getDocumentsList().stream())
+        .map(Picture::of)
+        .toList();
+  }
+
+  /** Returns the poll, if the post has one. */
+  public Optional<Poll> poll() {
+    return message.hasPoll() ? Optional.of(Poll.of(message.getPoll())) : Optional.empty();
+  }
+
   /** Returns the words that people see first, in place of the text; empty for none. */
   public String warning() {
     return message.getWarning();
@@ -105,6 +123,9 @@ public record More(parley.proto.store.More message) {
    * hides pictures in any format. Hosts may ignore the fields that do not count here.
    */
   public int format() {
+    if (message.hasPoll() || message.getDocumentsCount() > 0) {
+      return EntryCodec.POLL_FORMAT;
+    }
     boolean hasPictures = message.getPicturesCount() > 0;
     if (unlisted() || message.getSensitive() && warning().isEmpty() && hasPictures) {
       return EntryCodec.AUDIENCE_FORMAT;
@@ -122,10 +143,16 @@ public record More(parley.proto.store.More message) {
     return new More(message.toBuilder().setReplyTo(post).setReplyToAuthor(author).build());
   }
 
-  /** Returns the same additions with what no edit changes: the answered post, and who finds it. */
+  /**
+   * Returns the same additions with what no edit changes: the answered post, who finds it, the
+   * documents and the poll.
+   */
   public More withPlaceOf(More other) {
-    return new More(message.toBuilder().setUnlisted(other.unlisted()).build())
-        .withReplyTo(other.replyTo(), other.replyToAuthor());
+    More placed =
+        new More(message.toBuilder().setUnlisted(other.unlisted()).clearPoll().build())
+            .withReplyTo(other.replyTo(), other.replyToAuthor())
+            .withDocuments(other.documents());
+    return other.poll().map(placed::withPoll).orElse(placed);
   }
 
   /** Returns the same additions with other mentions. */
@@ -137,6 +164,17 @@ public record More(parley.proto.store.More message) {
   public More withPictures(List<Picture> others) {
     List<parley.proto.store.Picture> pictures = others.stream().map(Picture::message).toList();
     return new More(message.toBuilder().clearPictures().addAllPictures(pictures).build());
+  }
+
+  /** Returns the same additions with other documents. */
+  public More withDocuments(List<Picture> others) {
+    List<parley.proto.store.Picture> documents = others.stream().map(Picture::message).toList();
+    return new More(message.toBuilder().clearDocuments().addAllDocuments(documents).build());
+  }
+
+  /** Returns the same additions with this poll. */
+  public More withPoll(Poll poll) {
+    return new More(message.toBuilder().setPoll(poll.message()).build());
   }
 
   /** Returns the same additions with each plain field that a request sets under the same name. */

@@ -19,13 +19,14 @@ public enum Outcome {
   NOT_FOLLOWING,
   /**
    * Post with a key: the writer's post with this sequence, or a later one, has taken effect.
-   * AddLinks: one of the links exists. SetPushKey: there is a key.
+   * AddLinks: one of the links exists. SetPushKey: there is a key. Vote: the user has voted.
    */
   ALREADY_POSTED,
   /**
    * Post with a key: the writer's post before it is missing, or the writer was forgotten.
    * SetCommunity: there are newer settings than those that it replaces. EditPost: the post may have
-   * been edited since it was read. Put, Drop: the record has changed since it was read.
+   * been edited since it was read. Put, Drop: the record has changed since it was read. Vote: the
+   * check for an earlier vote is too old.
    */
   OUT_OF_SEQUENCE,
   /**
@@ -62,7 +63,9 @@ public enum Outcome {
   /** The sender is a member, but the command needs a manager. */
   NOT_MANAGER,
   /** SetMembership: members would remain without a manager. */
-  LAST_MANAGER;
+  LAST_MANAGER,
+  /** Vote: the primary received it at or after the end of the poll. */
+  POLL_ENDED;
 
   private static final Outcome[] ALL = values();
 

@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A picture in a post or a profile. The hosts store its file beside the log.
+ * A picture in a post or a profile, or a document. The hosts store its file beside the log.
  *
  * @param upload the index of the first {@link Command.AddPicture} of the file; 0 in that command
  *     itself
@@ -16,6 +16,7 @@ import java.util.List;
  * @param bytes the length of the file
  * @param blurhash a blurred preview (blurha.sh); may be empty
  * @param animated whether it moves
+ * @param document whether the file is a document. {@code about} is then its file name
  */
 public record Picture(
     long upload,
@@ -25,7 +26,8 @@ public record Picture(
     String about,
     int bytes,
     String blurhash,
-    boolean animated) {
+    boolean animated,
+    boolean document) {
 
   /** For a profile without a picture. */
   public static final Picture NONE = new Picture(0, ByteString.EMPTY, 0, 0, "", 0);
@@ -36,7 +38,7 @@ public record Picture(
    */
   private static final Picture GONE = new Picture(0, ByteString.EMPTY, 0, 0, "\0", 0);
 
-  /** The most pictures that a post may have. */
+  /** The most pictures that a post may have, and the most documents. */
   public static final int EACH_MAX = 4;
 
   /** The longest description, in characters. */
@@ -45,9 +47,27 @@ public record Picture(
   /** The length of the longest blurhash, which has 9 × 9 components. */
   static final int BLURHASH_CHARS_MAX = 166;
 
+  /** Creates a picture that is not a document. */
+  public Picture(
+      long upload,
+      ByteString file,
+      int width,
+      int height,
+      String about,
+      int bytes,
+      String blurhash,
+      boolean animated) {
+    this(upload, file, width, height, about, bytes, blurhash, animated, false);
+  }
+
   /** Creates a still picture without a preview. */
   public Picture(long upload, ByteString file, int width, int height, String about, int bytes) {
     this(upload, file, width, height, about, bytes, "", false);
+  }
+
+  /** Creates a document for its first {@link Command.AddPicture}. */
+  public static Picture ofDocument(ByteString file, String fileName, int bytes) {
+    return new Picture(0, file, 0, 0, fileName, bytes, "", false, true);
   }
 
   /** Tells whether there is no picture. */
@@ -65,16 +85,16 @@ public record Picture(
     return HexFormat.of().formatHex(file.toByteArray());
   }
 
-  /** Returns the pictures that a command shows to people. */
+  /** Returns the pictures and documents that a command shows to people. */
   public static List<Picture> shownBy(Command command) {
     if (command instanceof Command.Post post) {
-      return More.decode(post.more()).pictures();
+      return More.decode(post.more()).files();
     }
     if (command instanceof Command.EditPost edit) {
-      return More.decode(edit.more()).pictures();
+      return More.decode(edit.more()).files();
     }
     if (command instanceof Command.TalkMessage message) {
-      return More.decode(message.more()).pictures();
+      return More.decode(message.more()).files();
     }
     if (command instanceof Command.Report report) {
       return report.copied().stream().flatMap(post -> shownBy(post).stream()).toList();
@@ -86,7 +106,7 @@ public record Picture(
 
   /** The same picture with another description. */
   public Picture withAbout(String other) {
-    return new Picture(upload, file, width, height, other, bytes, blurhash, animated);
+    return new Picture(upload, file, width, height, other, bytes, blurhash, animated, document);
   }
 
   /** Returns what formats before {@link EntryCodec#AUDIENCE_FORMAT} hold of the picture. */
@@ -96,7 +116,7 @@ public record Picture(
 
   /** Returns the same picture with the index that identifies it for clients. */
   public Picture withUpload(long index) {
-    return new Picture(index, file, width, height, about, bytes, blurhash, animated);
+    return new Picture(index, file, width, height, about, bytes, blurhash, animated, document);
   }
 
   /** Converts the picture to a message between hosts. */
@@ -110,6 +130,7 @@ public record Picture(
         .setBytes(bytes)
         .setBlurhash(blurhash)
         .setAnimated(animated)
+        .setDocument(document)
         .build();
   }
 
@@ -123,7 +144,8 @@ public record Picture(
         message.getAbout(),
         message.getBytes(),
         message.getBlurhash(),
-        message.getAnimated());
+        message.getAnimated(),
+        message.getDocument());
   }
 
   /** Encodes the picture of a profile for the log. Empty for {@link #NONE}. */

@@ -54,6 +54,7 @@ public final class PostingKeys {
       case MARK_READ -> ofDismissal((Command.MarkRead) command, ids);
       case EDIT_POST -> ofEdit((Command.EditPost) command, group, ids);
       case REACT -> ofReaction((React) command, group, ids);
+      case VOTE -> ofVote((Command.Vote) command, ids);
       case MESSAGE, REMOVE_MESSAGE, LEAVE_TALK -> ofTalk(index, (Command.InTalk) command, ids);
       case ADD_PICTURE ->
           new long[] {
@@ -253,6 +254,14 @@ public final class PostingKeys {
               .key(react.index()));
     }
     noticesOf(react, group, ids).forEach(keys);
+    return keys.build().toArray();
+  }
+
+  private static long[] ofVote(Command.Vote vote, ToIntFunction<String> ids) {
+    LongStream.Builder keys = LongStream.builder();
+    keys.add(PostingKind.VOTES.key(vote.index()))
+        .add(PostingKind.MY_VOTES.mine(ids.applyAsInt(vote.name()), vote.index()));
+    vote.choices().forEach(choice -> keys.add(PostingKind.optionVotes(vote.index(), choice)));
     return keys.build().toArray();
   }
 

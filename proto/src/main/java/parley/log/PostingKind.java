@@ -80,12 +80,19 @@ public enum PostingKind {
   /** The dismissals of one announcement by one user. The id is {@link #mine}. */
   DISMISSALS,
   /** The posts of a group. */
-  GROUP;
+  GROUP,
+  /** The votes in the poll of the post at an index. */
+  VOTES,
+  /** The votes for one option of a poll. See {@link #optionVotes}. */
+  OPTION_VOTES,
+  /** The vote of one user in one poll. The id is {@link #mine}. */
+  MY_VOTES;
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;
 
   private static final int ID_BITS = 56;
+  private static final int OPTION_BITS = 4;
   private static final long IN_GROUPS = 1L << Integer.SIZE;
   private static final PostingKind[] ALL = values();
 
@@ -120,6 +127,16 @@ public enum PostingKind {
   /** Returns the same key for a {@link Picture#name}. */
   public static long picture(String name) {
     return picture(ByteString.copyFrom(HexFormat.of().parseHex(name)));
+  }
+
+  /** Returns the key of the votes for an option, from 0, in the poll of the post at an index. */
+  public static long optionVotes(long post, int option) {
+    return OPTION_VOTES.key(post << OPTION_BITS | option);
+  }
+
+  /** Tells whether a list has votes. Comparing such lists would reveal who chose what. */
+  public static boolean hasVotes(long key) {
+    return VOTES.has(key) || OPTION_VOTES.has(key) || MY_VOTES.has(key);
   }
 
   /** Tells whether an edit can bring a post into a list, or take it out. */
@@ -170,6 +187,9 @@ public enum PostingKind {
     if (TALK.has(key)) {
       return Math.max(0, (key & (1L << ID_BITS) - 1) - 1);
     }
+    if (OPTION_VOTES.has(key)) {
+      return (key & (1L << ID_BITS) - 1) >>> OPTION_BITS;
+    }
     boolean isOfPost =
         REPLIES.has(key)
             || DELETED_REPLIES.has(key)
@@ -177,7 +197,8 @@ public enum PostingKind {
             || LIKES.has(key)
             || LIKES_ENDED.has(key)
             || BOOSTS.has(key)
-            || BOOSTS_ENDED.has(key);
+            || BOOSTS_ENDED.has(key)
+            || VOTES.has(key);
     return isOfPost ? key & (1L << ID_BITS) - 1 : 0;
   }
 }

@@ -47,7 +47,7 @@ final class LookupQuery {
   /**
    * How many commands to read at once. They may have any length, so it is not known how many fit.
    */
-  private static final int READ_AT_ONCE = 100;
+  static final int READ_AT_ONCE = 100;
 
   /** Half of the longest message for frontends. */
   private static final int BYTES_MAX = 8 << 20;
@@ -84,6 +84,7 @@ final class LookupQuery {
     requireAtMost("the number of counted_keys", request.getCountedKeysCount(), LISTED_MAX);
     requireAtMost("the number of indexes", request.getIndexesCount(), INDEXES_MAX);
     requireAtMost("the number of post_alerts", request.getPostAlertsCount(), INDEXES_MAX);
+    requireAtMost("the number of polls", request.getPollsCount(), LISTED_MAX);
   }
 
   private static int limit(LookupRequest request) {
@@ -118,6 +119,11 @@ final class LookupQuery {
       if (request.getWithPosts()) {
         add(posts, false, command -> 0);
       }
+    }
+    if (request.getPollsCount() > 0) {
+      reply.putAllPolls(
+          new PollQuery(reads, visibility, request.getAppliedIndex())
+              .results(request.getPollsList()));
     }
     if (request.getWithRoots()) {
       reply.putAllRoots(threads.roots(commands.navigableKeySet()));

@@ -49,6 +49,7 @@ final class PageEncoder {
       Counts counts,
       int[] authors,
       List<String> addressed,
+      boolean hasPoll,
       ByteString bytes) {}
 
   private record EncodedProfile(
@@ -101,7 +102,8 @@ final class PageEncoder {
             .setViewerReactions(counts.viewerReactions)
             .build()
             .toByteString();
-    EncodedPost encoded = new EncodedPost(found.post(), counts, authors, addressed, bytes);
+    EncodedPost encoded =
+        new EncodedPost(found.post(), counts, authors, addressed, more.poll().isPresent(), bytes);
     posts.put(found.index(), encoded);
     return encoded;
   }

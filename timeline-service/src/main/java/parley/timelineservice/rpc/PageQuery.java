@@ -33,8 +33,8 @@ import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.timelineservice.state.Visibility;
 
 /**
- * Adds counts, the viewer's reactions and profiles to the posts of a {@link HistoryQuery}, so that
- * a page needs only one call. For one thread and one request.
+ * Adds counts, the viewer's reactions, poll results and profiles to the posts of a {@link
+ * HistoryQuery}, so that a page needs only one call. For one thread and one request.
  */
 final class PageQuery {
   private static final int PROFILES_MAX = 200;
@@ -77,6 +77,7 @@ final class PageQuery {
         viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, indexes, likes, boosts);
     HistoryReply.Builder reply = HistoryReply.newBuilder().setGoOnAt(found.goOnAt());
     List<PageEncoder.EncodedPost> encoded = new ArrayList<>(indexes.length);
+    List<Long> polls = new ArrayList<>();
     for (int i = 0, bytes = 0; i < indexes.length; i++) {
       PageEncoder.EncodedPost post =
           encoder.post(
@@ -89,6 +90,12 @@ final class PageQuery {
       }
       encoded.add(post);
       reply.addDetailedPosts(post.bytes());
+      if (post.hasPoll()) {
+        polls.add(indexes[i]);
+      }
+    }
+    if (!polls.isEmpty()) {
+      reply.putAllPolls(new PollQuery(reads, visibility, request.getAppliedIndex()).results(polls));
     }
     if (request.getWithProfiles()) {
       addProfiles(encoded, reply);

@@ -99,6 +99,9 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
     if (PostingKind.EDITED.has(key)) {
       return false;
     }
+    if (PostingKind.hasVotes(key)) {
+      return false;
+    }
     if (PostingKind.isGroupPosts(key)) {
       return visibility.readsGroupsOf((int) key);
     }

@@ -184,6 +184,11 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   }
 
   @Override
+  public List<Change> of(Command.Vote vote) {
+    return List.of();
+  }
+
+  @Override
   public List<Change> of(Command.RemovePost remove) {
     return remove.keepsPictures()
         ? List.of(new Change.TextRemoved(remove.index()))

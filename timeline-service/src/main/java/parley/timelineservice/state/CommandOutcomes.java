@@ -204,6 +204,31 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     return react.isEnd() ? Outcome.DONE : reactions.judge(user, react.key());
   }
 
+  /**
+   * The frontend rules out an earlier vote up to {@code checkedIndex}, and the keys of reactions
+   * rule out one after it. The key comes before the end, so that a late retry learns that it
+   * counted.
+   */
+  @Override
+  public Outcome of(Command.Vote vote) {
+    if (!hasPassword(vote.name())) {
+      return ofUser(vote.name(), false, Outcome.NOT_PROVEN);
+    }
+    if (!isUser(vote.author()) || !isThere(vote.index())) {
+      return Outcome.NO_SUCH_POST;
+    }
+    Outcome byKey = reactions.judge(graph.id(vote.name()), vote.key());
+    if (byKey != Outcome.DONE) {
+      return byKey;
+    }
+    if (vote.timeMs() >= vote.endsMs()) {
+      return Outcome.POLL_ENDED;
+    }
+    return reactions.mayHaveForgottenAfter(vote.checkedIndex())
+        ? Outcome.OUT_OF_SEQUENCE
+        : Outcome.DONE;
+  }
+
   @Override
   public Outcome of(Command.RemovePost remove) {
     return ofUser(remove.author(), isThere(remove.index()), Outcome.NO_SUCH_POST);

@@ -240,6 +240,12 @@ final class EntryHash implements Command.Cases<Long> {
   }
 
   @Override
+  public Long of(Command.Vote vote) {
+    long choices = vote.choices().stream().mapToLong(choice -> 1L << choice).sum();
+    return hash(of(48, vote.name(), vote.index()), choices, vote.endsMs(), vote.checkedIndex());
+  }
+
+  @Override
   public Long of(Command.Register register) {
     throw new IllegalStateException("has no index: " + register);
   }

@@ -43,7 +43,8 @@ final class GroupOutcomes {
   private Outcome judge(Command command) {
     if (entry.isPost() || command instanceof Command.EditPost) {
       return group.settings().managersOnly() || entry.isAnnouncement() ? asManager() : asMember();
-    } else if (command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST) {
+    } else if (command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST
+        || command instanceof Command.Vote) {
       return asMember();
     } else if (command instanceof Command.RemovePost) {
       return entry.deed().isNone() ? asMember() : asManager();

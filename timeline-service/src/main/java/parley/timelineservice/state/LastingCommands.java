@@ -18,8 +18,8 @@ public final class LastingCommands {
   }
 
   /**
-   * Returns whether neither the command nor its user was removed. A reaction also needs its post
-   * and the author. A follow must still last. A report lasts until it is closed.
+   * Returns whether neither the command nor its user was removed. A reaction or vote also needs its
+   * post and the author. A follow must still last. A report lasts until it is closed.
    */
   public boolean has(long index, Command command) {
     if (command instanceof Command.Report) {
@@ -33,6 +33,9 @@ public final class LastingCommands {
     }
     if (command instanceof Command.React react) {
       return !removals.hasText(react.index()) && isUser(react.author());
+    }
+    if (command instanceof Command.Vote vote) {
+      return !removals.hasText(vote.index()) && isUser(vote.author());
     }
     return !(command instanceof Command.Follow follow)
         || isUser(follow.followee())

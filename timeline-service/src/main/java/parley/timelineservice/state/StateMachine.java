@@ -175,6 +175,8 @@ public final class StateMachine {
         graph.addPosts(graph.id(remove.author()), -1);
       } else if (command instanceof Command.React react && !react.isEnd()) {
         reactions.take(graph.id(react.name()), react.key(), slot.nextIndex());
+      } else if (command instanceof Command.Vote vote) {
+        reactions.take(graph.id(vote.name()), vote.key(), slot.nextIndex());
       } else if (command instanceof Command.TalkMessage message && message.key().writer() != 0) {
         writers.take(graph.id(message.author()), message.key(), slot.nextIndex());
       }

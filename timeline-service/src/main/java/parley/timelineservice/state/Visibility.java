@@ -71,6 +71,11 @@ public final class Visibility {
     return new Visibility(graph, caller, viewer, nowMs, withGroups);
   }
 
+  /** Returns the caller's id; {@link SocialGraph#UNKNOWN} for strangers and hosts. */
+  public int callerId() {
+    return callerFacts.id;
+  }
+
   /** Returns the caller's role in a group. A host reads as a manager. */
   public GroupRole role(int group) {
     return callerFacts.role(group);
@@ -170,10 +175,14 @@ public final class Visibility {
 
   /**
    * Returns whether the caller may read an entry. The acting user decides, and for another user's
-   * reaction also the author of the post. A command of a talk needs a seat of the caller.
+   * reaction also the author of the post. A command of a talk needs a seat of the caller. Only its
+   * voter reads a vote.
    */
   public boolean mayRead(long index, Entry entry) {
     Command command = entry.command();
+    if (command instanceof Command.Vote vote) {
+      return vote.name().equals(caller) && isIn(entry.group());
+    }
     Scope scope = Scope.of(index, entry);
     if (!ReadRule.mayRead(scope, command.user(), callerFacts)) {
       // Managers also read whom an administrator has added.

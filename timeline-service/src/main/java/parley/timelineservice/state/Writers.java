@@ -12,7 +12,7 @@ import parley.log.Outcome;
 /**
  * Knows how far the posts of each writer have come. A post with a key takes effect only if it is
  * the next one of its writer. Its client may send it through any frontend. A second instance does
- * the same for reactions: there, each key is a writer with one command.
+ * the same for reactions and votes: there, each key is a writer with one command.
  *
  * <p>Invariants: a writer's sequence only grows, by one per post that took effect. Only the {@value
  * #KEPT_MAX} writers with the newest posts are kept, for any length of time. Any other writer
@@ -20,7 +20,9 @@ import parley.log.Outcome;
  */
 final class Writers {
 
-  /** These take about 15 MB. */
+  /**
+   * These take about 15 MB. Outcomes depend on this number, so it is a part of the log's format.
+   */
   static final int KEPT_MAX = 128 * 1024;
 
   private record Writer(int author, long id) {}
@@ -72,6 +74,11 @@ final class Writers {
     return key.sequence() >= 1 && key.sequence() <= last
         ? Outcome.ALREADY_POSTED
         : Outcome.OUT_OF_SEQUENCE;
+  }
+
+  /** Returns whether a key that took effect after this index may be missing. */
+  boolean mayHaveForgottenAfter(long index) {
+    return writers.size() >= KEPT_MAX && writers.values().iterator().next().index() > index;
   }
 
   /** Executes a post that gets this index. */

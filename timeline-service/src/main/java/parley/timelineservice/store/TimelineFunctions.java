@@ -53,7 +53,7 @@ public final class TimelineFunctions {
 
   /**
    * Returns all commands that took effect: idx, slot, kind, name, other, text, posted_at,
-   * created_at. Of a record or a command in a talk or a group, it shows only the kind.
+   * created_at. Of a record, a vote or a command in a talk or a group, it shows only the kind.
    */
   public static ResultSet timeline(Connection connection) throws SQLException {
     SimpleResultSet rows =
@@ -204,7 +204,9 @@ public final class TimelineFunctions {
         : lowerCase(command.getClass().getSimpleName().replaceAll("(?=\\B[A-Z])", " "));
   }
 
-  /** Returns null if the command has no user, or belongs to a talk, a group or a record. */
+  /**
+   * Returns null if the command has no user, is a vote, or belongs to a talk, a group or a record.
+   */
   private static String name(Entry entry) {
     Command command = entry.command();
     return command.users().isEmpty() || isPrivate(entry) || command instanceof Command.RecordWrite
@@ -244,7 +246,9 @@ public final class TimelineFunctions {
   }
 
   private static boolean isPrivate(Entry entry) {
-    return entry.command().revealsTalk() || !entry.group().isNone();
+    return entry.command().revealsTalk()
+        || entry.command() instanceof Command.Vote
+        || !entry.group().isNone();
   }
 
   private static String lowerCase(String words) {
