@@ -2,6 +2,8 @@ package parley.common;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
@@ -11,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -47,8 +50,12 @@ public record PictureFolder(Path path) {
 
   /** Returns the name of a file with these bytes. */
   public static String nameOf(byte[] bytes) {
+    return HexFormat.of().formatHex(sha256().digest(bytes));
+  }
+
+  private static MessageDigest sha256() {
     try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JVM has SHA-256", e);
     }
@@ -103,6 +110,33 @@ public record PictureFolder(Path path) {
       return Optional.empty();
     }
     return Optional.of(bytes);
+  }
+
+  /** Reads part of a file, without verifying it. Throws if the file is missing or too short. */
+  public byte[] read(String name, int offset, int length) throws IOException {
+    try (RandomAccessFile in = new RandomAccessFile(file(name).toFile(), "r")) {
+      byte[] bytes = new byte[length];
+      in.seek(offset);
+      in.readFully(bytes);
+      return bytes;
+    }
+  }
+
+  /**
+   * Returns whether a file exists and matches its name, in constant memory. Deletes a damaged file.
+   */
+  public boolean verify(String name) throws IOException {
+    MessageDigest digest = sha256();
+    try (InputStream in = new DigestInputStream(Files.newInputStream(file(name)), digest)) {
+      in.transferTo(OutputStream.nullOutputStream());
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+    boolean isIntact = HexFormat.of().formatHex(digest.digest()).equals(name);
+    if (!isIntact) {
+      delete(name);
+    }
+    return isIntact;
   }
 
   /**

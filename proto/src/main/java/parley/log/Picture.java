@@ -16,7 +16,8 @@ import java.util.List;
  * @param bytes the length of the file
  * @param blurhash a blurred preview (blurha.sh); may be empty
  * @param animated whether it moves
- * @param document whether the file is a document. {@code about} is then its file name
+ * @param document whether the file is a document. {@code about} is then its file name in a post,
+ *     and its type in an upload
  */
 public record Picture(
     long upload,
@@ -66,8 +67,8 @@ public record Picture(
   }
 
   /** Creates a document for its first {@link Command.AddPicture}. */
-  public static Picture ofDocument(ByteString file, String fileName, int bytes) {
-    return new Picture(0, file, 0, 0, fileName, bytes, "", false, true);
+  public static Picture ofDocument(ByteString file, String type, int bytes) {
+    return new Picture(0, file, 0, 0, type, bytes, "", false, true);
   }
 
   /** Tells whether there is no picture. */

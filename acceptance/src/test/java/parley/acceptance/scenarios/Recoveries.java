@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.acceptance.cluster.ActiveFault;
 import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.Fault;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.StoredPost;
 import parley.client.v1.Outbox;
@@ -25,13 +27,21 @@ interface Recoveries extends Scenario {
   default void backupOfABusyClusterBeginsAnotherHistoryAndOldClientsAreTold(@TempDir Path folder)
       throws Exception {
     String file = folder.resolve("backup").toString();
+    String pictures = folder.resolve("pictures").toString();
+    ActiveFault dead = inject(Fault.Kind.KILL_HOST.of(2));
+    PostedDocument document = new PostedDocument(hosts());
+    dead.heal();
+    PATIENCE.await("all hosts serve", hosts()::serving);
+    document.requireOnEveryHost();
+    document.requireSlowReadersAreServed();
+
     List<String> posted = new ArrayList<>();
     String cursor;
     try (ParleyClient client = ParleyClient.connect(hosts().frontends())) {
       ParleyClient.await(client.createUser("keeper"));
       Outbox outbox = client.outbox("keeper");
       post(outbox, "before", posted);
-      CommandRun backup = onHost(1, "backup", file);
+      CommandRun backup = onHost(1, "backup", file, "--pictures", pictures);
       while (backup.isRunning()) {
         post(outbox, "meanwhile " + posted.size(), posted);
       }
@@ -41,13 +51,17 @@ interface Recoveries extends Scenario {
     }
     hosts().script("parley", "verify", file).await(OPERATION_TIMEOUT).orThrow();
 
+    document.delete();
+
     hosts().stop();
-    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+    onHost(1, "restore", file, "--yes", "--pictures", pictures).await(OPERATION_TIMEOUT).orThrow();
+    for (int host = 2; host <= LocalCluster.COUNT; host++) {
       onHost(host, "restore", file, "--yes").await(OPERATION_TIMEOUT).orThrow();
     }
     hosts().start();
     PATIENCE.await("all hosts serve", hosts()::serving);
 
+    document.requireOnEveryHost();
     List<String> restored = postsBy("keeper", 2);
     assertThat(restored).startsWith("before").doesNotContain("lost");
     assertThat(posted).startsWith(restored.toArray(String[]::new));

@@ -101,7 +101,10 @@ final class EditCommand implements Callable<Integer> {
   }
 
   private NewPost content(PostDetails old, TypedText typed) throws UserError {
-    if (!typed.isMissing() && Receipts.isBlank(typed.joined()) && old.pictures().isEmpty()) {
+    if (!typed.isMissing()
+        && Receipts.isBlank(typed.joined())
+        && old.pictures().isEmpty()
+        && old.documents().isEmpty()) {
       throw new UserError(
           "the text is empty; to delete the post: parley remove %s %d".formatted(author, index));
     }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import parley.client.v1.Conversations.Notification;
+import parley.proto.v1.Document;
 import parley.proto.v1.ListHomeTimelineResponse;
 import parley.proto.v1.User;
 
@@ -128,6 +129,32 @@ final class Messages {
     @Override
     public List<Picture> pictures() {
       return message.getPicturesList().stream().map(Messages::picture).toList();
+    }
+
+    @Override
+    public List<Document> documents() {
+      return message.getDocumentsList().stream()
+          .map(it -> new Document(it.getName(), it.getSizeBytes()))
+          .toList();
+    }
+
+    @Override
+    public Optional<Poll> poll() {
+      if (!message.hasPoll()) {
+        return Optional.empty();
+      }
+      parley.proto.v1.Poll poll = message.getPoll();
+      return Optional.of(
+          new Poll(
+              poll.getOptionsList().stream()
+                  .map(it -> new Poll.Option(it.getText(), it.getVoteCount()))
+                  .toList(),
+              poll.getMultiple(),
+              poll.getTotalsHidden(),
+              instant(poll.getEndTime()),
+              poll.getEnded(),
+              poll.getVoterCount(),
+              poll.getOwnChoicesList()));
     }
 
     @Override

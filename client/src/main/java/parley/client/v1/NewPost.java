@@ -1,9 +1,12 @@
 package parley.client.v1;
 
+import com.google.common.primitives.Ints;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import parley.proto.v1.CreatePostRequest;
+import parley.proto.v1.NewPoll;
 import parley.proto.v1.SendMessageRequest;
 import parley.proto.v1.StreamPostsRequest;
 import parley.proto.v1.UpdatePostRequest;
@@ -64,6 +67,23 @@ public final class NewPost {
   /** Returns the same post with the language of its text, such as "de" (ISO 639). */
   public NewPost inLanguage(String otherLanguage) {
     return with(post -> post.setLanguage(otherLanguage));
+  }
+
+  /**
+   * Returns the same post with a poll. Edits and direct messages ignore it.
+   *
+   * @param options 2 to 10 different lines of up to 100 characters
+   * @param duration from five minutes to 31 days
+   * @param multiple whether a voter may choose several options
+   */
+  public NewPost withPoll(List<String> options, Duration duration, boolean multiple) {
+    return with(
+        post ->
+            post.setPoll(
+                NewPoll.newBuilder()
+                    .addAllOptions(options)
+                    .setMultiple(multiple)
+                    .setDurationSeconds(Ints.saturatedCast(duration.toSeconds()))));
   }
 
   public String text() {

@@ -19,6 +19,31 @@ public interface PostDetails {
    */
   record Boost(String user, long index, Optional<Instant> time) {}
 
+  /**
+   * An attached file. Hosts serve it over HTTP at {@code /v1/posts/INDEX/documents/N} to those who
+   * may read the post. N is its position in {@link #documents}.
+   */
+  record Document(String name, int sizeBytes) {}
+
+  /**
+   * A poll. Posts from a {@link Subscription} have no votes.
+   *
+   * @param multiple whether a voter may choose several options
+   * @param totalsHidden whether the options' counts are withheld until the end
+   * @param ownChoices the positions of the options that the viewer chose, from 0
+   */
+  record Poll(
+      List<Option> options,
+      boolean multiple,
+      boolean totalsHidden,
+      Optional<Instant> endTime,
+      boolean ended,
+      int voterCount,
+      List<Integer> ownChoices) {
+    /** One possible answer. */
+    public record Option(String text, int voteCount) {}
+  }
+
   Post post();
 
   /** Returns the index of the answered post; 0 if this post answers none. */
@@ -94,6 +119,15 @@ public interface PostDetails {
   /** Returns up to four pictures in the order in which they are shown. */
   default List<Picture> pictures() {
     return List.of();
+  }
+
+  /** Returns up to four documents. */
+  default List<Document> documents() {
+    return List.of();
+  }
+
+  default Optional<Poll> poll() {
+    return Optional.empty();
   }
 
   /** Returns the boost that brought the post here, if one did. */

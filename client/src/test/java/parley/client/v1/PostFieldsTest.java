@@ -7,13 +7,18 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import parley.client.cli.shared.Json;
+import parley.client.cli.shared.PostPrinter;
+import parley.client.cli.shared.Style;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.StreamPostsRequest;
 import parley.proto.v1.TalkMessage;
@@ -29,6 +34,7 @@ class PostFieldsTest {
           .inReplyTo(9)
           .withWarning("pets")
           .asUnlisted()
+          .withPoll(List.of("yes", "no"), Duration.ofHours(1), true)
           .inLanguage("en");
 
   @Test
@@ -49,7 +55,8 @@ class PostFieldsTest {
     StreamPostsRequest.NewPost streamed = FULL.streamed(3).getPost();
     CreatePostRequest single = FULL.single(List.of(CAT)).build();
     assertThat(unset(streamed)).isEmpty();
-    assertThat(unset(single)).containsExactlyInAnyOrder("author", "request_id", "announce");
+    assertThat(unset(single))
+        .containsExactlyInAnyOrder("author", "request_id", "announce", "documents");
     assertThat(single)
         .returns("Look", CreatePostRequest::getText)
         .returns(streamed.getAuthorTime(), CreatePostRequest::getAuthorTime)
@@ -63,7 +70,7 @@ class PostFieldsTest {
     assertThat(unset(FULL.edit(List.of(CAT)).build()))
         .containsExactlyInAnyOrder("author", "index", "replaces");
     assertThat(unset(FULL.message(List.of(CAT)).build()))
-        .containsExactlyInAnyOrder("author", "people", "talk", "request_id");
+        .containsExactlyInAnyOrder("author", "people", "talk", "request_id", "documents");
   }
 
   @Test
@@ -104,6 +111,23 @@ class PostFieldsTest {
             "pictures":[{"id":0,"name":"x","width":0,"height":0}],\
             "boost":{"user":"","index":0,"time":"1970-01-01T00:00:00Z"}\
             """);
+  }
+
+  @Test
+  void aPrintedPostShowsItsDocumentsAndItsPoll() {
+    parley.proto.v1.Post.Builder post = parley.proto.v1.Post.newBuilder().setAuthor("ann");
+    PostPrinter printer = new PostPrinter(ZoneOffset.UTC, Style.PLAIN, false);
+    Supplier<String> line = () -> printer.format(new Messages.Received(post.build()));
+    post.addDocumentsBuilder().setName("trip.pdf").setSizeBytes(9);
+    assertThat(line.get()).endsWith("ann: [document: trip.pdf]");
+    assertThat(json(post)).contains("\"documents\":[{\"name\":\"trip.pdf\",\"sizeBytes\":9}]");
+
+    post.clearDocuments().setText("When?").getPollBuilder().setVoterCount(2).setTotalsHidden(true);
+    post.getPollBuilder().addOptionsBuilder().setText("May").setVoteCount(2);
+    post.getPollBuilder().addOptionsBuilder().setText("June");
+    assertThat(line.get()).endsWith("ann: When? [poll: May | June]");
+    post.getPollBuilder().setTotalsHidden(false).setEnded(true);
+    assertThat(line.get()).endsWith("ann: When? [ended poll: May (2) | June (0)]");
   }
 
   @Test

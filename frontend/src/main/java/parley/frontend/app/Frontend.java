@@ -301,6 +301,7 @@ public final class Frontend implements AutoCloseable {
                 new PictureTranscoder(platform),
                 new PictureSender(loop, replicas),
                 (long) settings.picturesDayMb() << 20),
+            pictures,
             pushSettings,
             pushSender);
     Connections connections = new Connections(loop, presence);

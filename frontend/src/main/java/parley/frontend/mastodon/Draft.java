@@ -20,7 +20,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
 
   /** Reads a new post. */
   static CreatePostRequest.Builder post(AppRequest request, String text) {
-    Draft draft = of(request, "post", text, List.of());
+    Draft draft = of(request, "post", text, Post.getDefaultInstance());
     CreatePostRequest.Builder post = CreatePostRequest.newBuilder();
     if (request.has("visibility")) {
       post.setUnlisted(request.value("visibility").equals("unlisted"));
@@ -39,7 +39,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
    * language, and the descriptions of the pictures that stay.
    */
   static UpdatePostRequest.Builder edit(AppRequest request, String text, Post old) {
-    Draft draft = of(request, "post", text, old.getPicturesList());
+    Draft draft = of(request, "post", text, old);
     return UpdatePostRequest.newBuilder()
         .setAuthor(request.self())
         .setText(draft.text)
@@ -55,7 +55,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
    * @param text without the names at its beginning
    */
   static SendMessageRequest.Builder message(AppRequest request, String text) {
-    Draft draft = of(request, "message", text, List.of());
+    Draft draft = of(request, "message", text, Post.getDefaultInstance());
     return SendMessageRequest.newBuilder()
         .setAuthor(request.self())
         .setText(draft.text)
@@ -67,10 +67,10 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
   }
 
   /** A warning with nothing behind it becomes the text. */
-  private static Draft of(AppRequest request, String what, String text, List<Picture> shown) {
+  private static Draft of(AppRequest request, String what, String text, Post old) {
     String warning = request.value("spoiler_text");
-    List<ShownPicture> pictures = pictures(request, shown);
-    if (!isBlank(text) || !pictures.isEmpty()) {
+    List<ShownPicture> pictures = pictures(request, old.getPicturesList());
+    if (!isBlank(text) || !pictures.isEmpty() || old.getDocumentsCount() > 0) {
       return new Draft(request, text, isBlank(warning) ? "" : warning, pictures);
     }
     if (isBlank(warning)) {

@@ -414,6 +414,7 @@ record Entities(String origin, Map<String, User> users) {
       toldOf.add(answered);
     }
     toldOf.addAll(mentioned);
+    DocumentLinks documents = new DocumentLinks(origin, post);
     return new Object[] {
       "id",
       id(post.getIndex()),
@@ -421,9 +422,11 @@ record Entities(String origin, Map<String, User> users) {
       time(post.getCreateTime()),
       "content",
       Html.of(
-          text,
-          origin,
-          name -> mentioned.stream().map(User::getName).filter(name::equalsIgnoreCase).findFirst()),
+              text,
+              origin,
+              name ->
+                  mentioned.stream().map(User::getName).filter(name::equalsIgnoreCase).findFirst())
+          + documents.html(),
       "text",
       text,
       "visibility",
@@ -457,7 +460,7 @@ record Entities(String origin, Map<String, User> users) {
       "poll",
       null,
       "card",
-      null,
+      documents.card(),
       "application",
       null,
       "language",
@@ -535,6 +538,7 @@ record Entities(String origin, Map<String, User> users) {
             .addAllMentions(people)
             .setWarning(message.getWarning())
             .addAllPictures(message.getPicturesList())
+            .addAllDocuments(message.getDocumentsList())
             .setSensitive(message.getSensitive())
             .setLanguage(message.getLanguage())
             .addAllFiltered(message.getFilteredList())
@@ -590,7 +594,7 @@ record Entities(String origin, Map<String, User> users) {
     String text =
         !post.getWarning().isEmpty()
             ? post.getWarning() + link
-            : post.getText() + (post.getPicturesCount() > 0 ? link : "");
+            : post.getText() + (post.getPicturesCount() + post.getDocumentsCount() > 0 ? link : "");
     return object(
         "id", status.get("id"),
         "content", Html.of(GroupAddress.prepend(post, text.strip()), origin, this::user),

@@ -49,8 +49,13 @@ final class Html {
       return "<a href=\"%s/tags/%s\" class=\"mention hashtag\" rel=\"tag\" translate=\"no\">%s</a>"
           .formatted(escape(origin), text.substring(1), text);
     }
+    return link(link.text(), link.text());
+  }
+
+  /** Makes a link that apps open in a browser. */
+  static String link(String url, String label) {
     return "<a href=\"%s\" rel=\"nofollow noopener noreferrer\" target=\"_blank\" translate=\"no\">%s</a>"
-        .formatted(text, text);
+        .formatted(escape(url), escape(label));
   }
 
   /** Escapes a text for HTML, also for the value of an attribute in quotes. */

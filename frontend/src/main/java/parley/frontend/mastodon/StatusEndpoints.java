@@ -218,12 +218,13 @@ final class StatusEndpoints {
 
   /**
    * Deletes a post, or takes back the user's boost. Answers with the post, so that the app can
-   * offer to write it anew, with the same pictures.
+   * offer to write it anew, with the same pictures. A post with documents loses all its files.
    */
   private static Response removePost(AppRequest request) {
     String self = request.self();
     Post post = request.post(request.id());
-    Response status = answer(request, post);
+    boolean losesFiles = post.getDocumentsCount() > 0 && !post.hasBoost();
+    Response status = answer(request, losesFiles ? post.toBuilder().clearPictures().build() : post);
     if (post.hasBoost() && Entities.bringer(post).equals(self)) {
       ReactionEndpoints.remove(request, Reaction.BOOST, post);
     } else {

@@ -1,6 +1,7 @@
 package parley.frontend.pictures;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.PictureFolder;
@@ -36,10 +38,37 @@ public final class HostPictures implements PictureSource {
 
   private static final int DEADLINE_S = 3;
 
+  /** Each download waits for one piece at most, and a refusal would abort it. */
+  private static final int PIECES_WAITING_MAX = 16_384;
+
   private final PictureFolder folder;
   private final List<ManagedChannel> otherHosts;
 
   private final Executor threads;
+  private final Executor pieceThreads;
+
+  /** A verified file. It holds no file descriptor, so it needs no closing. */
+  public interface Pieces {
+    /** Reads exactly this range, or fails with a gRPC status. The result arrives on any thread. */
+    CompletionStage<ByteString> read(int offset, int length);
+
+    /** Returns the memory that this object retains. */
+    default int heldBytes() {
+      return 0;
+    }
+  }
+
+  private record InMemory(ByteString file) implements Pieces {
+    @Override
+    public CompletionStage<ByteString> read(int offset, int length) {
+      return CompletableFuture.completedStage(file.substring(offset, offset + length));
+    }
+
+    @Override
+    public int heldBytes() {
+      return file.size();
+    }
+  }
 
   /**
    * @param folder the folder of this host
@@ -49,24 +78,60 @@ public final class HostPictures implements PictureSource {
     this.folder = folder;
     this.otherHosts = otherHosts;
     threads = platform.newPool("picture-files", THREADS, WAITING_MAX);
+    pieceThreads = platform.newPool("file-pieces", THREADS, PIECES_WAITING_MAX);
   }
 
   @Override
   public CompletionStage<Optional<byte[]>> read(String name) {
-    CompletableFuture<Optional<byte[]>> result = new CompletableFuture<>();
+    return run(threads, () -> find(name));
+  }
+
+  /** Finds a file like {@link #read}, but keeps it in memory only if it comes from another host. */
+  public CompletionStage<Optional<Pieces>> open(String name) {
+    Pieces own = (offset, length) -> run(pieceThreads, () -> readPiece(name, offset, length));
+    return run(
+        threads,
+        () ->
+            isHere(name)
+                ? Optional.of(own)
+                : askOthers(name).map(file -> new InMemory(UnsafeByteOperations.unsafeWrap(file))));
+  }
+
+  private boolean isHere(String name) {
+    try {
+      return folder.verify(name);
+    } catch (IOException e) {
+      LOG.warn("This host's file {} cannot be read: {}", name, e.toString());
+      return false;
+    }
+  }
+
+  private ByteString readPiece(String name, int offset, int length) {
+    try {
+      return UnsafeByteOperations.unsafeWrap(folder.read(name, offset, length));
+    } catch (IOException e) {
+      LOG.info("A download of the file {} is aborted: {}", name, e.toString());
+      throw new ApiError(
+              ErrorReason.HOSTS_UNAVAILABLE,
+              "the file was deleted or became unreadable during the download; try again")
+          .toGrpc();
+    }
+  }
+
+  private static <T> CompletionStage<T> run(Executor threads, Supplier<T> read) {
+    CompletableFuture<T> result = new CompletableFuture<>();
     try {
       threads.execute(
           () -> {
             try {
-              result.complete(find(name));
+              result.complete(read.get());
             } catch (RuntimeException | Error e) {
               result.completeExceptionally(e);
             }
           });
     } catch (RejectedExecutionException e) {
       result.completeExceptionally(
-          new ApiError(
-                  ErrorReason.HOST_BUSY, "too many pictures are being read here; try again later")
+          new ApiError(ErrorReason.HOST_BUSY, "too many files are being read here; try again later")
               .toGrpc());
     }
     return result;
@@ -109,7 +174,7 @@ public final class HostPictures implements PictureSource {
     if (isUnknown) {
       throw new ApiError(
               ErrorReason.HOSTS_UNAVAILABLE,
-              "the picture is not at this host, and another one does not answer")
+              "the file is not at this host, and another one does not answer")
           .toGrpc();
     }
     return Optional.empty();

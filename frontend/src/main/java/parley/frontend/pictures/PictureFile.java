@@ -7,7 +7,8 @@ import parley.common.PictureFolder;
 
 /**
  * The file that hosts keep of a picture. It has 16 random bytes, the length of the small picture in
- * 4 bytes, and both pictures.
+ * 4 bytes, and both pictures. A document takes the place of the large picture, and has no small
+ * one.
  *
  * <p>Hosts name a file by its hash. The random bytes give each upload a file of its own. Example:
  * Alice and Bob upload the same photo. If both shared one file, Alice's removal would delete Bob's
@@ -18,7 +19,10 @@ public final class PictureFile {
   public static final int BYTES_MAX = PictureFolder.FILE_BYTES_MAX;
 
   private static final int RANDOM_BYTES = 16;
-  private static final int START = RANDOM_BYTES + Integer.BYTES;
+
+  /** The offset of a document's content. */
+  public static final int HEADER_BYTES = RANDOM_BYTES + Integer.BYTES;
+
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private PictureFile() {}
@@ -26,7 +30,7 @@ public final class PictureFile {
   static byte[] join(byte[] small, byte[] large) {
     byte[] random = new byte[RANDOM_BYTES];
     RANDOM.nextBytes(random);
-    return ByteBuffer.allocate(START + small.length + large.length)
+    return ByteBuffer.allocate(HEADER_BYTES + small.length + large.length)
         .put(random)
         .putInt(small.length)
         .put(small)
@@ -34,9 +38,19 @@ public final class PictureFile {
         .array();
   }
 
+  /** Creates the file for a document. */
+  public static byte[] ofDocument(byte[] content) {
+    return join(new byte[0], content);
+  }
+
+  /** Returns false for a document, which must not be served without authorization. */
+  public static boolean isPicture(byte[] file) {
+    return smallEnd(file) > HEADER_BYTES;
+  }
+
   /** Returns the small picture, a JPEG or PNG. */
   public static byte[] small(byte[] file) {
-    return Arrays.copyOfRange(file, START, smallEnd(file));
+    return Arrays.copyOfRange(file, HEADER_BYTES, smallEnd(file));
   }
 
   /** Returns the large picture, a JPEG, PNG or moving GIF. */
@@ -54,6 +68,6 @@ public final class PictureFile {
   }
 
   private static int smallEnd(byte[] file) {
-    return START + ByteBuffer.wrap(file).getInt(RANDOM_BYTES);
+    return HEADER_BYTES + ByteBuffer.wrap(file).getInt(RANDOM_BYTES);
   }
 }

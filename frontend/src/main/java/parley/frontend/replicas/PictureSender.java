@@ -118,11 +118,11 @@ public final class PictureSender {
     private Status refusal() {
       return noRoom != null
           ? new ApiError(
-                  ErrorReason.DISK_FULL, "the picture can't be stored: " + StatusWords.of(noRoom))
+                  ErrorReason.DISK_FULL, "the file can't be stored: " + StatusWords.of(noRoom))
               .status()
           : new ApiError(
                   ErrorReason.HOSTS_UNAVAILABLE,
-                  "a picture must be stored at %d hosts, and fewer can do so now; try again later"
+                  "a file must be stored at %d hosts, and fewer can do so now; try again later"
                       .formatted(needed))
               .status();
     }

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.ServiceBuilder;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.pictures.HostPictures;
 import parley.frontend.push.PushSettings;
 import parley.frontend.v1.accounts.Passwords;
 import parley.frontend.v1.accounts.SignInMethods;
@@ -30,6 +31,7 @@ import parley.frontend.v1.personal.FilterMethods;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.personal.PreferenceMethods;
 import parley.frontend.v1.personal.RelationshipMethods;
+import parley.frontend.v1.pictures.DocumentDownload;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.posts.EditMethod;
@@ -94,6 +96,20 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(
               ReactionMethods.CALLS, s -> new ReactionMethods(s.services, s.readings, s.pages)),
           new Feature<>(PictureUploads.CALLS, s -> call -> s.uploads.open(s.userNames, call)),
+          new Feature<>(
+              PictureUploads.DOCUMENT_CALLS,
+              s -> call -> s.uploads.openDocument(s.userNames, call)),
+          new Feature<>(
+              DocumentDownload.CALLS,
+              s ->
+                  call ->
+                      new DocumentDownload(
+                          s.loop,
+                          s.services,
+                          s.userNames,
+                          s.files,
+                          TalkReader.withOwnMessages(call),
+                          call)),
           new Feature<>(PictureMethods.CALLS, s -> new PictureMethods(s.talks::readIfProven)),
           new Feature<>(
               TimelineMethods.CALLS,
@@ -134,6 +150,7 @@ public final class ParleyService implements AutoCloseable {
   private final FrontendServices services;
   private final ClusterMethods cluster;
   private final PictureUploads uploads;
+  private final HostPictures files;
   private final PushSettings pushSettings;
   private final PushSender pushSender;
   private final ReadBarrier readings;
@@ -156,12 +173,14 @@ public final class ParleyService implements AutoCloseable {
       FrontendServices services,
       ClusterMethods cluster,
       PictureUploads uploads,
+      HostPictures files,
       PushSettings pushSettings,
       PushSender pushSender) {
     this.loop = loop;
     this.services = services;
     this.cluster = cluster;
     this.uploads = uploads;
+    this.files = files;
     this.pushSettings = pushSettings;
     this.pushSender = pushSender;
     this.readings = new ReadBarrier(services);

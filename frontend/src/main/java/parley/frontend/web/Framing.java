@@ -16,6 +16,8 @@ enum Framing {
   EVENTS(":\n"),
   /** Lines of JSON. Their heartbeat is an empty line. */
   LINES("\n"),
+  /** The pieces of a file of known length, which a heartbeat must not change. */
+  FILE(""),
   /** The messages of a web socket. Each one has one text. */
   MESSAGES("");
 

@@ -308,16 +308,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private void send(Response response) {
     HttpResponseStatus status = HttpResponseStatus.valueOf(response.status());
-    if (response.live() != null && Request.opensSocket(head)) {
+    if (response.live() != null
+        && response.framing() != Framing.FILE
+        && Request.opensSocket(head)) {
       openSocket(response);
     } else if (response.live() != null && !head.method().equals(HttpMethod.HEAD)) {
       HttpResponse answer = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
-      HttpUtil.setTransferEncodingChunked(answer, true);
+      HttpUtil.setTransferEncodingChunked(answer, response.framing() != Framing.FILE);
       context.writeAndFlush(withHeaders(answer, response));
       become(State.STREAMING);
-      live =
-          new LiveAnswer(
-              context, response.isEvents() ? Framing.EVENTS : Framing.LINES, this::finish);
+      live = new LiveAnswer(context, response.framing(), this::finish);
       response.live().accept(live);
     } else {
       ByteBuf content = context.alloc().ioBuffer(response.body().length);
@@ -430,7 +430,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext from) {
-    if (live != null) {
+    if (live != null && from.channel().isWritable()) {
+      idleTimes = 0; // a slow client that still reads is not stuck
       live.proceed();
     }
   }

@@ -1,5 +1,6 @@
 package parley.frontend.web;
 
+import com.google.protobuf.ByteString;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
@@ -38,6 +39,17 @@ final class LiveAnswer implements Response.Outlet {
   @Override
   public void send(String text, Runnable then) {
     add(text);
+    next = then;
+    proceed();
+  }
+
+  @Override
+  public void send(ByteString bytes, Runnable then) {
+    if (!closed) {
+      context.writeAndFlush(
+          framing.text(
+              context.alloc().ioBuffer(bytes.size()).writeBytes(bytes.asReadOnlyByteBuffer())));
+    }
     next = then;
     proceed();
   }
@@ -91,6 +103,13 @@ final class LiveAnswer implements Response.Outlet {
   public void end() {
     if (!closed) {
       finish(framing.end());
+    }
+  }
+
+  @Override
+  public void abort() {
+    if (!closed) {
+      context.close();
     }
   }
 

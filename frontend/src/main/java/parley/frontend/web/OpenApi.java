@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import parley.proto.v1.ParleyGrpc;
 
 /**
  * Describes the HTTP interface for programs, in OpenAPI 3.1. It completes {@code openapi.json} with
@@ -125,7 +126,10 @@ final class OpenApi {
       operation.add("requestBody", content(method, object(fields.values())));
     }
     operation.add("parameters", parameters);
-    JsonObject answer = content(method, refer(method.getOutputType()));
+    JsonObject answer =
+        route.call() == ParleyGrpc.getDownloadDocumentMethod()
+            ? with("content", with(Response.FILE_TYPE, new JsonObject()))
+            : content(method, refer(method.getOutputType()));
     answer.addProperty("description", "Success.");
     operation.add("responses", with("200", answer));
     operation.getAsJsonObject("responses").add("default", reference("responses", "Error"));

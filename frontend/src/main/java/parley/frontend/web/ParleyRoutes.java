@@ -1,5 +1,7 @@
 package parley.frontend.web;
 
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -10,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import parley.frontend.v1.ParleyService;
+import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddPictureRequest.Opening;
 import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.ErrorReason;
@@ -44,15 +47,26 @@ final class ParleyRoutes {
     for (Route route : ROUTES) {
       switch (route.call().getType()) {
         case UNARY -> router.add(route.path(), request -> answer(request, route.call()));
-        case SERVER_STREAMING -> router.add(route.path(), request -> watch(request, latest));
-        case CLIENT_STREAMING -> router.addStreamed(route.path(), "", ParleyRoutes::upload);
+        case SERVER_STREAMING ->
+            router.add(
+                route.path(),
+                route.call() == ParleyGrpc.getDownloadDocumentMethod()
+                    ? DocumentAnswer::download
+                    : request -> watch(request, latest));
+        case CLIENT_STREAMING ->
+            router.addStreamed(
+                route.path(),
+                "",
+                request -> upload(request, route.call() == ParleyGrpc.getAddDocumentMethod()));
         default -> router.addStreamed(route.path(), "", PostStreamLines::answer);
       }
     }
   }
 
-  /** Adds a picture. The path and the query name its user, and the body is the file. */
-  private static CompletionStage<Response> upload(Request request) {
+  /**
+   * Adds a picture or a document. The path and the query name its user, and the body is the file.
+   */
+  private static CompletionStage<Response> upload(Request request, boolean isDocument) {
     if (request
         .header("content-type")
         .orElse("")
@@ -61,14 +75,31 @@ final class ParleyRoutes {
       return CompletableFuture.completedStage(
           Errors.answer(
                   ErrorReason.MALFORMED_REQUEST,
-                  "the body must be the picture itself, not a form; for example: curl --data-binary"
-                      + " @cat.jpg")
+                  "the body must be the %s itself, not a form; for example: curl --data-binary @%s"
+                      .formatted(
+                          isDocument ? "document" : "picture",
+                          isDocument ? "letter.pdf" : "cat.jpg"))
               .withStatus(415));
     }
+    UploadBody<?, ? extends Message> body = isDocument ? document(request) : picture(request);
+    return body.uploadWhole().thenApply(added -> Response.json(JsonMessages.print(added)));
+  }
+
+  private static UploadBody<?, ? extends Message> picture(Request request) {
     Opening.Builder opening = Opening.newBuilder();
     setFields(opening, request);
-    return PictureBody.upload(request, opening.build())
-        .thenApply(picture -> Response.json(JsonMessages.print(picture)));
+    return UploadBody.picture(request, opening::build);
+  }
+
+  private static UploadBody<?, ? extends Message> document(Request request) {
+    AddDocumentRequest.Opening.Builder opening = AddDocumentRequest.Opening.newBuilder();
+    setFields(opening, request);
+    request
+        .header("content-length")
+        .map(Longs::tryParse)
+        .map(Ints::saturatedCast)
+        .ifPresent(opening::setSizeBytes);
+    return UploadBody.document(request, opening.build());
   }
 
   /**

@@ -26,8 +26,8 @@ final class PictureRoutes {
    */
   private static final String KEEP = "private, max-age=3600";
 
-  /** Forbids a browser to run anything inside a picture. */
-  private static final String NOTHING = "default-src 'none'; sandbox";
+  /** Forbids a browser to run anything inside a file. */
+  static final String NOTHING = "default-src 'none'; sandbox";
 
   /** Further requests are told that the host is busy. */
   private static final int AVATARS_QUEUED_MAX = 4_096;
@@ -36,8 +36,10 @@ final class PictureRoutes {
 
   static void addTo(Router router, PictureSource source, Platform platform) {
     Executor drawing = platform.newPool("avatars", 1, AVATARS_QUEUED_MAX);
-    add(router, source, "/media/{name}", PictureFile::large);
-    add(router, source, "/media/{name}/small", PictureFile::small);
+    PictureSource pictures =
+        name -> source.read(name).thenApply(file -> file.filter(PictureFile::isPicture));
+    add(router, pictures, "/media/{name}", PictureFile::large);
+    add(router, pictures, "/media/{name}/small", PictureFile::small);
     add(router, name -> avatar(name, drawing), "/avatars/{name}", UnaryOperator.identity());
   }
 

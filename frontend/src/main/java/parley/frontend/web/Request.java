@@ -360,7 +360,7 @@ public final class Request {
   public CompletionStage<Optional<Picture>> upload(String field, Supplier<Opening> opening) {
     return bodyStream == null
         ? CompletableFuture.completedStage(Optional.empty())
-        : PictureBody.upload(this, field, opening);
+        : UploadBody.upload(this, field, opening);
   }
 
   /** Creates a parser for a form that arrives as a {@link #bodyStream}. */

@@ -2,6 +2,7 @@ package parley.frontend.web;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -21,6 +22,10 @@ import java.util.function.Function;
 public record Response(
     int status, Map<String, String> headers, byte[] body, Consumer<Outlet> live) {
   private static final String TYPE = "content-type";
+
+  /** The media type of downloads, which no browser displays. */
+  static final String FILE_TYPE = "application/octet-stream";
+
   private static final String DATE = "date";
 
   /** The only form of a time that HTTP permits in new headers. */
@@ -37,6 +42,9 @@ public record Response(
      */
     void send(String text, Runnable next);
 
+    /** Does the same for a piece of a file. */
+    void send(ByteString bytes, Runnable next);
+
     /** Sends a little more, right after {@link #send} has found that the client keeps up. */
     void add(String text);
 
@@ -49,6 +57,9 @@ public record Response(
 
     /** Ends the answer. */
     void end();
+
+    /** Closes the connection, so that the client knows that the answer is incomplete. */
+    void abort();
   }
 
   /** Creates an answer from encoded JSON. */
@@ -90,6 +101,11 @@ public record Response(
     return new Response(200, Map.of(TYPE, type), new byte[0], live);
   }
 
+  /** Creates a download that is sent piece by piece. */
+  static Response file(int bytes, Consumer<Outlet> pieces) {
+    return live(FILE_TYPE, pieces).with("content-length", Integer.toString(bytes));
+  }
+
   /**
    * Creates an error for people and programs.
    *
@@ -115,9 +131,13 @@ public record Response(
     return Errors.answer(why);
   }
 
-  /** Returns whether the answer consists of server-sent events. */
-  boolean isEvents() {
-    return "text/event-stream".equals(headers.get(TYPE));
+  /** Returns how the parts of a live answer are sent outside web sockets. */
+  Framing framing() {
+    return switch (headers.getOrDefault(TYPE, "")) {
+      case "text/event-stream" -> Framing.EVENTS;
+      case FILE_TYPE -> Framing.FILE;
+      default -> Framing.LINES;
+    };
   }
 
   /** Returns the same answer with another status. */

@@ -19,6 +19,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import parley.common.PictureFolder;
 import parley.frontend.call.AccessToken;
+import parley.frontend.pictures.PictureFile;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
@@ -565,6 +567,17 @@ public final class FakeStore implements AutoCloseable {
     return commit(new Command.AddPicture(user, picture, 0, false, timeMs));
   }
 
+  /** Stores a PDF at all hosts, commits its upload, and returns it as a post would list it. */
+  public synchronized Picture addDocument(String user, String name) {
+    byte[] file = PictureFile.ofDocument("%PDF-".getBytes(StandardCharsets.US_ASCII));
+    hosts.keySet().forEach(host -> putPictureFile(host, file));
+    Picture upload =
+        Picture.ofDocument(ByteString.fromHex(PictureFolder.nameOf(file)), "PDF", file.length);
+    return upload
+        .withAbout(name)
+        .withUpload(commit(new Command.AddPicture(user, upload, 0, false, timeMs)));
+  }
+
   private String authorOf(long post) {
     return post == 0 ? "" : timeline.command(post).users().get(0);
   }
@@ -751,9 +764,13 @@ public final class FakeStore implements AutoCloseable {
           out.onError(Status.NOT_FOUND.asRuntimeException());
           return;
         }
-        int half = file.size() / 2;
-        out.onNext(PicturePiece.newBuilder().setBytes(file.substring(0, half)).build());
-        out.onNext(PicturePiece.newBuilder().setBytes(file.substring(half)).build());
+        int step = Math.min((file.size() + 1) / 2, 128 << 10);
+        for (int at = 0; at < file.size(); at += step) {
+          out.onNext(
+              PicturePiece.newBuilder()
+                  .setBytes(file.substring(at, Math.min(at + step, file.size())))
+                  .build());
+        }
         out.onCompleted();
       }
     }

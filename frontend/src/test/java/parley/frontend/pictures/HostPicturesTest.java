@@ -71,6 +71,29 @@ class HostPicturesTest {
   }
 
   @Test
+  void anOpenedFileStaysOnThisHostsDiskUnlessItIsDamaged() throws Exception {
+    store.putPictureFile(3, CAT);
+    new PictureFolder(folder).write(NAME, CAT);
+    HostPictures.Pieces own = open();
+    assertThat(own.heldBytes()).isZero();
+    assertThat(lastWord(own)).isEqualTo("cat");
+
+    Files.writeString(folder.resolve(NAME.substring(0, 2)).resolve(NAME), "a car");
+    HostPictures.Pieces copy = open();
+    assertThat(copy.heldBytes()).isEqualTo(CAT.length);
+    assertThat(lastWord(copy)).isEqualTo("cat");
+    assertThatThrownBy(() -> lastWord(own)).hasMessageContaining("the file was deleted");
+  }
+
+  private HostPictures.Pieces open() {
+    return finished(pictures.open(NAME).toCompletableFuture()).join().orElseThrow();
+  }
+
+  private static String lastWord(HostPictures.Pieces file) {
+    return finished(file.read(2, 3).toCompletableFuture()).join().toStringUtf8();
+  }
+
+  @Test
   void onlyIfAllHostsHaveAnsweredAFileIsKnownToBeNowhere() {
     assertThat(read(NAME)).isEmpty();
     store.stop(2);

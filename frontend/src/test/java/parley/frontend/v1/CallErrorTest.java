@@ -149,6 +149,9 @@ class CallErrorTest {
       CreatePost         | pictures             | author: 'ann' request_id: 'id' (pictures { id: 1 } ){5}
       CreatePost         | pictures.id          | author: 'ann' request_id: 'id' pictures {}
       CreatePost         | pictures.description | author: 'ann' request_id: 'id' pictures { id: 1 description: 'x{1501}' }
+      CreatePost         | documents            | author: 'ann' request_id: 'id' (documents { id: 1 } ){5}
+      CreatePost         | documents.id         | author: 'ann' request_id: 'id' documents {}
+      CreatePost         | documents.name       | author: 'ann' request_id: 'id' documents { id: 1 name: 'a.html' }
       DeletePost         | author               | index: 1
       DeletePost         | index                | author: 'ann'
       AddPicture         | opening              |
@@ -158,6 +161,14 @@ class CallErrorTest {
       AddPicture         | piece                | opening { user: 'eve' } & opening { user: 'eve' }
       AddPicture         | piece                | opening { user: 'eve' } & piece: 'x'
       AddPicture         | piece                | opening { user: 'eve' } & piece: 'x{65537}'
+      AddDocument        | opening              |
+      AddDocument        | opening.user         | opening {}
+      AddDocument        | opening.name         | opening { user: 'eve' }
+      AddDocument        | opening.size_bytes   | opening { user: 'eve' name: 'a.pdf' size_bytes: 9000000 }
+      AddDocument        | piece                | opening { user: 'eve' name: 'a.pdf' }
+      AddDocument        | piece                | opening { user: 'eve' name: 'a.pdf' } & piece: 'x'
+      DownloadDocument   | index                |
+      DownloadDocument   | position             | index: 1 position: -1
       GetPicture         | user                 | id: 1
       GetPicture         | id                   | user: 'ann'
       UpdatePicture      | user                 | id: 1
@@ -405,6 +416,9 @@ class CallErrorTest {
       SendMessage        | pictures.id          | author: 'eve' request_id: 'id' talk: 1 pictures {}
       SendMessage        | pictures.description | author: 'eve' request_id: 'id' talk: 1 pictures { id: 1 description: 'x{1501}' }
       SendMessage        | language             | author: 'eve' request_id: 'id' talk: 1 language: 'German'
+      SendMessage        | documents            | author: 'eve' request_id: 'id' talk: 1 (documents { id: 1 } ){5}
+      SendMessage        | documents.id         | author: 'eve' request_id: 'id' talk: 1 documents {}
+      SendMessage        | documents.name       | author: 'eve' request_id: 'id' talk: 1 documents { id: 1 }
       ListTalks          | user                 | page_size: 1
       ListTalks          | people               | user: 'eve' people: 'eve'
       ListTalks          | page_size            | user: 'eve' page_size: -1
@@ -498,7 +512,7 @@ class CallErrorTest {
       "(Add|Delete)Picture|UpdateCommunity|SetStanding|.*Invitations?|ListReports|CloseReport|ListDeeds";
 
   /** The methods that need a token of their user. */
-  private static final String BY_EVE = ".*(Messages?|Talks?|Push)";
+  private static final String BY_EVE = ".*(Messages?|Talks?|Document|Push)";
 
   /** Stands for KEY in a request: the phone's public key in the example of RFC 8291. */
   private static final String KEY =

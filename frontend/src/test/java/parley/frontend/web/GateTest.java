@@ -98,6 +98,8 @@ class GateTest {
       401 401 403 404 404 GET /v1/users/{user}/pictures/{id}
       401 401 403 404 404 PATCH /v1/users/{user}/pictures/{id}
       403 401 403 403 404 DELETE /v1/pictures/{name}
+      401 401 403 400 400 POST /v1/users/{user}/documents ?name=a.pdf
+      404 401 403 404 404 GET /v1/posts/{index}/documents/{position}
       200 401 403 200 200 GET /v1/users/{author}/posts
       401 401 403 200 200 DELETE /v1/users/{author}/posts/{index}
       401 401 403 200 200 PUT /v1/users/{author}/posts/{index} {"text":"x"}
@@ -407,7 +409,7 @@ class GateTest {
           ListFilters CreateFilter UpdateFilter DeleteFilter MuteThread UnmuteThread
           GetPreferences UpdatePreferences ListRelationships UpdateRelationship
           UnfollowUser RemoveFollower ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
-          UpdatePost ListAnnouncements
+          UpdatePost ListAnnouncements AddDocument DownloadDocument
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
@@ -792,6 +794,7 @@ class GateTest {
             .replaceAll("\\{(name|user|author|follower|member)}", visitor.name())
             .replaceAll("\\{(followee|muted|other|blocked)}", "bob")
             .replace("{reaction}", "LIKE")
+            .replace("{position}", "0")
             .replace("{group}", "club")
             .replace("{tag}", "tea")
             .replaceAll("\\{(action|code)}", "x")

@@ -23,6 +23,7 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
 import parley.log.GroupRef;
 import parley.proto.hw2.MessengerServerGrpc;
+import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.DeletePictureRequest;
 import parley.proto.v1.ParleyGrpc;
 
@@ -193,7 +194,11 @@ record Probes(
       case STRING -> text(field, name);
       case LONG -> Optional.of(isIndex(field) ? index : 1L);
       case BOOLEAN -> Optional.of(true);
-      case BYTE_STRING -> Optional.of(photo());
+      case BYTE_STRING ->
+          Optional.of(
+              message instanceof AddDocumentRequest.Builder
+                  ? ByteString.copyFromUtf8("%PDF-")
+                  : photo());
       case ENUM ->
           Optional.of(field.getEnumType().getValues().get(field.getName().equals("role") ? 2 : 1))
               .filter(it -> !field.isRepeated() || field.getName().equals("contexts"));
@@ -225,6 +230,8 @@ record Probes(
       return Optional.of(FakeStore.PASSWORD);
     } else if (field.getFullName().equals("parley.v1.TagRequest.tag")) {
       return Optional.of(word);
+    } else if (field.getFullName().matches(".*Document.*\\.name")) {
+      return Optional.of("a.pdf");
     } else if (field.getName().matches("groups?")) {
       return Optional.of(group.name());
     } else if (field.getName().equals("member")) {
@@ -253,6 +260,7 @@ record Probes(
             .replaceAll(USER, name)
             .replaceAll("\\{(followee|muted|other|blocked)}", other(name))
             .replace("{reaction}", "LIKE")
+            .replace("{position}", "0")
             .replace("{group}", group.name())
             .replace("{member}", names.get(0))
             .replaceAll("\\{(tag|action|code|tokenId)}", word);

@@ -92,6 +92,7 @@ class SecrecyTest {
     MESSAGES(
         "ListMessages",
         "ListTalks",
+        "DownloadDocument",
         "ListNotifications",
         "GET /v1/users/{user}/talks/{talk}",
         "GET /api/v1/conversations",
@@ -101,6 +102,8 @@ class SecrecyTest {
         "ListGroups",
         "GetPost",
         "GetThread",
+        "DownloadDocument",
+        "GET /v1/posts/{index}/documents/{position}",
         "ListHomeTimeline",
         "SearchPosts",
         "ListReactors",
@@ -167,6 +170,7 @@ class SecrecyTest {
     private final long post;
     private final long talk;
     private final Picture picture;
+    private final Picture document;
 
     Side(FakeCluster cluster, Secret secret, boolean hasSecrets) {
       this.cluster = cluster;
@@ -182,6 +186,7 @@ class SecrecyTest {
       post = store.post("fred", "#" + WORD);
       long upload = store.addPicture("alice", "");
       picture = ((Command.AddPicture) store.command(upload)).picture().withUpload(upload);
+      document = store.addDocument("alice", WORD + ".pdf");
       talk = store.commit(message(0, "bob", "carol"));
       store.commit(new Command.LeaveTalk("carol", talk, List.of("alice", "bob"), 0));
       group = store.createGroup("class5b", "alice", "bob", "carol", "ida");
@@ -216,7 +221,10 @@ class SecrecyTest {
 
     /** Returns a message with all that would put a post into some list. */
     private Command message(long in, String... others) {
-      More more = new More(post, "fred", List.of(), "").withPictures(List.of(picture));
+      More more =
+          new More(post, "fred", List.of(), "")
+              .withPictures(List.of(picture))
+              .withDocuments(List.of(document));
 
       return new Command.TalkMessage(
           "alice", in, List.of(others), TEXT, more, Command.PostKey.NONE);
@@ -230,7 +238,10 @@ class SecrecyTest {
         return;
       }
       // Outsiders are mentioned, too, as if they had left while the post was on its way.
-      More more = new More(0, "", USERS, "").withPictures(List.of(picture));
+      More more =
+          new More(0, "", USERS, "")
+              .withPictures(List.of(picture))
+              .withDocuments(List.of(document));
       Command.Post first = new Command.Post("alice", TEXT, 0, 0, false).with(more);
       long index = inGroup(first);
       inGroup(reply(index, "alice"));

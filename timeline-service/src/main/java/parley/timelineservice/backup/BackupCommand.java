@@ -41,8 +41,8 @@ final class BackupCommand implements Callable<Integer> {
       names = "--pictures",
       paramLabel = "FOLDER",
       description =
-          "Also copies pictures to this folder, which the backup itself does not have. Each time"
-              + " only new ones: give the same folder again.")
+          "Also copies pictures and documents to this folder, which the backup itself does not"
+              + " have. Each time only new ones: give the same folder again.")
   private Path pictures;
 
   @Parameters(

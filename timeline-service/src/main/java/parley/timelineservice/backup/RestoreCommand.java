@@ -40,8 +40,8 @@ final class RestoreCommand implements Callable<Integer> {
       names = "--pictures",
       paramLabel = "FOLDER",
       description =
-          "Also copies pictures from the folder that parley backup was given. One host is enough:"
-              + " the others copy them from it.")
+          "Also copies pictures and documents from the folder that parley backup was given. One"
+              + " host is enough: the others copy them from it.")
   private Path pictures;
 
   @Parameters(paramLabel = "FILE", description = "A backup.")

@@ -6,9 +6,11 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import parley.client.v1.ConversationListener;
 import parley.client.v1.Conversations;
 import parley.client.v1.ParleyException;
@@ -177,17 +179,28 @@ public final class PostPrinter {
     return post.group().isEmpty() ? "" : ", in " + Printable.of(post.group());
   }
 
-  /** Returns the text and the descriptions of the pictures. */
+  /** Returns the text, followed by the pictures, the documents and the poll in brackets. */
   private static String content(PostDetails post) {
-    StringBuilder content = new StringBuilder(post.post().text());
-    for (Picture picture : post.pictures()) {
-      content
-          .append(content.isEmpty() ? "" : " ")
-          .append(picture.description().isEmpty() ? "[picture" : "[picture: ")
-          .append(picture.description())
-          .append(']');
+    StringJoiner content = new StringJoiner(" ");
+    if (!post.post().text().isEmpty()) {
+      content.add(post.post().text());
     }
+    for (Picture picture : post.pictures()) {
+      content.add(
+          picture.description().isEmpty()
+              ? "[picture]"
+              : "[picture: " + picture.description() + "]");
+    }
+    post.documents().forEach(document -> content.add("[document: " + document.name() + "]"));
+    post.poll().map(PostPrinter::poll).ifPresent(content::add);
     return content.toString();
+  }
+
+  private static String poll(PostDetails.Poll poll) {
+    boolean hasCounts = poll.voterCount() > 0 && !poll.totalsHidden();
+    return poll.options().stream()
+        .map(option -> option.text() + (hasCounts ? " (" + option.voteCount() + ")" : ""))
+        .collect(Collectors.joining(" | ", poll.ended() ? "[ended poll: " : "[poll: ", "]"));
   }
 
   private static String teaser(PostDetails post) {

@@ -8,6 +8,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.IndexedPost;
+import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.log.Command;
 import parley.log.More;
@@ -102,6 +103,7 @@ public final class PostMapping {
     Post.Builder encoded = Post.newBuilder().addAllTags(tags);
     more.copyPlainFieldsTo(encoded);
     more.pictures().forEach(picture -> encoded.addPictures(PictureMethods.encode(picture)));
+    more.documents().forEach(document -> encoded.addDocuments(Documents.encode(document)));
     if (post.editedMs() != 0) {
       encoded.setEditTime(time(post.editedMs()));
     }

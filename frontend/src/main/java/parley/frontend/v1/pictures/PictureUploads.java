@@ -1,11 +1,10 @@
 package parley.frontend.v1.pictures;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
-import parley.common.PictureFolder;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.StreamCall;
@@ -13,19 +12,19 @@ import parley.frontend.call.StreamHandler;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.PictureTranscoder;
-import parley.frontend.pictures.TranscodedPicture;
 import parley.frontend.replicas.PictureSender;
-import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
+import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddPictureRequest;
+import parley.proto.v1.Document;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
 
 /**
- * Answers AddPicture, and shares out what all uploads need: memory, the drawing threads, and the
- * hosts' disks. Owned by the loop.
+ * Answers AddPicture and AddDocument, and shares out what all uploads need: memory, the drawing
+ * threads, and the hosts' disks. Owned by the loop.
  */
 public final class PictureUploads {
   public static final List<Rpc<Rpc.Opener<AddPictureRequest, Picture>>> CALLS =
@@ -35,25 +34,27 @@ public final class PictureUploads {
               "POST /v1/users/{user}/pictures",
               ParleyGrpc.getAddPictureMethod().getResponseMarshaller()));
 
+  public static final List<Rpc<Rpc.Opener<AddDocumentRequest, Document>>> DOCUMENT_CALLS =
+      List.of(
+          Rpc.stream(
+              ParleyGrpc.getAddDocumentMethod(),
+              "POST /v1/users/{user}/documents",
+              ParleyGrpc.getAddDocumentMethod().getResponseMarshaller()));
+
   private static final int TICK_MS = 5_000;
 
   private final FrontendLoop loop;
   private final FrontendServices services;
-  private final ReadBarrier readings;
+  private final Executor hashing;
   private final PictureTranscoder transcoder;
   private final PictureSender sender;
   private final long dayBytesMax;
   private final UploadPlaces places;
 
   /**
-   * A picture with the hash of its file. The drawing thread computes both, because they take long.
-   */
-  record Named(ByteString name, TranscodedPicture drawn) {}
-
-  /**
    * @param transcoder draws the pictures anew
    * @param sender stores them on the hosts' disks
-   * @param dayBytesMax how many bytes a user's pictures of one day may take on a host
+   * @param dayBytesMax how many bytes a user's uploads of one day may take on a host
    */
   public PictureUploads(
       FrontendLoop loop,
@@ -64,7 +65,7 @@ public final class PictureUploads {
     this.loop = loop;
     this.places = new UploadPlaces(loop::nanoTime);
     this.services = services;
-    this.readings = new ReadBarrier(services);
+    this.hashing = services.platform().newPool("documents", 1, UploadPlaces.PLACES);
     this.transcoder = transcoder;
     this.sender = sender;
     this.dayBytesMax = dayBytesMax;
@@ -78,7 +79,17 @@ public final class PictureUploads {
   /** Returns the handler for a new call. */
   public StreamHandler<AddPictureRequest> open(
       UserNames userNames, StreamCall<AddPictureRequest, Picture> call) {
-    return new PictureUpload(services, readings, userNames, this, places, call);
+    return new PictureUpload(services, userNames, this, transcoder, call);
+  }
+
+  /** Does the same for a document. */
+  public StreamHandler<AddDocumentRequest> openDocument(
+      UserNames userNames, StreamCall<AddDocumentRequest, Document> call) {
+    return new DocumentUpload(services, userNames, this, hashing, call);
+  }
+
+  UploadPlaces places() {
+    return places;
   }
 
   /**
@@ -95,7 +106,7 @@ public final class PictureUploads {
             then.run();
           } else {
             String why =
-                "your pictures of the last 24 hours take {limit} MB on each host, which is the"
+                "your uploads of the last 24 hours take {limit} MB on each host, which is the"
                     + " limit; try again later";
             call.fail(
                 new ApiError(ErrorReason.UPLOAD_QUOTA_REACHED, why, dayBytesMax >> 20).status());
@@ -103,24 +114,14 @@ public final class PictureUploads {
         });
   }
 
-  /**
-   * Draws a picture anew on another thread.
-   *
-   * @param then takes the picture or the failure, on the loop; the other one is null
-   */
-  void draw(byte[] file, BiConsumer<Named, Throwable> then) {
-    transcoder
-        .transcode(file)
-        .thenApply(drawn -> new Named(nameOf(drawn), drawn))
-        .whenComplete((named, why) -> loop.execute(() -> then.accept(named, why)));
+  /** Continues on the loop with either the result or the failure. The other one is null. */
+  <T> void whenDone(CompletionStage<T> work, BiConsumer<T, Throwable> then) {
+    work.whenComplete((result, why) -> loop.execute(() -> then.accept(result, why)));
   }
 
-  private static ByteString nameOf(TranscodedPicture drawn) {
-    return ByteString.copyFrom(HexFormat.of().parseHex(PictureFolder.nameOf(drawn.file())));
-  }
-
-  /** Sends a picture to the hosts' disks. */
-  void store(Named picture, PictureSender.Listener listener) {
-    sender.send(picture.name(), UnsafeByteOperations.unsafeWrap(picture.drawn().file()), listener);
+  /** Sends a file to the hosts' disks. */
+  void store(FileUpload.Prepared prepared, PictureSender.Listener listener) {
+    sender.send(
+        prepared.picture().file(), UnsafeByteOperations.unsafeWrap(prepared.file()), listener);
   }
 }

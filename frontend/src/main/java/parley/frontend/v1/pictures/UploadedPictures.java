@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
@@ -23,7 +24,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
 import parley.log.Command.AddPicture;
 import parley.log.EntryCodec;
-import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.proto.v1.CreatePostRequest.ShownPicture;
@@ -58,8 +58,20 @@ public final class UploadedPictures {
    * @param field the request's field with the ids
    */
   static List<Upload> find(Call call, NamedUser user, String field, List<Long> ids) {
+    return find(call, user, ids, false, id -> CallError.noPicture(field, user.name(), id));
+  }
+
+  /**
+   * Does the same for either documents or pictures. An upload of the other kind counts as missing.
+   */
+  static List<Upload> find(
+      Call call,
+      NamedUser user,
+      List<Long> ids,
+      boolean documents,
+      LongFunction<ApiError> missing) {
     call.sync();
-    call.requireFormat(EntryCodec.PICTURE_FORMAT);
+    call.requireFormat(documents ? EntryCodec.POLL_FORMAT : EntryCodec.PICTURE_FORMAT);
     call.actAs(user);
     Map<Long, Command> firsts = call.commands(Reader.HOST, ids);
     Lookup lookup = new Lookup(call.asOf()).part(0, call.asOf(), false, USES);
@@ -67,8 +79,9 @@ public final class UploadedPictures {
       if (!(firsts.get(id) instanceof AddPicture add
           && add.name().equals(user.name())
           && add.again() == 0
+          && add.picture().document() == documents
           && !add.removed())) {
-        throw CallError.noPicture(field, user.name(), id);
+        throw missing.apply(id);
       }
       lookup.list(PostingKind.picture(add.picture().file()));
     }
@@ -183,8 +196,7 @@ public final class UploadedPictures {
   /** Returns whether the command is a post that shows this file. */
   static boolean isPostWith(Command command, ByteString file) {
     return command instanceof Command.Post post
-        && More.decode(post.more()).pictures().stream()
-            .anyMatch(shown -> shown.file().equals(file));
+        && Picture.shownBy(post).stream().anyMatch(shown -> shown.file().equals(file));
   }
 
   /**

@@ -91,7 +91,9 @@ public record EditMethod(Pages pages, PostSender sender) {
         return new IndexedPost(index, post, group);
       }
       checkVersion(request, post);
-      if (CharMatcher.whitespace().matchesAllOf(text) && shown.isEmpty()) {
+      if (CharMatcher.whitespace().matchesAllOf(text)
+          && shown.isEmpty()
+          && more.documents().isEmpty()) {
         String why = "the post would be empty: write something, add a picture, or delete the post";
         throw new InvalidInput("text", ErrorReason.FIELD_EMPTY, why);
       }

@@ -18,6 +18,7 @@ import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.personal.PersonalRulesCache;
+import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -102,7 +103,10 @@ public record PostMethods(
             RequestIds.writer(request.getRequestId()),
             SEQUENCE);
     UploadedPictures.checkShown(request.getPicturesList());
-    if (request.getPicturesCount() == 0 && groupName.isEmpty()) {
+    Documents.check(request.getDocumentsList());
+    if (request.getPicturesCount() == 0
+        && request.getDocumentsCount() == 0
+        && groupName.isEmpty()) {
       submit(call, new Destination(GroupRef.NONE, request.getAnnounce()), post, more, request);
       return;
     }
@@ -121,10 +125,13 @@ public record PostMethods(
           Destination to = new Destination(group, request.getAnnounce());
           List<Picture> shown =
               UploadedPictures.findShown(blocking, author, request.getPicturesList(), List.of());
-          if (groupName.isPresent()) {
-            services.checkFits("text", call.caller(), to, post.with(more.withPictures(shown)));
+          More whole =
+              more.withPictures(shown)
+                  .withDocuments(Documents.find(blocking, author, request.getDocumentsList()));
+          if (groupName.isPresent() || request.getDocumentsCount() > 0) {
+            services.checkFits("text", call.caller(), to, post.with(whole));
           }
-          submit(call, to, post, more.withPictures(shown), request);
+          submit(call, to, post, whole, request);
         });
   }
 
@@ -228,7 +235,8 @@ public record PostMethods(
             ? call.caller().administers() && !call.caller().mayActAs(post.author())
             : !call.caller().proves(post.author());
     List<Command> commands = new ArrayList<>();
-    if (request.getKeepPictures() && !moderates) {
+    // A removal keeps all files or none, and documents must go at once.
+    if (request.getKeepPictures() && !moderates && More.decode(post.more()).documents().isEmpty()) {
       // Hosts remove pictures that nothing shows, unless they are added again first.
       for (Picture picture : More.decode(post.more()).pictures()) {
         commands.add(new Command.AddPicture(post.author(), picture, picture.upload()));

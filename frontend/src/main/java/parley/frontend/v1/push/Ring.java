@@ -113,7 +113,12 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
     }
 
     Ring message(TalkMessage message) {
-      String body = body(message.getWarning(), message.getText(), message.getPicturesCount());
+      String body =
+          body(
+              message.getWarning(),
+              message.getText(),
+              message.getPicturesCount(),
+              message.getDocumentsCount());
       return ring(MENTION, "sent you a message", body, "/messages/" + message.getTalk(), "");
     }
 
@@ -151,15 +156,18 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   }
 
   private static String body(Post post) {
-    return body(post.getWarning(), post.getText(), post.getPicturesCount());
+    return body(
+        post.getWarning(), post.getText(), post.getPicturesCount(), post.getDocumentsCount());
   }
 
   /** A warning stands in place of the text, because everybody sees a phone's locked screen. */
-  private static String body(String warning, String text, int pictures) {
+  private static String body(String warning, String text, int pictures, int documents) {
     if (!warning.isEmpty()) {
       return cut(warning);
     } else if (text.isBlank() && pictures > 0) {
       return pictures == 1 ? "A picture" : pictures + " pictures";
+    } else if (text.isBlank() && documents > 0) {
+      return documents == 1 ? "A document" : documents + " documents";
     }
     return cut(text);
   }

@@ -21,6 +21,7 @@ import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.Standing;
+import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.CreateUserRequest;
 import parley.proto.v1.DeletePictureRequest;
@@ -58,6 +59,9 @@ public final class UserNames {
   /** In other requests, a field of this name is a text. */
   private static final FieldDescriptor REPORTED =
       AddReportRequest.getDescriptor().findFieldByNumber(AddReportRequest.ABOUT_FIELD_NUMBER);
+
+  private static final FieldDescriptor FILE_NAME =
+      AddDocumentRequest.Opening.getDescriptor().findFieldByName("name");
 
   /** Requests whose name is a new one, or that of a picture or of the community. */
   private static final Set<Descriptor> OTHERS =
@@ -186,6 +190,7 @@ public final class UserNames {
     return OTHERS.contains(message)
         ? List.of()
         : message.getFields().stream()
+            .filter(field -> !field.equals(FILE_NAME))
             .filter(
                 field ->
                     field.getJavaType() == FieldDescriptor.JavaType.MESSAGE

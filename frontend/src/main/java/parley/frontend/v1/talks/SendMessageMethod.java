@@ -14,6 +14,7 @@ import parley.frontend.replicas.PostPlace;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -86,11 +87,13 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
     call.rules().checkPost("", request.getText(), request.getWarning());
     RequestIds.check(request.getRequestId());
     UploadedPictures.checkShown(request.getPicturesList());
+    Documents.check(request.getDocumentsList());
     More more = PostMapping.readMore("", request);
     Reader reader = talks.currentReader(call, author);
     more =
         more.withPictures(
-            UploadedPictures.findShown(call, author, request.getPicturesList(), List.of()));
+                UploadedPictures.findShown(call, author, request.getPicturesList(), List.of()))
+            .withDocuments(Documents.find(call, author, request.getDocumentsList()));
     Command.PostKey key =
         new Command.PostKey(RequestIds.writer(ID_PREFIX + request.getRequestId()), SEQUENCE);
     Sending sending = new Sending(talks, sender, call, author, reader, people, key);

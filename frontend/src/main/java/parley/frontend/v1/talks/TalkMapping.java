@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import parley.frontend.replicas.FoundTalks;
 import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.log.Command;
 import parley.log.More;
@@ -35,6 +36,7 @@ public final class TalkMapping {
       More more = More.decode(message.more());
       more.copyPlainFieldsTo(encoded.setText(message.text()));
       more.pictures().forEach(picture -> encoded.addPictures(PictureMethods.encode(picture)));
+      more.documents().forEach(document -> encoded.addDocuments(Documents.encode(document)));
     } else if (command instanceof Command.RemoveMessage remove) {
       encoded.setKind(TalkMessage.Kind.DELETED).setIndex(remove.index());
     } else {

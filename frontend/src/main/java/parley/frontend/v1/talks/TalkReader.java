@@ -14,6 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
+import parley.frontend.call.Principal;
+import parley.frontend.call.StreamCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.FoundTalks;
 import parley.frontend.replicas.Lookup;
@@ -89,6 +91,13 @@ public final class TalkReader {
 
   private static boolean isProven(PendingCall call, NamedUser user, PrivateAccount account) {
     return call.caller().proves(user.name()) && account.hasPassword();
+  }
+
+  /** Returns the caller of a stream as a reader. Only a user's token adds messages. */
+  public static Reader withOwnMessages(StreamCall<?, ?> call) {
+    return call.caller() instanceof Principal.SignedIn
+        ? call.reader().withMessages()
+        : call.reader();
   }
 
   /** Adds the messages and the mutes of a user who is proven. */

@@ -108,13 +108,11 @@ class PictureUploadTest {
     store.refusePictures(2, "only 9 GB of 100 GB are free at host 2");
     assertRefused(
         Code.RESOURCE_EXHAUSTED,
-        "the picture can't be stored: only 9 GB of 100 GB are free at host 2",
+        "the file can't be stored: only 9 GB of 100 GB are free at host 2",
         ann.upload("ann", "", photo).end());
     store.stop(2);
     assertRefused(
-        Code.UNAVAILABLE,
-        "a picture must be stored at 2 hosts",
-        ann.upload("ann", "", photo).end());
+        Code.UNAVAILABLE, "a file must be stored at 2 hosts", ann.upload("ann", "", photo).end());
     assertThat(store.index()).isEqualTo(before);
   }
 

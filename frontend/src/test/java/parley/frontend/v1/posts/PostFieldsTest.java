@@ -42,13 +42,22 @@ class PostFieldsTest {
     store.createUsers("bob");
     values =
         Map.of(
-            "author", "'ann'",
-            "text", "'Hello, @bob'",
-            "author_time", "{ seconds: 5 }",
-            "reply_to", Long.toString(store.post("bob", "Anybody here?")),
-            "pictures", "{ id: %d }".formatted(store.addPicture("ann", "a cat")),
-            "announce", "false",
-            "language", "'de'");
+            "author",
+            "'ann'",
+            "text",
+            "'Hello, @bob'",
+            "author_time",
+            "{ seconds: 5 }",
+            "reply_to",
+            Long.toString(store.post("bob", "Anybody here?")),
+            "pictures",
+            "{ id: %d }".formatted(store.addPicture("ann", "a cat")),
+            "documents",
+            "{ id: %d name: 'a.pdf' }".formatted(store.addDocument("ann", "").upload()),
+            "announce",
+            "false",
+            "language",
+            "'de'");
     ParleyClient bob = cluster.parleyClient(2);
     bob.follow("bob", "ann");
     watch = bob.watch("bob", "");
@@ -72,10 +81,10 @@ class PostFieldsTest {
   }
 
   @Test
-  void aStreamLacksOnlyItsAuthorAndPictures() {
+  void aStreamLacksOnlyItsAuthorAndFiles() {
     assertThat(names(CreatePostRequest.getDescriptor()))
         .filteredOn(name -> !names(NewPost.getDescriptor()).contains(name))
-        .containsExactlyInAnyOrder("author", "pictures", "sensitive");
+        .containsExactlyInAnyOrder("author", "pictures", "sensitive", "documents");
     assertThat(names(CreatePostRequest.getDescriptor()))
         .containsAll(names(NewPost.getDescriptor()));
   }
@@ -93,6 +102,8 @@ class PostFieldsTest {
       assertThat(field).as("the field %s of Post", name).isNotNull();
       if (request instanceof CreatePostRequest create && name.equals("pictures")) {
         assertThat(post.getPictures(0).getId()).isEqualTo(create.getPictures(0).getId());
+      } else if (request instanceof CreatePostRequest create && name.equals("documents")) {
+        assertThat(post.getDocuments(0).getName()).isEqualTo(create.getDocuments(0).getName());
       } else {
         Object sent = request.getField(request.getDescriptorForType().findFieldByName(name));
         assertThat(post.getField(field))

@@ -354,6 +354,16 @@ class PushSenderTest {
   }
 
   @Test
+  void aDocumentWithoutTextRingsWithoutItsName() {
+    Device bob = device("bob", ALL);
+    alice.call(
+        getSendMessageMethod(),
+        "author: 'alice' people: 'bob' documents { id: %d name: 'a.pdf' } request_id: '1'"
+            .formatted(store.addDocument("alice", "").upload()));
+    assertThat(bob.phone.runUntilRung(1).get(0).text("body")).isEqualTo("A document");
+  }
+
+  @Test
   void messageRingsOnlyForItsPeople() {
     Device bob = device("bob", ALL);
     Device carol = device("carol", ALL);

@@ -353,6 +353,22 @@ class RemovalTest {
   }
 
   @Test
+  void documentOutlastsAnEditAndGoesWithItsPostAndItsName() throws IOException {
+    Picture upload = Picture.ofDocument(picture(1, "").file(), "PDF", 99);
+    More more = More.NONE.withDocuments(List.of(upload.withAbout("secret.pdf")));
+    Set<String> gone = heardOfPictures();
+    replica.commit(new Command.AddPicture("ann", upload, 0), post("ann", "first text").with(more));
+    replica.commit(new Command.EditPost("ann", 4, "second text", more, 0));
+    replica.awaitNoFileHas("first text");
+    assertThat(gone).isEmpty();
+    assertThat(isAnywhereOnDisk("secret.pdf")).isTrue();
+
+    replica.commit(new Command.RemovePost("ann", 4));
+    replica.awaitNoFileHas("secret.pdf");
+    eventually().untilAsserted(() -> assertThat(gone).containsExactly(upload.name()));
+  }
+
+  @Test
   void pictureGoesWithTheEditThatLeavesItOut() {
     Picture cat = picture(1, "a cat");
     Picture dog = picture(2, "a dog");

@@ -1,9 +1,11 @@
 package parley.frontend.web;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayDeque;
@@ -12,41 +14,67 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddPictureRequest;
 import parley.proto.v1.AddPictureRequest.Opening;
+import parley.proto.v1.Document;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
 
 /**
- * Sends a picture from a request's body to AddPicture, as fast as the service takes it. On the
- * connection's thread only.
+ * Sends a file from a request's body to AddPicture or AddDocument, as fast as the service takes it.
+ * On the connection's thread only.
  */
-final class PictureBody extends ClientCall.Listener<Picture> {
+final class UploadBody<Q, R> extends ClientCall.Listener<R> {
   private final BodyStream body;
-  private final ClientCall<AddPictureRequest, Picture> call;
-  private final Supplier<Opening> opening;
-  private final Queue<AddPictureRequest> messages = new ArrayDeque<>();
-  private final CompletableFuture<Optional<Picture>> answer = new CompletableFuture<>();
+  private final ClientCall<Q, R> call;
+  private final Supplier<Q> opening;
+  private final Function<ByteString, Q> pieces;
+  private final Queue<Q> messages = new ArrayDeque<>();
+  private final CompletableFuture<Optional<R>> answer = new CompletableFuture<>();
 
   /** Handles received parts of the body. */
   private Consumer<byte[]> reader = this::add;
 
   private boolean isOpen;
   private boolean isOver;
-  private Picture picture;
+  private R reply;
 
-  private PictureBody(Request request, Supplier<Opening> opening) {
+  private UploadBody(
+      Request request,
+      MethodDescriptor<Q, R> method,
+      Supplier<Q> opening,
+      Function<ByteString, Q> pieces) {
     this.body = request.bodyStream();
-    this.call = request.parley().newCall(ParleyGrpc.getAddPictureMethod(), CallOptions.DEFAULT);
+    this.call = request.parley().newCall(method, CallOptions.DEFAULT);
     this.opening = opening;
+    this.pieces = pieces;
+  }
+
+  static UploadBody<AddPictureRequest, Picture> picture(
+      Request request, Supplier<Opening> opening) {
+    return new UploadBody<>(
+        request,
+        ParleyGrpc.getAddPictureMethod(),
+        () -> AddPictureRequest.newBuilder().setOpening(opening.get()).build(),
+        piece -> AddPictureRequest.newBuilder().setPiece(piece).build());
+  }
+
+  static UploadBody<AddDocumentRequest, Document> document(
+      Request request, AddDocumentRequest.Opening opening) {
+    return new UploadBody<>(
+        request,
+        ParleyGrpc.getAddDocumentMethod(),
+        () -> AddDocumentRequest.newBuilder().setOpening(opening).build(),
+        piece -> AddDocumentRequest.newBuilder().setPiece(piece).build());
   }
 
   /** Uploads a body that is the file itself. */
-  static CompletionStage<Picture> upload(Request request, Opening opening) {
-    PictureBody upload = new PictureBody(request, () -> opening);
-    upload.open();
-    return upload.begin().thenApply(Optional::orElseThrow);
+  CompletionStage<R> uploadWhole() {
+    open();
+    return begin().thenApply(Optional::orElseThrow);
   }
 
   /**
@@ -57,12 +85,12 @@ final class PictureBody extends ClientCall.Listener<Picture> {
    */
   static CompletionStage<Optional<Picture>> upload(
       Request request, String field, Supplier<Opening> opening) {
-    PictureBody upload = new PictureBody(request, opening);
+    UploadBody<AddPictureRequest, Picture> upload = picture(request, opening);
     upload.reader = request.formFile(field, upload::add)::take;
     return upload.begin();
   }
 
-  private CompletionStage<Optional<Picture>> begin() {
+  private CompletionStage<Optional<R>> begin() {
     body.onMore(this::proceed);
     return answer;
   }
@@ -71,15 +99,14 @@ final class PictureBody extends ClientCall.Listener<Picture> {
     isOpen = true;
     call.start(this, new Metadata());
     call.request(1);
-    messages.add(AddPictureRequest.newBuilder().setOpening(opening.get()).build());
+    messages.add(opening.get());
   }
 
   private void add(byte[] piece) {
     if (!isOpen) {
       open();
     }
-    messages.add(
-        AddPictureRequest.newBuilder().setPiece(UnsafeByteOperations.unsafeWrap(piece)).build());
+    messages.add(pieces.apply(UnsafeByteOperations.unsafeWrap(piece)));
   }
 
   @Override
@@ -123,15 +150,15 @@ final class PictureBody extends ClientCall.Listener<Picture> {
   }
 
   @Override
-  public void onMessage(Picture added) {
-    picture = added;
+  public void onMessage(R added) {
+    reply = added;
   }
 
   @Override
   public void onClose(Status status, Metadata details) {
     isOver = true;
     if (status.isOk()) {
-      answer.complete(Optional.of(picture));
+      answer.complete(Optional.of(reply));
     } else {
       answer.completeExceptionally(status.asRuntimeException(details));
     }
