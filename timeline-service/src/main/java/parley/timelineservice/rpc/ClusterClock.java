@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Tells the cluster's time, the median of the hosts' clocks. So one wrong clock changes nothing,
- * however wrong it is. The time is for people, and for the ends of tokens. It orders nothing, and
- * no timeout uses it.
+ * however wrong it is. The time is for people, and for the ends of tokens and polls. It orders
+ * nothing, and no timeout uses it.
  *
  * <p>For each other clock, this class remembers how far it was last ahead of this process's
  * monotonic clock. Replicas tell each other of all clocks that they know. So a replica that starts

@@ -147,8 +147,8 @@ public final class SqlMain implements Callable<Integer> {
   }
 
   /**
-   * Empties the tables of the copy that tell who has written or reacted in a talk or a group, or
-   * takes part in one.
+   * Empties the tables of the copy that tell who has written or reacted in a talk or a group, takes
+   * part in one, or has voted.
    */
   private static void hideParticipants(Connection copy) throws SQLException {
     try (Statement statement = copy.createStatement()) {

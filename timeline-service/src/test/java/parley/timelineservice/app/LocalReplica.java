@@ -57,6 +57,7 @@ final class LocalReplica implements AutoCloseable {
    *
    * @param held whether its disk holds all writes from the beginning
    * @param format the newest one of the log that it knows
+   * @param clockMs what its clock always shows
    */
   LocalReplica(
       int host,
@@ -65,7 +66,8 @@ final class LocalReplica implements AutoCloseable {
       LocalLatch latch,
       SentMessages sent,
       boolean held,
-      int format)
+      int format,
+      long clockMs)
       throws Exception {
     this.host = host;
     this.latch = latch;
@@ -92,7 +94,7 @@ final class LocalReplica implements AutoCloseable {
             format,
             storage,
             halt);
-    ClusterClock clock = new ClusterClock(host, hosts, () -> clockMs(host), () -> 0);
+    ClusterClock clock = new ClusterClock(host, hosts, () -> clockMs, () -> 0);
     peers = new PeerLinks(threads, peerCheck, readers, others, maxMessageBytes, clock, EVERYBODY);
     loop =
         new ReplicaLoop(

@@ -40,7 +40,14 @@ final class SmallProcess implements AutoCloseable {
     Map<Integer, String> addresses = Map.of(HOST, arguments[1]);
     LocalReplica replica =
         new LocalReplica(
-            HOST, addresses, Path.of(arguments[0]), new LocalLatch(), new SentMessages(), false, 0);
+            HOST,
+            addresses,
+            Path.of(arguments[0]),
+            new LocalLatch(),
+            new SentMessages(),
+            false,
+            0,
+            LocalReplica.clockMs(HOST));
     System.err.println(replica.halted().join());
     Runtime.getRuntime().halt(1);
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.proto.store.CreateUser;
@@ -40,6 +41,7 @@ final class ThreeReplicas implements AutoCloseable {
   static final long INCARNATION = 77;
 
   private final Path folder;
+  private final IntToLongFunction clocksMs;
   private final LocalLatch latch = new LocalLatch();
   private final SentMessages sent = new SentMessages();
   private final Map<Integer, String> addresses = new ConcurrentSkipListMap<>();
@@ -50,6 +52,11 @@ final class ThreeReplicas implements AutoCloseable {
   private volatile long sequence = 1;
 
   ThreeReplicas(Path folder) throws Exception {
+    this(folder, LocalReplica::clockMs);
+  }
+
+  ThreeReplicas(Path folder, IntToLongFunction clocksMs) throws Exception {
+    this.clocksMs = clocksMs;
     this.folder = folder;
     for (int host = 1; host <= COUNT; host++) {
       addresses.put(host, OwnAddress.draw() + ":3056");
@@ -118,7 +125,10 @@ final class ThreeReplicas implements AutoCloseable {
   }
 
   private void start(int host, Path data, boolean held) throws Exception {
-    replicas.put(host, new LocalReplica(host, addresses, data, latch, sent, held, format));
+    replicas.put(
+        host,
+        new LocalReplica(
+            host, addresses, data, latch, sent, held, format, clocksMs.applyAsLong(host)));
   }
 
   /** Stops a replica; answers what is left of it to look at. */

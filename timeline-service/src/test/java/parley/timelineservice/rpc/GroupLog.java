@@ -15,6 +15,7 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.More;
+import parley.log.Poll;
 import parley.log.PostingKind;
 import parley.log.Standing;
 import parley.proto.store.HistoryRequest;
@@ -29,6 +30,7 @@ import parley.timelineservice.store.TestReplica;
  */
 public final class GroupLog {
   static final GroupRef CLASS = new GroupRef(6, "class");
+  private static final Poll POLL = new Poll(List.of("zoo", "farm"), false, false, 9);
   private static final List<String> USERS = List.of("ann", "bob", "cy", "dee", "eve", "root");
 
   private final List<List<Entry>> batches = new ArrayList<>();
@@ -56,18 +58,22 @@ public final class GroupLog {
     List.of("bob", "cy", "dee", "root")
         .forEach(name -> add("", GroupRef.NONE, new Command.Follow(name, "ann")));
     add("", GroupRef.NONE, post("ann", "public #trip"));
-    long first = secret("", post("dee", "erased draft #trip"));
+    long first = secret("", post("dee", "erased draft #trip").with(More.NONE.withPoll(POLL)));
     long gap = secret("", reply("ann", "erased reply", first, "dee"));
     secret("", reply("bob", "secret reply", gap, "ann"));
     secret("", reply("eve", "erased with eve", first, "dee"));
     secret(
         "",
         new Command.EditPost(
-            "dee", first, "secret #trip", new More(0, "", List.of("bob", "cy"), "")));
+            "dee",
+            first,
+            "secret #trip",
+            new More(0, "", List.of("bob", "cy"), "").withPoll(POLL)));
     secret("", new Command.RemovePost("ann", gap));
     for (String user : List.of("bob", "dee")) {
       secret("", new Command.React(user, "dee", first, Command.React.Kind.LIKE, 0, 1, 1));
       secret("", new Command.React(user, "dee", first, Command.React.Kind.BOOKMARK, 0, 2, 1));
+      secret("", new Command.Vote(user, "dee", first, List.of(1), POLL.endsMs(), first, 1));
     }
     secret("ann", post("ann", "secret news"));
     add("", CLASS, new Command.SetMembership("ann", "dee", NONE));
@@ -127,7 +133,7 @@ public final class GroupLog {
           .containsExactlyElementsOf(answers(silent.reads(), caller, withGroups));
     }
     assertThat(answers(replica.reads, "bob", true).toString())
-        .contains("secret #trip", "secret reply", "secret news")
+        .contains("secret #trip", "secret reply", "secret news", "voters: 2", "own_choices: 1")
         .doesNotContain("erased");
   }
 
@@ -163,6 +169,7 @@ public final class GroupLog {
               .setLimit(limit)
               .setWithPosts(true)
               .setWithRoots(true)
+              .setAppliedIndex(last)
               .setWithThreads(limit > 1)
               .putPostAlerts(CLASS.id(), 13);
       for (long id = 0; id <= last; id++) {
@@ -171,6 +178,7 @@ public final class GroupLog {
                 lookup
                     .clone()
                     .addIndexes(id)
+                    .addPolls(id)
                     .addAllKeys(keys(id))
                     .addAllCountedKeys(keys(id))
                     .build()));
@@ -184,6 +192,7 @@ public final class GroupLog {
             Stream.of(PostingKind.values()).map(kind -> kind.key(id)),
             Stream.of(
                 PostingKind.tag("trip"),
+                PostingKind.optionVotes(id, 1),
                 PostingKind.DEEDS.key(PostingKind.EVERYBODY),
                 PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY)))
         .toList();

@@ -17,10 +17,11 @@ import parley.timelineservice.state.SeatModel;
 /**
  * What users may believe, judged by a second and plain reading of R11 to R14: each command takes
  * effect at most once, in its producer's order, and exactly once if it was answered, and so does
- * each post or reaction with a key through whichever frontends it came; replicas in the same slot
- * are in the same state; reads see all that was answered before they were asked; what is delivered
- * has no gap. Since the chosen slots are one order of all commands, a history is linearizable when
- * each answer agrees with that order and no later question is answered from before it.
+ * each vote, and each post or reaction with a key, through whichever frontends it came; replicas in
+ * the same slot are in the same state; reads see all that was answered before they were asked; what
+ * is delivered has no gap. Since the chosen slots are one order of all commands, a history is
+ * linearizable when each answer agrees with that order and no later question is answered from
+ * before it.
  */
 final class History {
 
@@ -47,6 +48,9 @@ final class History {
 
   /** By user and key. */
   private final Set<List<Object>> reactions = new HashSet<>();
+
+  /** By user and post. */
+  private final Set<List<Object>> votes = new HashSet<>();
 
   /** By author and writer: the sequence of its last post. */
   private final Map<List<Object>, Long> written = new HashMap<>();
@@ -162,6 +166,9 @@ final class History {
     if (command instanceof Command.EditPost || command instanceof Command.InTalk) {
       return users.contains(command.user()) ? editOrTalk(command) : Outcome.INVALID_USER;
     }
+    if (command instanceof Command.Vote vote) {
+      return users.contains(vote.name()) ? cast(vote) : Outcome.INVALID_USER;
+    }
     if (command instanceof Command.React react) {
       return react.ends() == 0 ? begin(react) : remove(react.name(), react.ends());
     }
@@ -221,6 +228,20 @@ final class History {
     }
     boolean isNew = reactions.add(List.of(react.name(), react.writer()));
     return isNew ? Outcome.DONE : Outcome.ALREADY_POSTED;
+  }
+
+  private Outcome cast(Command.Vote vote) {
+    List<Object> ballot = List.of(vote.name(), vote.index());
+    if (!SimulatedFrontend.hasPassword(vote.name())) {
+      return Outcome.NOT_PROVEN;
+    }
+    if (!users.contains(vote.author()) || !isThere(vote.index())) {
+      return Outcome.NO_SUCH_POST;
+    }
+    if (vote.timeMs() < vote.endsMs() && votes.add(ballot)) {
+      return Outcome.DONE;
+    }
+    return votes.contains(ballot) ? Outcome.ALREADY_POSTED : Outcome.POLL_ENDED;
   }
 
   private Outcome remove(String user, long index) {

@@ -28,6 +28,8 @@ final class SimulatedFrontend {
   private static final int CHUNK_COMMANDS = 3;
   private static final int READS_MAX = 3;
   private static final int REACTION_KEYS = 30;
+  private static final int POLLS = 4;
+  private static final long POLL_END_MS = 6;
   private static final int DELIVERED_AT_ONCE = 5;
 
   /** Commands that are sent together, and together again if they were not answered. */
@@ -265,7 +267,10 @@ final class SimulatedFrontend {
               .with(
                   new More(seenIndex(), other, List.of(), "").withPictures(List.of(picture(one))));
       case 10 -> editOrTalk(one, other, random.nextInt(1_000));
-      default -> postOrPicture(one, random.nextInt(1_000));
+      default -> {
+        int number = random.nextInt(1_000);
+        yield number < 500 ? vote(one, other, number) : postOrPicture(one, number);
+      }
     };
   }
 
@@ -291,6 +296,21 @@ final class SimulatedFrontend {
     return talk != 0 && number % 4 == 0
         ? new Command.LeaveTalk(name, talk, others, 0)
         : new Command.TalkMessage(name, talk, others, "" + number, More.NONE, Command.PostKey.NONE);
+  }
+
+  /**
+   * Chooses among few polls, so that frontends often send votes of the same user. Some are late.
+   */
+  private Command vote(String name, String author, int number) {
+    long poll = NAMES.size() + number % POLLS;
+    return new Command.Vote(
+        name,
+        author,
+        poll,
+        List.of(number % 3),
+        POLL_END_MS,
+        history.seenIndex(),
+        number % (POLL_END_MS + 1));
   }
 
   private Command postOrPicture(String name, int number) {

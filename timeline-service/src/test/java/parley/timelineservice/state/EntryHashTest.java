@@ -45,6 +45,14 @@ class EntryHashTest {
   }
 
   @Test
+  void choicesOfAVoteCount() {
+    assertThat(List.of(List.of(0), List.of(1), List.of(0, 1)))
+        .map(choices -> new Command.Vote("ann", "bob", 7, choices, 9, 8, 1))
+        .map(vote -> EntryHash.hashOf(new Entry(5, 6, true, vote)))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
   void senderAndRuleOfADeedCount() {
     Command remove = new Command.RemovePost("bob", 7);
     assertThat(List.of(Deed.NONE, new Deed("ann", 0), new Deed("ann", 1), new Deed("cy", 1)))
