@@ -168,7 +168,7 @@ class ArchitectureTest {
           .that()
           .haveNameNotMatching(
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
-                  + "|TalkReader|DeleteMessageMethod.*|PictureDeletion"
+                  + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames"
                   + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
@@ -200,7 +200,7 @@ class ArchitectureTest {
               ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount"
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods"
-                  + "|PictureDeletion|UploadedPictures|GroupDeletion)")
+                  + "|PictureDeletion|UploadedPictures|GroupDeletion|PinMethods)")
           .should()
           .accessTargetWhere(
               describe(

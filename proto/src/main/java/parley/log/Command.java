@@ -1148,7 +1148,13 @@ public sealed interface Command {
     /** As {@link #replaces}: the write is unconditional. */
     long ANY = -1;
 
+    /** Returns the acting user, who owns the record unless the entry has a group. */
     String owner();
+
+    /** Returns the name of the record's owner, given the group of the entry. */
+    default String ownerIn(GroupRef group) {
+      return group.isNone() ? owner() : group.name();
+    }
 
     /** Returns the number of a {@link RecordKind}, which may be one of a later release. */
     int kind();

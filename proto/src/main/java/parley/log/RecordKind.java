@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The kinds of records that users keep in the log. A new kind is one line here, and needs no new
- * log format. Its number is stored, so it is never changed or reused. The limits may change between
- * releases.
+ * The kinds of records that users and groups keep in the log. A new kind is one line here, and
+ * needs no new log format. Its number is stored, so it is never changed or reused. The limits may
+ * change between releases.
  *
  * <p>Every replica keeps all records in memory, so mass data belongs in the posting index. A value
  * is UTF-8 text or an encoded message, because a value of only zeros counts as erased.
@@ -32,7 +32,9 @@ public enum RecordKind {
   /** A group that is kept out of the home timeline, by its id. The value is not empty. */
   HIDDEN_GROUP(9, 2_000, 16, Readers.OWNER),
   /** The index up to which a group is read, as an Int64Value, by the group's id. */
-  GROUP_READ(10, 2_000, 20, Readers.OWNER);
+  GROUP_READ(10, 2_000, 20, Readers.OWNER),
+  /** A pinned post of a user or a group, by its index. It has no value. */
+  PIN(11, 5, 0, Readers.OWNER);
 
   /** Who may read the records of a kind. */
   public enum Readers {

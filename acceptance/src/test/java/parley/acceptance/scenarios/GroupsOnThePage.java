@@ -228,6 +228,49 @@ interface GroupsOnThePage extends Operated {
     }
   }
 
+  @Test
+  default void pinnedPostsStayOnTopOfAProfileAndAGroup() throws Exception {
+    try (Reader skipper = signedUp("skipper", 1);
+        Reader sailor = signedUp("sailor", 2)) {
+      skipper.usePhone();
+      skipper.goTo("/");
+      postTwo(skipper, "About me", "Good morning");
+      skipper.goTo("/@skipper");
+      pinTheOlder(skipper, "About me", "Good morning");
+      skipper.choose(".pins [data-action=pin]");
+      skipper.awaitRead(List.of("Good morning", "About me"));
+      skipper.awaitFocus(".block article");
+      skipper.await("main:not(:has([data-pin][aria-pressed=true]))");
+
+      createGroup(skipper, "crew", "Crew");
+      postTwo(skipper, "Safety rules", "Wind today");
+      pinTheOlder(skipper, "Safety rules", "Wind today");
+      operate("PUT", "/v1/groups/crew/members/sailor", "{}");
+      sailor.goTo("/groups/crew");
+      sailor.awaitRead(List.of("Safety rules", "Wind today", "Safety rules"));
+      sailor.await(".pins [data-action=pin][hidden]");
+      sailor.awaitShown("Live at");
+      skipper.choose(".pins [data-action=remove]");
+      skipper.choose(Communities.CONFIRM);
+      skipper.awaitRead(List.of("Wind today"));
+      sailor.awaitRead(List.of("Wind today"));
+    }
+  }
+
+  private static void postTwo(Reader author, String older, String newer) {
+    author.fill("main textarea", older + SUBMIT_POST);
+    author.awaitRead(List.of(older));
+    author.fill("main textarea", newer + SUBMIT_POST);
+    author.awaitRead(List.of(newer, older));
+  }
+
+  private static void pinTheOlder(Reader reader, String older, String newer) throws IOException {
+    reader.choose(".block:last-child article:last-child [data-action=pin]");
+    reader.awaitRead(List.of(older, newer, older));
+    reader.awaitFocus(".block [data-action=pin][aria-pressed=true]");
+    reader.assertAccessible();
+  }
+
   private Reader signedUp(String name, int host) {
     Reader reader = Reader.open(hosts().web(host), PATIENCE);
     // The refresh once a minute would hide a missing live update.

@@ -47,6 +47,8 @@ final class RetryRules {
           "MuteUser",
           "UnmuteUser",
           "MarkRead",
+          "PinPost",
+          "UnpinPost",
           "SetGroupMember",
           "RemoveGroupMember",
           "UpdateGroup",

@@ -474,7 +474,7 @@ record Entities(String origin, Map<String, User> users) {
       "bookmarked",
       post.getViewerReactionsList().contains(Reaction.BOOKMARK),
       "pinned",
-      false,
+      post.getPinned(),
       "muted",
       post.getThreadMuted(),
       "filtered",

@@ -17,6 +17,7 @@ import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSize;
 import parley.frontend.web.Response;
 import parley.log.Picture;
+import parley.log.RecordKind;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.Community;
 
@@ -207,7 +208,13 @@ final class InstanceEndpoints {
         "urls",
         object("streaming", streaming(request)),
         "accounts",
-        object("max_featured_tags", 0, "max_pinned_statuses", 0, "max_profile_fields", 0),
+        object(
+            "max_featured_tags",
+            0,
+            "max_pinned_statuses",
+            RecordKind.PIN.limit(),
+            "max_profile_fields",
+            0),
         "statuses",
         object(
             "max_characters",

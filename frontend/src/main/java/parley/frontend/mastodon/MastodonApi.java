@@ -167,6 +167,8 @@ public final class MastodonApi {
     add("GET /api/v1/statuses/{id}/history", StatusEndpoints::history);
     add("POST /api/v1/statuses/{id}/mute", StatusEndpoints::mute);
     add("POST /api/v1/statuses/{id}/unmute", StatusEndpoints::unmute);
+    add("POST /api/v1/statuses/{id}/pin", StatusEndpoints::pin);
+    add("POST /api/v1/statuses/{id}/unpin", StatusEndpoints::unpin);
     routes.addUpload("POST /api/v1/media", "file", MediaEndpoints::create);
     routes.addUpload("POST /api/v2/media", "file", MediaEndpoints::create);
     add("GET /api/v1/media/{id}", MediaEndpoints::one);

@@ -67,7 +67,6 @@ final class MissingFeatures {
               "/api/v1/emails/confirmations",
               "Parley sends no e-mail. An administrator will look at your request."),
           Map.entry("/api/v1/featured_tags", "Profiles can't feature hashtags here."),
-          Map.entry("/api/v1/statuses/{id}/pin", "Posts can't be pinned here."),
           Map.entry("/api/v1/statuses/{id}/translate", "Parley can't translate posts."),
           Map.entry("/api/v1/tags/{tag}/feature", "Profiles can't feature hashtags here."));
 
@@ -75,7 +74,6 @@ final class MissingFeatures {
       Map.of(
           "/api/v1/accounts/{id}/unendorse", RelationshipEndpoints::relationship,
           "/api/v1/accounts/{id}/unpin", RelationshipEndpoints::relationship,
-          "/api/v1/statuses/{id}/unpin", StatusEndpoints::one,
           "/api/v1/tags/{tag}/unfeature", TagEndpoints::one);
 
   /** Settings that nobody can switch on. */

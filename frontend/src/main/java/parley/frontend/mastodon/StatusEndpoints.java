@@ -10,6 +10,7 @@ import parley.proto.v1.DeletePostRequest;
 import parley.proto.v1.GroupRole;
 import parley.proto.v1.MuteThreadRequest;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.PinPostRequest;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
 import parley.proto.v1.Standing;
@@ -35,6 +36,26 @@ final class StatusEndpoints {
       request.call(ParleyGrpc.getUnmuteThreadMethod(), thread(request));
     }
     return one(request);
+  }
+
+  static Response pin(AppRequest request) {
+    MessageEndpoints.refusingMessage(
+        request,
+        () -> request.call(ParleyGrpc.getPinPostMethod(), pinRequest(request)),
+        "Messages can't be pinned.");
+    return one(request);
+  }
+
+  /** Succeeds for a status that is not pinned, even before all hosts know pins. */
+  static Response unpin(AppRequest request) {
+    if (inPath(request).get("pinned").getAsBoolean()) {
+      request.call(ParleyGrpc.getUnpinPostMethod(), pinRequest(request));
+    }
+    return one(request);
+  }
+
+  private static PinPostRequest pinRequest(AppRequest request) {
+    return PinPostRequest.newBuilder().setUser(request.self()).setIndex(request.id()).build();
   }
 
   private static MuteThreadRequest thread(AppRequest request) {

@@ -9,16 +9,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import parley.frontend.web.Response;
+import parley.log.TextLinks;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.Group;
 import parley.proto.v1.ListGroupPostsRequest;
 import parley.proto.v1.ListHomeTimelineRequest;
+import parley.proto.v1.ListPinnedPostsRequest;
 import parley.proto.v1.ListPostsRequest;
 import parley.proto.v1.ListPostsResponse;
 import parley.proto.v1.ListPublicTimelineRequest;
 import parley.proto.v1.ListPublicTimelineResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
+import parley.proto.v1.Range;
 import parley.proto.v1.SearchPostsRequest;
 import parley.proto.v1.SearchPostsResponse;
 import parley.proto.v1.User;
@@ -95,9 +98,7 @@ final class TimelineEndpoints {
 
   static CompletionStage<Response> ofOneUser(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
-    if (request.flag("pinned")) {
-      return EMPTY;
-    }
+
     long id = request.id();
     // Reading only the name takes one call to a replica less than reading the account.
     return request
@@ -117,7 +118,37 @@ final class TimelineEndpoints {
         .groups()
         .withIdAsync(id)
         .thenApply(found -> found.orElseThrow(() -> AppErrors.notFound("no user has the id " + id)))
-        .thenCompose(group -> GroupLookup.isMember(group) ? ofGroup(pageLinks, group) : EMPTY);
+        .thenCompose(
+            group -> {
+              if (!GroupLookup.isMember(group)) {
+                return EMPTY;
+              }
+              return pageLinks.request().flag("pinned")
+                  ? pinned(pageLinks, group.getName())
+                  : ofGroup(pageLinks, group);
+            });
+  }
+
+  /** Answers with all pins at once. They are not ordered by id, so any other page is empty. */
+  private static CompletionStage<Response> pinned(PageLinks pageLinks, String owner) {
+    AppRequest request = pageLinks.request();
+    if (!pageLinks.range().equals(Range.getDefaultInstance())) {
+      return EMPTY;
+    }
+    String tag = TextLinks.tag(request.value("tagged"));
+    return page(
+        pageLinks,
+        ParleyGrpc.getListPinnedPostsMethod(),
+        ListPinnedPostsRequest.newBuilder()
+            .setOwner(owner)
+            .setViewer(request.viewer())
+            .setWithUsers(true)
+            .build(),
+        found ->
+            found.getPostsList().stream()
+                .filter(post -> tag.isEmpty() || post.getTagsList().contains(tag))
+                .toList(),
+        ListPostsResponse::getUsersList);
   }
 
   private static CompletionStage<Response> ofGroup(PageLinks pageLinks, Group group) {
@@ -139,6 +170,9 @@ final class TimelineEndpoints {
 
   private static CompletionStage<Response> ofAuthor(PageLinks pageLinks, String author) {
     AppRequest request = pageLinks.request();
+    if (request.flag("pinned")) {
+      return pinned(pageLinks, author);
+    }
     String tag = request.value("tagged");
     if (!tag.isEmpty()) {
       return search(pageLinks, SearchPostsRequest.newBuilder().setTag(tag).setAuthor(author));

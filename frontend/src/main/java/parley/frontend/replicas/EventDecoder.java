@@ -146,7 +146,7 @@ public final class EventDecoder {
       case SET_COMMUNITY ->
           new TimelineEvent.SettingsChanged(((Command.SetCommunity) command).settings());
       case CLOSE_REPORT -> new TimelineEvent.ReportClosed(((Command.CloseReport) command).index());
-      case PUT, DROP -> recordChanged((Command.RecordWrite) command, user);
+      case PUT, DROP -> recordChanged((Command.RecordWrite) command, user, group);
       case CREATE_GROUP -> new TimelineEvent.RoleChanged(user, other, GroupRole.MANAGER);
       case SET_GROUP ->
           new TimelineEvent.GroupChanged(group.id(), ((Command.SetGroup) command).deleted());
@@ -177,12 +177,17 @@ public final class EventDecoder {
     return new TimelineEvent.Removed(scope, author, name, post, watches.removal(name, post));
   }
 
-  private static TimelineEvent recordChanged(Command.RecordWrite write, int owner) {
+  private static TimelineEvent recordChanged(Command.RecordWrite write, int user, GroupRef group) {
+    int owner = group.isNone() ? user : group.id();
     return RecordKind.of(write.kind())
         .<TimelineEvent>map(
             kind ->
                 new TimelineEvent.RecordChanged(
-                    owner, write.owner(), kind, write.key(), TimelineSettings.Update.of(write)))
+                    owner,
+                    write.ownerIn(group),
+                    kind,
+                    write.key(),
+                    TimelineSettings.Update.of(write)))
         .orElseGet(TimelineEvent.Other::new);
   }
 

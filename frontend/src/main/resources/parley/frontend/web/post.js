@@ -11,6 +11,7 @@ import { call, path, query, unlessGone } from './net.js';
 import { avatar, introduce, nameLink, userLink } from './people.js';
 import { filterWarnings, isFilteredOut } from './personal/matches.js';
 import { pictureGrid } from './pictures.js';
+import { learnPins, pinButton } from './pin/button.js';
 import { drawReactions, learn, reactionsTo } from './reactions.js';
 import { me, tell } from './session.js';
 import { exactly, moment, timeOf } from './text.js';
@@ -150,10 +151,12 @@ function answeredLink({ replyTo, replyToAuthor }) {
 /**
  * Creates a post with its author, for a {@link Feed}.
  *
- * @param why a line above the post that explains why it is shown
- * @param inThread whether the page already shows the answered post
- * @param decorate see {@link currentContent}
- * @param context see {@link contentOf}
+ * @param {object} post
+ * @param {object} [options]
+ * @param {unknown} [options.why] a line above the post that explains why it is shown
+ * @param {boolean} [options.inThread] whether the page already shows the answered post
+ * @param {Function} [options.decorate] see {@link currentContent}
+ * @param {string} [options.context] see {@link contentOf}
  */
 export function postElement(post, { why, inThread, decorate, context = 'HOME' } = {}) {
   if (isFilteredOut(post, context)) {
@@ -183,6 +186,7 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
       post.state === 'safe' && h('span', { class: 'tag safe' }, 'posted'),
       post.unlisted && h('span', { class: 'tag', title: 'Not in public timelines and searches' }, 'unlisted'),
       edited,
+      pinButton(post),
       time && h('a', { href: address, class: 'when' }, timeOf(time)),
     ),
     groupMark(post.group),
@@ -283,6 +287,7 @@ export function refreshNumbers(feed, load) {
 /** Prepares posts to be shown: stores their numbers and edits, and loads the names of their authors. */
 export function meetPosts(posts) {
   learn(posts);
+  learnPins(posts);
   posts.filter(post => post.editTime).forEach(learnEdit);
   return introduce(posts.flatMap(post => (post.boost ? [post.author, post.boost.user] : [post.author])));
 }

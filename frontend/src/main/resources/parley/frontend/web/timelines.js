@@ -10,6 +10,7 @@ import { manageButton, report, standingTag } from './moderation.js';
 import { call, inTurn, path, query } from './net.js';
 import { avatar, blockButton, followButton, meet, muteButton, peopleFeed, personRow } from './people.js';
 import { relationshipControls } from './personal/controls.js';
+import { withPins } from './pin/list.js';
 import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post.js';
 import { hear, me, tell } from './session.js';
 import { count, dayOf } from './text.js';
@@ -223,6 +224,7 @@ export async function userView({ name: written, show, place }) {
       show === 'replies' ? {} : { withBoosts: true, withoutReplies: true },
     );
     list.feed.start(place);
+    list = show === 'replies' ? list : withPins(list, name);
   }
   return {
     ...list,

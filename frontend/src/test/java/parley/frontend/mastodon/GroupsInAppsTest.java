@@ -414,4 +414,35 @@ class GroupsInAppsTest extends MastodonTest {
       }
     }
   }
+
+  @Test
+  void pinsAppearOnTheAccountOfTheirUserOrGroup() throws Exception {
+    String older = post(alice, "About #Me, for @bob");
+    String newer = post(alice, "Rules");
+    String trip = post(alice, "@class5b Trip");
+    for (String id : List.of(newer, older, trip)) {
+      assertThat(fields(json(alice, POST + "/" + id + "/pin"), "pinned")).isEqualTo("true");
+    }
+    String ofAlice = "GET /api/v1/accounts/1/statuses?pinned=true";
+    String ofGroup = "GET /api/v1/accounts/%s/statuses?pinned=true".formatted(closed);
+    assertThat(ids("", ofAlice)).containsExactly(older, newer);
+    assertThat(each(json(bob, ofAlice).getAsJsonArray().get(0), "mentions", "acct"))
+        .containsExactly("bob");
+    assertThat(ids(bob, ofAlice + "&tagged=ME")).containsExactly(older);
+    assertThat(ids(bob, ofAlice + "&max_id=" + newer)).isEmpty();
+    assertThat(ids(bob, ofGroup)).containsExactly(trip);
+    assertThat(ids(carol, ofGroup)).isEmpty();
+    assertThat(fieldsOfEach(json(alice, HOME), "pinned")).containsExactly("true", "true", "true");
+
+    assertRefused("422 You can pin only your own", bob, POST + "/" + newer + "/pin");
+    assertRefused("403 Only managers", bob, POST + "/" + trip + "/unpin");
+    assertRefused("404", carol, POST + "/" + trip + "/pin");
+    String message = fields(json(bob, POST, "status", "@carol Hi", "visibility", "direct"), "id");
+    assertRefused("422 Messages can't be pinned", bob, POST + "/" + message + "/pin");
+
+    for (String id : List.of(older, trip, trip)) {
+      assertThat(fields(json(alice, POST + "/" + id + "/unpin"), "pinned")).isEqualTo("false");
+    }
+    assertThat(fieldsOfEach(json(alice, HOME), "pinned")).containsExactly("false", "true", "false");
+  }
 }

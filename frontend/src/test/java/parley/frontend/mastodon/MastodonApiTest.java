@@ -545,7 +545,6 @@ class MastodonApiTest extends MastodonTest {
           POST /api/v1/statuses?status=a&in_reply_to_id=999    | 404 | 999
           POST /api/v1/statuses/999/favourite                  | 404 | 999
           POST /api/v1/statuses/1/reblog?visibility=private    | 422 | cannot be private
-          POST /api/v1/statuses/1/pin                          | 422 | Posts can't be pinned here.
           POST /api/v1/statuses/1/cheer                        | 404 | no POST /api/v1/statuses/1/cheer
           POST /api/v1/tags/tea/feature                        | 422 | Profiles can't feature hashtags here.
           POST /api/v1/lists?title=                            | 422 | The title is empty.
@@ -612,6 +611,7 @@ class MastodonApiTest extends MastodonTest {
             "GET /api/v1/statuses/ID/reblogged_by",
             "POST /api/v1/statuses/ID/favourite",
             "POST /api/v1/statuses/ID/unreblog",
+            "POST /api/v1/statuses/ID/pin",
             "POST /api/v1/statuses/ID/unpin",
             "DELETE /api/v1/statuses/",
             "GET /api/v1/media/",

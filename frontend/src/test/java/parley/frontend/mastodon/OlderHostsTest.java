@@ -67,4 +67,12 @@ class OlderHostsTest extends MastodonTest {
       assertThat(as(alice, "GET /api/v1/" + one).statusCode()).isEqualTo(404);
     }
   }
+
+  @Test
+  void nothingIsPinned() throws Exception {
+    String status = "POST /api/v1/statuses/" + post(alice, "Hi");
+    assertThat(refusal(as(alice, status + "/pin"))).startsWith("422 Not all hosts");
+    assertThat(fields(json(alice, status + "/unpin"), "pinned")).isEqualTo("false");
+    assertThat(ids(bob, "GET /api/v1/accounts/1/statuses?pinned=true")).isEmpty();
+  }
 }

@@ -219,6 +219,12 @@ class CallErrorTest {
       MuteThread         | index                | user: 'ann'
       UnmuteThread       | user                 | user: ''
       UnmuteThread       | index                | user: 'ann'
+      PinPost            | user                 | user: ''
+      PinPost            | index                | user: 'ann'
+      UnpinPost          | user                 | user: ''
+      UnpinPost          | index                | user: 'ann'
+      ListPinnedPosts    | owner                | owner: ''
+      ListPinnedPosts    | viewer               | owner: 'ann' viewer: 'x{65}'
       UpdateFilter       | user                 | user: '' id: 1
       UpdateFilter       | id                   | user: 'ann'
       UpdateFilter       | change               | user: 'ann' id: 1 change { title: 'a' contexts: HOME LARGE_FILTER }

@@ -115,6 +115,9 @@ class GateTest {
       401 401 403 200 200 POST /v1/users/{user}/filters {"requestId":"1","change":{"title":"x","contexts":["HOME"]}}
       401 401 403 200 200 PUT /v1/users/{user}/muted-threads/{index}
       401 401 403 200 200 DELETE /v1/users/{user}/muted-threads/{index}
+      401 401 403 200 200 PUT /v1/posts/{index}/pin {"user":"NAME"}
+      401 401 403 200 200 DELETE /v1/posts/{index}/pin ?user=NAME
+      200 401 403 200 200 GET /v1/pins/{owner}
       401 401 403 200 200 GET /v1/users/{user}/preferences
       401 401 403 200 200 PATCH /v1/users/{user}/preferences
       401 401 403 200 200 GET /v1/users/{user}/relationships ?ids=1
@@ -293,7 +296,7 @@ class GateTest {
       200 401 403 200 200 GET /api/v1/accounts/{id}/endorsements
       200 401 403 200 200 GET /api/v1/accounts/{id}/identity_proofs
       200 401 403 200 200 GET /api/v1/directory
-      422 422 422 422 422 POST /api/v1/statuses/{id}/pin
+      401 401 403 200 200 POST /api/v1/statuses/{id}/pin
       422 422 422 422 422 POST /api/v1/accounts/{id}/endorse
       422 422 422 422 422 POST /api/v1/accounts/{id}/pin
       422 422 422 422 422 POST /api/v1/statuses/{id}/translate
@@ -407,6 +410,7 @@ class GateTest {
           List Join Leave Chat GetUser BatchGetUsers UpdateUser ListTokens ListUsers FollowUser
           SetPush GetPush DeletePush
           ListFilters CreateFilter UpdateFilter DeleteFilter MuteThread UnmuteThread
+          PinPost UnpinPost ListPinnedPosts
           GetPreferences UpdatePreferences ListRelationships UpdateRelationship
           UnfollowUser RemoveFollower ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
           UpdatePost ListAnnouncements AddDocument DownloadDocument
@@ -791,7 +795,7 @@ class GateTest {
             .replace("/pictures/{name}", "/pictures/" + FILE)
             .replace("/followers/{follower}", "/followers/bob")
             .replace("{name}/standing", "bob/standing")
-            .replaceAll("\\{(name|user|author|follower|member)}", visitor.name())
+            .replaceAll("\\{(name|user|author|follower|member|owner)}", visitor.name())
             .replaceAll("\\{(followee|muted|other|blocked)}", "bob")
             .replace("{reaction}", "LIKE")
             .replace("{position}", "0")

@@ -84,6 +84,8 @@ record Probes(
             Stream.of(
                 address,
                 address.replace("/accounts/1", "/accounts/" + account),
+                address.replace(
+                    "/accounts/1/statuses?", "/accounts/" + account + "/statuses?pinned=true&"),
                 address.replace("/v2/search?", "/v2/search?account_id=" + account + "&")),
             Stream.of(list, "group:" + account)
                 .map(
@@ -232,7 +234,7 @@ record Probes(
       return Optional.of(word);
     } else if (field.getFullName().matches(".*Document.*\\.name")) {
       return Optional.of("a.pdf");
-    } else if (field.getName().matches("groups?")) {
+    } else if (field.getName().matches("groups?|owner")) {
       return Optional.of(group.name());
     } else if (field.getName().equals("member")) {
       // An administrator who added herself would rightly read everything.
@@ -261,7 +263,7 @@ record Probes(
             .replaceAll("\\{(followee|muted|other|blocked)}", other(name))
             .replace("{reaction}", "LIKE")
             .replace("{position}", "0")
-            .replace("{group}", group.name())
+            .replaceAll("\\{(group|owner)}", group.name())
             .replace("{member}", names.get(0))
             .replaceAll("\\{(tag|action|code|tokenId)}", word);
     assertThat(path).as("a part of a path that this class cannot fill").doesNotContain("{");

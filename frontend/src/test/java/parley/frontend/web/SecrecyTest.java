@@ -8,6 +8,7 @@ import static parley.frontend.fake.Simulation.runUntilAsserted;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -40,6 +41,7 @@ import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Picture;
+import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.hw2.MessengerServerGrpc;
 import parley.proto.v1.ParleyGrpc;
@@ -100,6 +102,7 @@ class SecrecyTest {
     GROUP_POSTS(
         "ListGroupPosts",
         "ListGroups",
+        "ListPinnedPosts",
         "GetPost",
         "GetThread",
         "DownloadDocument",
@@ -249,6 +252,7 @@ class SecrecyTest {
       inGroup(new Command.EditPost("alice", index, TEXT + "!", more, 0));
       inGroup(new Command.RemovePost("bob", inGroup(reply(index, "alice"))));
       commitSecret(group, new Deed("alice", 0), first);
+      inGroup(RecordKind.PIN.put("alice", carolsPost, ByteString.EMPTY, Command.RecordWrite.NEW));
       like("alice", carolsPost, "carol");
       like("bob", index, "alice");
       FANS.forEach(fan -> like(fan, index, "alice"));
@@ -465,7 +469,7 @@ class SecrecyTest {
                 probe
                     .route()
                     .matches(
-                        "GET .*/(talks|notifications|conversations|statuses|posts|groups|home|reactions|announcements|list|search).*"))
+                        "GET .*/(talks|notifications|conversations|statuses|posts|groups|pins|home|reactions|announcements|list|search).*"))
         .filter(probe -> !isLive(probe))
         .filter(probe -> ask(Who.READER, probe).differs())
         .map(Probe::door);

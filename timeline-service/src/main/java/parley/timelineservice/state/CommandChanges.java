@@ -127,7 +127,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     String name = remove.name();
     changes.addAll(withoutStanding(name));
     community.blocksOf(name).forEach(block -> changes.addAll(ended(block)));
-    community.records().allOf(name).forEach(stored -> changes.addAll(erased(stored.index())));
+    changes.addAll(withoutRecords(name));
     reportsThatGoWith(name).forEach(report -> changes.addAll(closed(report)));
     changes.addAll(withoutInvitations(one -> one.isFor(name) || one.deed().by().equals(name)));
     if (format >= EntryCodec.SAFEGUARD_FORMAT && community.standing(name) == Standing.WAITING) {
@@ -368,13 +368,13 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   @Override
   public List<Change> of(Command.Put put) {
-    long replaced = community.records().indexOf(put);
+    long replaced = community.records().indexOf(entry.group(), put);
     return join(List.of(inForce()), replaced == 0 ? List.of() : erased(replaced));
   }
 
   @Override
   public List<Change> of(Command.Drop drop) {
-    return erased(community.records().indexOf(drop));
+    return erased(community.records().indexOf(entry.group(), drop));
   }
 
   @Override
@@ -399,6 +399,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
       Stream.of(GroupRole.MEMBER, GroupRole.REQUESTED)
           .flatMapToInt(role -> graph.groups().users(group, role, 0))
           .forEach(user -> changes.add(Change.MembershipSet.ended(user, group)));
+      changes.addAll(withoutRecords(entry.group().name()));
     }
     changes.add(inForce());
     return join(changes, ended(set.replaces()));
@@ -412,6 +413,12 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     return join(
         community.invitations().of(set).map(this::used).orElse(List.of()),
         List.of(new Change.MembershipSet(user, entry.group().id(), set.role(), since)));
+  }
+
+  private List<Change> withoutRecords(String owner) {
+    return community.records().allOf(owner).stream()
+        .flatMap(stored -> erased(stored.index()).stream())
+        .toList();
   }
 
   private static List<Change> closed(long report) {

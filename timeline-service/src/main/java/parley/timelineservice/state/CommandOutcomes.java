@@ -4,6 +4,8 @@ import java.util.List;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Entry;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.Standing;
 
@@ -25,10 +27,12 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   private final Writers reactions;
   private final RecentEdits edits;
   private final long appliedIndex;
+  private final int format;
   private final Entry entry;
 
   /**
    * @param appliedIndex the last index before the present slot
+   * @param format the log's format at the entry's position
    */
   CommandOutcomes(
       SocialGraph graph,
@@ -37,6 +41,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
       Writers reactions,
       RecentEdits edits,
       long appliedIndex,
+      int format,
       Entry entry) {
     this.graph = graph;
     community = graph.community();
@@ -45,6 +50,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     this.reactions = reactions;
     this.edits = edits;
     this.appliedIndex = appliedIndex;
+    this.format = format;
     this.entry = entry;
   }
 
@@ -54,7 +60,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
    */
   Outcome judge() {
     Outcome outcome = entry.command().passTo(this);
-    return outcome == Outcome.DONE ? GroupOutcomes.of(graph, entry) : outcome;
+    return outcome == Outcome.DONE ? GroupOutcomes.of(graph, entry, format) : outcome;
   }
 
   @Override
@@ -485,13 +491,15 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   public Outcome of(Command.Put put) {
     Records records = community.records();
     boolean fits =
-        records.indexOf(put) != 0 || records.of(put.owner(), put.kind()).size() < put.limit();
+        records.indexOf(recordGroup(), put) != 0
+            || records.of(put.ownerIn(recordGroup()), put.kind()).size() < put.limit();
     return ofRecord(put, fits, Outcome.TOO_MANY);
   }
 
   @Override
   public Outcome of(Command.Drop drop) {
-    return ofRecord(drop, community.records().indexOf(drop) != 0, Outcome.NOT_FOLLOWING);
+    return ofRecord(
+        drop, community.records().indexOf(recordGroup(), drop) != 0, Outcome.NOT_FOLLOWING);
   }
 
   @Override
@@ -518,10 +526,15 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     return entry.group().isNone() ? Outcome.NO_SUCH_GROUP : Outcome.DONE;
   }
 
+  /** Older formats judge the user's own record first, and then refuse an entry with a group. */
+  private GroupRef recordGroup() {
+    return format >= EntryCodec.POLL_FORMAT ? entry.group() : GroupRef.NONE;
+  }
+
   private Outcome ofRecord(Command.RecordWrite write, boolean isPossible, Outcome otherwise) {
     boolean isCurrent =
         write.replaces() == Command.RecordWrite.ANY
-            || write.replaces() == community.records().indexOf(write);
+            || write.replaces() == community.records().indexOf(recordGroup(), write);
     return ofUser(
         write.owner(), isCurrent && isPossible, isCurrent ? otherwise : Outcome.OUT_OF_SEQUENCE);
   }

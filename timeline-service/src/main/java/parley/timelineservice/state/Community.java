@@ -291,8 +291,8 @@ public final class Community {
       phones.add(index, set);
       return () -> phones.remove(index, set);
     } else if (command instanceof Command.Put put) {
-      records.add(index, put);
-      return () -> records.remove(index, put);
+      records.add(index, entry.group(), put);
+      return () -> records.remove(index, entry.group(), put);
     } else if (command instanceof Command.CreateGroup create) {
       groups.set(create.group(), index, create.settings());
       return () -> {};

@@ -2,6 +2,7 @@ package parley.timelineservice.state;
 
 import parley.log.Command;
 import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.Outcome;
 import parley.log.Standing;
@@ -28,7 +29,7 @@ final class GroupOutcomes {
   }
 
   /** Returns DONE if the entry has no group, or its group allows it. */
-  static Outcome of(SocialGraph graph, Entry entry) {
+  static Outcome of(SocialGraph graph, Entry entry, int format) {
     if (entry.group().isNone()) {
       return Outcome.DONE;
     }
@@ -36,11 +37,11 @@ final class GroupOutcomes {
         .groups()
         .find(entry.group().id())
         .filter(group -> group.ref().equals(entry.group()))
-        .map(group -> new GroupOutcomes(graph, entry, group).judge(entry.command()))
+        .map(group -> new GroupOutcomes(graph, entry, group).judge(entry.command(), format))
         .orElse(Outcome.NO_SUCH_GROUP);
   }
 
-  private Outcome judge(Command command) {
+  private Outcome judge(Command command, int format) {
     if (entry.isPost() || command instanceof Command.EditPost) {
       return group.settings().managersOnly() || entry.isAnnouncement() ? asManager() : asMember();
     } else if (command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST
@@ -54,6 +55,8 @@ final class GroupOutcomes {
           : Outcome.NO_SUCH_POST;
     } else if (command instanceof Command.SetGroup set) {
       return settings(set);
+    } else if (command instanceof Command.RecordWrite && format >= EntryCodec.POLL_FORMAT) {
+      return asManager();
     }
     return command instanceof Command.SetMembership set ? membership(set) : Outcome.NOT_PROVEN;
   }

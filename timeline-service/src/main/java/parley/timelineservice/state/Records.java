@@ -10,19 +10,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.RecordKind;
 
 /**
- * The records of all users: the {@link Command.Put} commands in force. The replica's loop changes
- * them, and any thread may read them meanwhile. Each read is atomic.
+ * The records of all users and groups: the {@link Command.Put} commands in force. The replica's
+ * loop changes them, and any thread may read them meanwhile. Each read is atomic.
  */
 public final class Records {
   /** A record and the index of its command. */
   public record Stored(long index, Command.Put put) {}
 
   private record Id(String owner, int kind, long key) {
-    Id(Command.RecordWrite write) {
-      this(write.owner(), write.kind(), write.key());
+    Id(GroupRef group, Command.RecordWrite write) {
+      this(write.ownerIn(group), write.kind(), write.key());
     }
   }
 
@@ -58,8 +59,8 @@ public final class Records {
   }
 
   /** Returns the index of the record that a command would replace; 0 if there is none. */
-  synchronized long indexOf(Command.RecordWrite write) {
-    Stored stored = byOwner.get(new Id(write));
+  synchronized long indexOf(GroupRef group, Command.RecordWrite write) {
+    Stored stored = byOwner.get(new Id(group, write));
     return stored == null ? 0 : stored.index();
   }
 
@@ -78,17 +79,17 @@ public final class Records {
         .values();
   }
 
-  synchronized void add(long index, Command.Put put) {
-    Id id = new Id(put);
+  synchronized void add(long index, GroupRef group, Command.Put put) {
+    Id id = new Id(group, put);
     byOwner.put(id, new Stored(index, put));
     byKey.add(id);
   }
 
   /** Removes the record at an index, unless a newer one has replaced it. */
-  synchronized void remove(long index, Command.Put put) {
-    if (indexOf(put) == index) {
-      byOwner.remove(new Id(put));
-      byKey.remove(new Id(put));
+  synchronized void remove(long index, GroupRef group, Command.Put put) {
+    if (indexOf(group, put) == index) {
+      byOwner.remove(new Id(group, put));
+      byKey.remove(new Id(group, put));
     }
   }
 }

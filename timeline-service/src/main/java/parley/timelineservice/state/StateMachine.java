@@ -153,7 +153,8 @@ public final class StateMachine {
     Command command = entry.command();
     Outcome outcome =
         permissions.allow(entry, format)
-            ? new CommandOutcomes(graph, removals, writers, reactions, edits, appliedIndex, entry)
+            ? new CommandOutcomes(
+                    graph, removals, writers, reactions, edits, appliedIndex, format, entry)
                 .judge()
             : Outcome.NOT_PROVEN;
     producers.take(entry.producerId(), outcome, slot);

@@ -203,7 +203,8 @@ public final class Visibility {
   /** Returns whether the caller may read the viewer's records of a kind. */
   public boolean mayRead(RecordKind kind) {
     return switch (kind.readers()) {
-      case OWNER -> isViewerOwn;
+      // A group has no password, but nobody acts as it.
+      case OWNER -> graph.groups().hasName(viewer) ? Deed.isHost(caller) : isViewerOwn;
       case HOSTS -> Deed.isHost(caller);
     };
   }

@@ -20,6 +20,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.Standing;
@@ -175,5 +176,29 @@ class RecordsTest {
       bytes += kind.limit() * (kind.valueBytesMax() + 32L);
     }
     assertThat(bytes).isLessThan(8 << 20);
+  }
+
+  @Test
+  void pinOfAGroupOutlastsItsManagerARestartAndACopy() {
+    replica.raiseFormat();
+    expect(Outcome.DONE, new Command.CreateGroup("ann", "choir", "", "", true, 1));
+    replica.commit(
+        Deed.NONE, new GroupRef(2, "choir"), RecordKind.PIN.put("ann", 7, ByteString.EMPTY, NEW));
+    expect(Outcome.DONE, new Command.RemoveUser("ann"));
+    long hash = replica.timeline.stateHash();
+
+    replica.close();
+    replica = new TestReplica(folder.resolve("first"));
+    RecordsReply found =
+        ask(
+            RecordsRequest.newBuilder()
+                .setCaller(HOST)
+                .setOwner("choir")
+                .addKinds(RecordKind.PIN.number()));
+    assertThat(found.getRecordsList()).map(RecordsReply.Record::getKey).containsExactly(7L);
+    try (TestReplica copy = new TestReplica(folder.resolve("copy"))) {
+      copy.copy(replica, 100);
+      assertThat(copy.timeline.stateHash()).isEqualTo(replica.timeline.stateHash()).isEqualTo(hash);
+    }
   }
 }

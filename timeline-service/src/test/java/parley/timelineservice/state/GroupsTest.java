@@ -21,14 +21,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Outcome;
+import parley.log.RecordKind;
 import parley.log.Standing;
 
 /** Ann manages a closed group with the member bob. Cy is outside, and root is an administrator. */
@@ -276,5 +280,55 @@ class GroupsTest extends TimelineTest {
     }
     in(TOO_MANY, set("ann", "root", MEMBER), set("root", "root", REQUESTED));
     in(DONE, set("ann", "bob", NONE), set("ann", "root", MEMBER));
+  }
+
+  private static Command pin(String user, long post) {
+    return RecordKind.PIN.put(user, post, ByteString.EMPTY, Command.RecordWrite.NEW);
+  }
+
+  private static Command unpin(String user, long post) {
+    return RecordKind.PIN.drop(user, post, Command.RecordWrite.ANY);
+  }
+
+  private List<Long> pins(String owner) {
+    return graph.community().records().allOf(owner).stream().map(it -> it.put().key()).toList();
+  }
+
+  private void raiseFormat(int format) {
+    apply(List.of(new Entry(0, 0, new Command.RaiseFormat(format))));
+  }
+
+  @Test
+  void managersShareTheRecordsOfAGroupWhichEndOnlyWithIt() {
+    raiseFormat(EntryCodec.POLL_FORMAT);
+    in(DONE, pin("ann", 1), pin("ann", 2), pin("ann", 3), pin("ann", 4));
+    in(NOT_MANAGER, pin("bob", 5), unpin("bob", 1));
+    in(NOT_IN_GROUP, pin("cy", 5), pin("root", 5));
+    send(NOT_PROVEN, CLASS, "root", pin("ann", 5));
+    expectProven(INVALID_USER, pin("Class", 5), unpin("Class", 1));
+    in(DONE, set("ann", "bob", MANAGER), pin("bob", 5));
+    in(Outcome.TOO_MANY, pin("bob", 6));
+    expectProven(DONE, pin("bob", 6), new Command.RemoveUser("ann"));
+    in(DONE, unpin("bob", 1));
+    assertThat(pins("Class")).containsExactly(2L, 3L, 4L, 5L);
+    assertThat(List.of("", "bob", "root", Deed.host(1)))
+        .filteredOn(caller -> Visibility.of(graph, caller, "Class", 0).mayRead(RecordKind.PIN))
+        .containsExactly(Deed.host(1));
+
+    in(DONE, settings("bob", true, true, true));
+    assertThat(pins("Class")).isEmpty();
+    assertThat(pins("bob")).containsExactly(6L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {EntryCodec.RECORD_FORMAT, EntryCodec.GROUP_FORMAT})
+  void olderFormatsJudgeTheUsersOwnRecordAndThenRefuseTheGroup(int format) {
+    raiseFormat(format);
+    expectProven(DONE, pin("ann", 1));
+    in(Outcome.OUT_OF_SEQUENCE, pin("ann", 1));
+    in(Outcome.NOT_FOLLOWING, unpin("ann", 2));
+    in(NOT_PROVEN, pin("ann", 2), unpin("ann", 1), pin("bob", 2));
+    assertThat(pins("ann")).containsExactly(1L);
+    assertThat(pins("Class")).isEmpty();
   }
 }

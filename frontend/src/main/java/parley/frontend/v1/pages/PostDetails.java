@@ -82,8 +82,8 @@ public final class PostDetails {
   }
 
   /**
-   * Continues with a function that adds the viewer's filter matches and thread mutes to any of
-   * these posts.
+   * Continues with a function that adds the viewer's pins, filter matches and thread mutes to any
+   * of these posts.
    */
   void readMarks(
       PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
@@ -91,6 +91,50 @@ public final class PostDetails {
       then.accept(UnaryOperator.identity());
       return;
     }
+    readPins(
+        call,
+        viewer,
+        posts,
+        pins ->
+            readRules(
+                call,
+                viewer,
+                posts,
+                marked ->
+                    then.accept(
+                        pins.isEmpty()
+                            ? marked
+                            : post ->
+                                marked.apply(
+                                    pins.contains(post.getIndex())
+                                        ? post.toBuilder().setPinned(true).build()
+                                        : post))));
+  }
+
+  /** Continues with the pins of the viewer and of the posts' groups, which are usually cached. */
+  private void readPins(
+      PendingCall call, Viewer viewer, List<Post> posts, Consumer<Set<Long>> then) {
+    Set<String> unread = new HashSet<>();
+    unread.add(viewer.name());
+    posts.forEach(post -> unread.add(post.getGroup()));
+    unread.remove("");
+    Set<Long> pins = new HashSet<>();
+    for (String owner : List.copyOf(unread)) {
+      personal.read(
+          owner,
+          call::isPending,
+          rules -> {
+            pins.addAll(rules.pins());
+            unread.remove(owner);
+            if (unread.isEmpty()) {
+              then.accept(pins);
+            }
+          });
+    }
+  }
+
+  private void readRules(
+      PendingCall call, Viewer viewer, List<Post> posts, Consumer<UnaryOperator<Post>> then) {
     personal.read(
         viewer.name(),
         call::isPending,

@@ -1,5 +1,6 @@
 package parley.frontend.v1.personal;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -13,7 +14,10 @@ import parley.proto.v1.Post;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.TalkMessage;
 
-/** The records of one user that affect pages, notifications and new posts. Immutable. */
+/**
+ * The records of one user that affect pages, notifications and new posts. A group has only pins.
+ * Immutable.
+ */
 public final class PersonalRules {
   /** The rules of a user who has no such records. */
   public static final PersonalRules NONE = new PersonalRules(List.of(), () -> 0);
@@ -23,12 +27,14 @@ public final class PersonalRules {
           RecordKind.FILTER,
           RecordKind.MUTED_THREAD,
           RecordKind.POST_ALERT,
-          RecordKind.PREFERENCES);
+          RecordKind.PREFERENCES,
+          RecordKind.PIN);
 
   private final LongSupplier nowMs;
   private final FilterSet filters;
   private final Preferences preferences;
   private final Map<Integer, Long> postAlerts;
+  private final List<Long> pins;
 
   /** The index of each mute, by the first post of its thread or by its talk. */
   private final Map<Long, Long> mutedThreads;
@@ -57,6 +63,17 @@ public final class PersonalRules {
         ofKind
             .apply(RecordKind.MUTED_THREAD)
             .collect(Collectors.toUnmodifiableMap(UserRecord::key, UserRecord::index));
+    pins =
+        ofKind
+            .apply(RecordKind.PIN)
+            .sorted(Comparator.comparingLong(UserRecord::index).reversed())
+            .map(UserRecord::key)
+            .toList();
+  }
+
+  /** Returns the indexes of the pinned posts, including deleted ones, the newest pin first. */
+  public List<Long> pins() {
+    return pins;
   }
 
   public boolean hasFilters() {
@@ -118,6 +135,6 @@ public final class PersonalRules {
 
   /** Estimates the memory of this object. */
   public int bytes() {
-    return filters.bytes() + 64 * (mutedThreads.size() + postAlerts.size());
+    return filters.bytes() + 64 * (mutedThreads.size() + postAlerts.size() + pins.size());
   }
 }

@@ -18,14 +18,17 @@ import parley.log.EntryCodec;
 import parley.log.RecordKind;
 
 /**
- * Keeps the {@link PersonalRules} of active users, so that a page or a post needs no replica call
- * for them. The timeline invalidates an entry, so each result includes all changes up to the
- * applied index. It checks no permission. Owned by the loop.
+ * Keeps the {@link PersonalRules} of active users and groups, so that a page or a post needs no
+ * replica call for them. The timeline invalidates an entry, so each result includes all changes up
+ * to the applied index. It checks no permission. Owned by the loop.
  */
 public final class PersonalRulesCache implements NoticeListener {
   private final FrontendServices services;
   private final Cache<String, PersonalRules> cached = Memo.create((user, rules) -> rules.bytes());
   private final Map<String, Load> loads = new HashMap<>();
+
+  /** The timeline can bring the first pin before this frontend learns of the new format. */
+  private boolean hasSeenPin;
 
   /** Create it before the listeners that read from it, so that it learns of each change first. */
   public PersonalRulesCache(FrontendServices services) {
@@ -50,6 +53,7 @@ public final class PersonalRulesCache implements NoticeListener {
 
   @Override
   public void onRecordChanged(String owner, RecordKind kind, long key) {
+    hasSeenPin |= kind == RecordKind.PIN;
     if (PersonalRules.KINDS.contains(kind)) {
       invalidate(owner);
     }
@@ -60,6 +64,13 @@ public final class PersonalRulesCache implements NoticeListener {
     if (post == 0) {
       invalidate(author);
     }
+  }
+
+  /** Returns the kinds that all replicas know, because they refuse a request with any other. */
+  private List<RecordKind> kinds() {
+    return hasSeenPin || services.knows(EntryCodec.POLL_FORMAT)
+        ? PersonalRules.KINDS
+        : PersonalRules.KINDS.stream().filter(kind -> kind != RecordKind.PIN).toList();
   }
 
   private void invalidate(String user) {
@@ -85,7 +96,7 @@ public final class PersonalRulesCache implements NoticeListener {
           .as(Reader.HOST)
           .records(
               user,
-              PersonalRules.KINDS,
+              kinds(),
               List.of(),
               asOf,
               new ReplicaCallback<>(this::keepIfWanted, records -> onAnswer(records, asOf)));

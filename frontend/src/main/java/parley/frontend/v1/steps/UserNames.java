@@ -54,6 +54,7 @@ public final class UserNames {
           "other",
           "people",
           "member",
+          "owner",
           "for_user");
 
   /** In other requests, a field of this name is a text. */

@@ -5,6 +5,7 @@ import { drawCount, h, icon } from '../dom.js';
 import { linksPart } from '../invitations.js';
 import { linked } from '../links.js';
 import { call, path, query } from '../net.js';
+import { withPins } from '../pin/list.js';
 import { whileSeen } from '../post.js';
 import { hear } from '../session.js';
 import { pollingFeed, searchFeed, searchForm } from '../timelines.js';
@@ -43,13 +44,14 @@ function postsPart(group, { place }) {
   if (groupNamed(name).unreadCount) {
     feed.drawLineAt(readIndex);
   }
+  const list = withPins({ feed, end }, name);
   const form = mayPost(group) && composer({ group: name });
   return {
-    feed,
+    ...list,
     content: [form || h('p', { class: 'notice' }, 'Only managers can post in this group.'), outbox, feed.element],
     shown: form.resume,
     end: () => {
-      end();
+      list.end();
       endListening();
       endMarking();
     },

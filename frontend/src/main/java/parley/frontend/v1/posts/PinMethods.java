@@ -1,0 +1,175 @@
+package parley.frontend.v1.posts;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import parley.frontend.call.Destination;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.IndexedPost;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.Viewer;
+import parley.frontend.v1.personal.PersonalRules;
+import parley.frontend.v1.personal.PersonalRulesCache;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
+import parley.frontend.v1.steps.GroupAccess;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.Outcome;
+import parley.log.RecordKind;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ListPinnedPostsRequest;
+import parley.proto.v1.ListPostsResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.PinPostRequest;
+import parley.proto.v1.PinPostResponse;
+import parley.proto.v1.Post;
+
+/**
+ * Pins posts to profiles and groups. The records never leave the frontend: it loads each pinned
+ * post as the caller, so the read rule applies.
+ */
+public record PinMethods(Pages pages, PersonalRulesCache personal) {
+  public static final List<Rpc<PinMethods>> CALLS =
+      List.of(
+          Rpc.of(ParleyGrpc.getPinPostMethod(), "PUT /v1/posts/{index}/pin", PinMethods::pin)
+              .since(EntryCodec.POLL_FORMAT),
+          Rpc.of(ParleyGrpc.getUnpinPostMethod(), "DELETE /v1/posts/{index}/pin", PinMethods::unpin)
+              .since(EntryCodec.POLL_FORMAT),
+          Rpc.of(ParleyGrpc.getListPinnedPostsMethod(), "GET /v1/pins/{owner}", PinMethods::list));
+
+  private PinPostResponse pin(Call call, PinPostRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    GroupRef group = authorize(call, user, request.getIndex());
+    Command.Put put =
+        RecordKind.PIN.put(
+            user.name(), request.getIndex(), ByteString.EMPTY, Command.RecordWrite.NEW);
+    List<Long> pins = pins(call, put.ownerIn(group));
+    if (!pins.contains(put.key())) {
+      call.requireRoom("pins");
+      // The host reads, because a post that a block hides from this manager keeps its pin.
+      Set<Long> present = call.commands(Reader.HOST.withGroups(), pins).keySet();
+      pins.stream()
+          .filter(index -> !present.contains(index))
+          .forEach(index -> drop(call, user, group, index));
+      ApiError tooMany =
+          new ApiError(
+              ErrorReason.LIMIT_REACHED,
+              "at most {limit} posts can be pinned: unpin one first",
+              put.limit());
+      submit(call, user, group, put)
+          .failWith(tooMany, Outcome.TOO_MANY)
+          .check(Outcome.OUT_OF_SEQUENCE);
+    }
+    return PinPostResponse.getDefaultInstance();
+  }
+
+  private PinPostResponse unpin(Call call, PinPostRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    drop(call, user, authorize(call, user, request.getIndex()), request.getIndex());
+    return PinPostResponse.getDefaultInstance();
+  }
+
+  /** Fails unless the caller may pin the post as this user. Returns the post's group, if any. */
+  private static GroupRef authorize(Call call, NamedUser user, long index) {
+    InputRules.checkIndex("index", index);
+    call.sync();
+    call.actAs(user);
+    Lookup.Found found =
+        call.lookUp(call.readerAs(user.name()), new Lookup(call.asOf()).command(index));
+    if (!(found.commands().get(index) instanceof Command.Post post)) {
+      throw CallError.noPost("index", index);
+    }
+    GroupRef group = found.group(index);
+    if (group.isNone() && !post.author().equals(user.name())) {
+      throw new InvalidInput("index", "you can pin only your own posts to your profile");
+    }
+    if (!group.isNone() && !GroupAccess.find(call, group.name()).isManager()) {
+      throw GroupAccess.notManager(group);
+    }
+    return group;
+  }
+
+  private static void drop(Call call, NamedUser user, GroupRef group, long index) {
+    submit(call, user, group, RecordKind.PIN.drop(user.name(), index, Command.RecordWrite.ANY))
+        .check(Outcome.NOT_FOLLOWING);
+  }
+
+  private static CommandResult submit(Call call, NamedUser user, GroupRef group, Command command) {
+    return call.submitTo(Destination.of(group), "user", command)
+        .in(group)
+        .failWith(CallError.noUser(user), Outcome.INVALID_USER);
+  }
+
+  private ListPostsResponse list(Call call, ListPinnedPostsRequest request) {
+    NamedUser owner = call.user("owner", request.getOwner());
+    Viewer.check(call.rules(), request.getViewer());
+    call.sync();
+    List<Post> posts = load(call, pins(call, resolve(call, owner)));
+    ListPostsResponse.Builder response =
+        ListPostsResponse.newBuilder()
+            .addAllPosts(pages.detailed(call, Viewer.find(call, request.getViewer()), posts));
+    if (request.getWithUsers()) {
+      List<String> names =
+          posts.stream()
+              .flatMap(
+                  post ->
+                      Stream.concat(
+                          Stream.of(post.getAuthor(), post.getReplyToAuthor()),
+                          post.getMentionsList().stream()))
+              .filter(name -> !name.isEmpty())
+              .distinct()
+              .toList();
+      response.addAllUsers(Profiles.read(call, names, List.of(), ""));
+    }
+    return response.build();
+  }
+
+  /** Returns the exact name of a user or a group. Fails if the caller knows neither. */
+  private static String resolve(Call call, NamedUser owner) {
+    return call.profile(call.reader(), owner.name(), "")
+        .map(PublicProfile::name)
+        .or(
+            () ->
+                call.groups(call.reader(), List.of(owner.name()), List.of()).stream()
+                    .map(group -> group.ref().name())
+                    .findFirst())
+        .orElseThrow(() -> CallError.noUser(owner));
+  }
+
+  private List<Long> pins(Call call, String owner) {
+    return call.<PersonalRules>await(then -> personal.read(owner, call::isPending, then)).pins();
+  }
+
+  private static List<Post> load(Call call, List<Long> pins) {
+    if (pins.isEmpty()) {
+      return List.of();
+    }
+    Lookup lookup = new Lookup(call.asOf());
+    pins.forEach(lookup::command);
+    Lookup.Found found = call.lookUp(call.reader(), lookup);
+    List<Post> posts = new ArrayList<>();
+    for (long index : pins) {
+      if (found.commands().get(index) instanceof Command.Post post) {
+        posts.add(
+            PostMapping.encode(new IndexedPost(index, post, found.group(index))).toBuilder()
+                .setPinned(true)
+                .build());
+      }
+    }
+    return posts;
+  }
+}

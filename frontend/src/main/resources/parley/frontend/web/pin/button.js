@@ -1,0 +1,72 @@
+/** Pins and unpins posts. The event `pins` names the user or group whose pins the reader has changed. */
+import { actionButton, icon, say } from '../dom.js';
+import { forManagers } from '../group/labels.js';
+import { call, path, query } from '../net.js';
+import { me, tell } from '../session.js';
+
+/** @typedef {{index: string, author: string, group?: string, pinned?: boolean}} Post */
+
+/** @type {Map<string, string>} the owner of each known pin, by the index of its post */
+const owners = new Map();
+
+/** @param {Post} post */
+const ownerOf = post => post.group || post.author;
+
+/** @param {Element} button */
+function draw(button) {
+  const isPinned = owners.has(button.getAttribute('data-pin') ?? '');
+  button.setAttribute('aria-pressed', String(isPinned));
+  button.setAttribute('title', isPinned ? 'Unpin' : (button.getAttribute('aria-label') ?? ''));
+}
+
+const drawAll = () => document.querySelectorAll('[data-pin]').forEach(draw);
+
+/** Notes the pins among loaded posts. A missing `pinned` means nothing, because streams never set it. @param {Post[]} posts */
+export function learnPins(posts) {
+  for (const post of posts.filter(one => one.pinned && (one.group || one.author === me()))) {
+    owners.set(post.index, ownerOf(post));
+  }
+}
+
+/** Takes the complete list of an owner's pins. @param {string} owner @param {Post[]} posts */
+export function replacePins(owner, posts) {
+  for (const [index, name] of owners) {
+    if (name === owner) {
+      owners.delete(index);
+    }
+  }
+  learnPins(posts);
+  drawAll();
+}
+
+/** @param {Post} post @param {boolean} wasPinned */
+async function toggle(post, wasPinned) {
+  const address = path`/v1/posts/${post.index}/pin`;
+  if (wasPinned) {
+    await call('DELETE', address + query({ user: me() }));
+    owners.delete(post.index);
+    say('Post unpinned');
+  } else {
+    await call('PUT', address, { body: { user: me() }, limited: true });
+    owners.set(post.index, ownerOf(post));
+    say(post.group ? 'Pinned to the top of the group' : 'Pinned to the top of your profile');
+  }
+  drawAll();
+  tell('pins', ownerOf(post));
+  tell('outdated');
+}
+
+/** Creates the button for the author of a public post, or for the managers of a post's group. @param {Post} post */
+export function pinButton(post) {
+  if (!post.group && post.author !== me()) {
+    return null;
+  }
+  /** @type {HTMLElement} */
+  const button = actionButton('pin', icon('pin'), () => toggle(post, button.matches('[aria-pressed=true]')), {
+    class: 'rare',
+    'data-pin': post.index,
+    'aria-label': post.group ? 'Pin in group' : 'Pin to profile',
+  });
+  draw(button);
+  return post.group ? forManagers(button, post.group) : button;
+}
