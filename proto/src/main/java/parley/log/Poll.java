@@ -1,5 +1,6 @@
 package parley.log;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -15,6 +16,9 @@ public record Poll(List<String> options, boolean multiple, boolean hideTotals, l
 
   /** The longest option, in Unicode code points. */
   public static final int OPTION_CHARS_MAX = 100;
+
+  public static final Duration DURATION_MIN = Duration.ofMinutes(5);
+  public static final Duration DURATION_MAX = Duration.ofDays(31);
 
   public Poll {
     options = List.copyOf(options);

@@ -396,6 +396,21 @@ interface Apps extends Scenario {
     assertThat(start(program, folder).await(APP_TIMEOUT).orThrow().output()).isEqualTo("done\n");
   }
 
+  /** Does the same for Python code that listens, and then works until the file KILLED appears. */
+  default void assertDoneWhileThePrimaryIsKilled(String python, Path folder) throws Exception {
+    Path killed = folder.resolve("killed");
+    String program = SIGN_IN + python.replace("KILLED", killed.toString());
+    CommandRun app = start(List.of(PYTHON, "-c", program), folder);
+    try {
+      awaitListening(app);
+      hosts().killPrimary();
+    } finally {
+      Files.createFile(killed);
+    }
+    assertThat(app.await(APP_TIMEOUT).orThrow().output()).isEqualTo(LISTENING + "done\n");
+    PATIENCE.await("all hosts serve", hosts()::serving);
+  }
+
   static void assumeMastodonPy(Path folder) throws Exception {
     assumeInstalled("python3-mastodon", PYTHON + " -c 'import mastodon'", folder);
   }

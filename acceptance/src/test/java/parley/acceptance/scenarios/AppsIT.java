@@ -5,4 +5,10 @@ import org.junit.jupiter.api.Tag;
 /** People use Parley through programs that others made. */
 @Tag("operations")
 class AppsIT extends SharedHosts
-    implements Apps, AppsOfMembers, AppsInTalks, AppsInGroups, AppsThatEdit, AppsThatRing {}
+    implements Apps,
+        AppsOfMembers,
+        AppsInTalks,
+        AppsInGroups,
+        AppsThatEdit,
+        AppsWithPolls,
+        AppsThatRing {}

@@ -1,13 +1,8 @@
 package parley.acceptance.scenarios;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import parley.acceptance.cluster.CommandRun;
 
 /** Programs that were made for Mastodon edit posts, and readers at other hosts get the new text. */
 interface AppsThatEdit extends Apps {
@@ -81,17 +76,7 @@ interface AppsThatEdit extends Apps {
     Apps.assumeMastodonPy(folder);
     newUser("py-author");
     newUser("py-proofreader");
-    Path killed = folder.resolve("killed");
-    String program = SIGN_IN + EDITS.replace("KILLED", killed.toString());
-    CommandRun app = start(List.of(PYTHON, "-c", program), folder);
-    try {
-      awaitListening(app);
-      hosts().killPrimary();
-    } finally {
-      Files.createFile(killed);
-    }
-    assertThat(app.await(APP_TIMEOUT).orThrow().output()).isEqualTo(LISTENING + "done\n");
-    PATIENCE.await("all hosts serve", hosts()::serving);
+    assertDoneWhileThePrimaryIsKilled(EDITS, folder);
   }
 
   @Test

@@ -25,6 +25,9 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
     if (request.has("visibility")) {
       post.setUnlisted(request.value("visibility").equals("unlisted"));
     }
+    if (PollEndpoints.isDrafted(request)) {
+      post.setPoll(PollEndpoints.draft(request));
+    }
     return post.setAuthor(request.self())
         .setText(draft.text)
         .setWarning(draft.warning)
@@ -36,9 +39,10 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
 
   /**
    * Reads an edit. As in Mastodon, the post loses what the app leaves out. It keeps only its
-   * language, and the descriptions of the pictures that stay.
+   * language, its poll, and the descriptions of the pictures that stay.
    */
   static UpdatePostRequest.Builder edit(AppRequest request, String text, Post old) {
+    PollEndpoints.checkUnchanged(request, old);
     Draft draft = of(request, "post", text, old);
     return UpdatePostRequest.newBuilder()
         .setAuthor(request.self())
@@ -55,6 +59,10 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
    * @param text without the names at its beginning
    */
   static SendMessageRequest.Builder message(AppRequest request, String text) {
+    if (PollEndpoints.isDrafted(request)) {
+      throw AppErrors.impossible(
+          "A direct message can't have a poll. Ask in a post or in a group.");
+    }
     Draft draft = of(request, "message", text, Post.getDefaultInstance());
     return SendMessageRequest.newBuilder()
         .setAuthor(request.self())

@@ -23,6 +23,7 @@ import parley.proto.v1.Group;
 import parley.proto.v1.GroupRole;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Picture;
+import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.Reaction;
@@ -458,7 +459,7 @@ record Entities(String origin, Map<String, User> users) {
       "in_reply_to_account_id",
       answered == null ? null : id(answered.getId()),
       "poll",
-      null,
+      post.hasPoll() ? poll(post.getIndex(), post.getPoll()) : null,
       "card",
       documents.card(),
       "application",
@@ -481,6 +482,43 @@ record Entities(String origin, Map<String, User> users) {
       Lists.transform(
           post.getFilteredList(), match -> FilterEntities.result(match, post.getIndex()))
     };
+  }
+
+  /**
+   * Converts the poll of the post at an index. While its totals are hidden, each voter counts as
+   * one vote.
+   */
+  static JsonObject poll(long index, Poll poll) {
+    boolean isHidden = poll.getTotalsHidden();
+    int votes = poll.getOptionsList().stream().mapToInt(Poll.Option::getVoteCount).sum();
+    return object(
+        "id",
+        id(index),
+        "expires_at",
+        time(poll.getEndTime()),
+        "expired",
+        poll.getEnded(),
+        "multiple",
+        poll.getMultiple(),
+        "votes_count",
+        isHidden ? poll.getVoterCount() : votes,
+        "voters_count",
+        poll.getVoterCount(),
+        "voted",
+        poll.getOwnChoicesCount() > 0,
+        "own_votes",
+        poll.getOwnChoicesList(),
+        "options",
+        Lists.transform(
+            poll.getOptionsList(),
+            option ->
+                object(
+                    "title",
+                    option.getText(),
+                    "votes_count",
+                    isHidden ? null : option.getVoteCount())),
+        "emojis",
+        List.of());
   }
 
   static String visibility(Post post) {
@@ -509,6 +547,9 @@ record Entities(String origin, Map<String, User> users) {
             "emojis");
     boolean isEdited = !status.get("edited_at").isJsonNull();
     version.add("created_at", status.get(isEdited ? "edited_at" : "created_at"));
+    if (status.get("poll") instanceof JsonObject poll) {
+      version.add("poll", poll);
+    }
     return version;
   }
 
@@ -587,14 +628,17 @@ record Entities(String origin, Map<String, User> users) {
             .toList());
   }
 
-  /** An Announcement has neither a warning nor pictures. So it leads to a post that has them. */
+  /** An Announcement has no warning and no attachments. So it leads to a post that has them. */
   private JsonObject announcement(Post post, boolean isRead) {
     JsonObject status = status(post);
     String link = "\n" + status.get("url").getAsString();
     String text =
         !post.getWarning().isEmpty()
             ? post.getWarning() + link
-            : post.getText() + (post.getPicturesCount() + post.getDocumentsCount() > 0 ? link : "");
+            : post.getText()
+                + (post.getPicturesCount() + post.getDocumentsCount() > 0 || post.hasPoll()
+                    ? link
+                    : "");
     return object(
         "id", status.get("id"),
         "content", Html.of(GroupAddress.prepend(post, text.strip()), origin, this::user),

@@ -17,6 +17,7 @@ import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSize;
 import parley.frontend.web.Response;
 import parley.log.Picture;
+import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.Community;
@@ -241,10 +242,14 @@ final class InstanceEndpoints {
             0),
         "polls",
         object(
-            "max_options", 0,
-            "max_characters_per_option", 0,
-            "min_expiration", 0,
-            "max_expiration", 0),
+            "max_options",
+            Poll.OPTIONS_MAX,
+            "max_characters_per_option",
+            Poll.OPTION_CHARS_MAX,
+            "min_expiration",
+            Poll.DURATION_MIN.toSeconds(),
+            "max_expiration",
+            Poll.DURATION_MAX.toSeconds()),
         "translation",
         object("enabled", false),
         "limited_federation",

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -320,8 +321,7 @@ final class LiveTimelines {
     if (!isHome && Collections.disjoint(lists, itsLists)) {
       return CompletableFuture.completedStage("");
     }
-    return statuses
-        .json(request, event.getPost())
+    return render(event.getPost())
         .thenApply(
             status -> {
               for (String id : itsLists) {
@@ -333,6 +333,23 @@ final class LiveTimelines {
                   ? text("update", status.get(), List.of(HOME))
                   : "";
             });
+  }
+
+  /**
+   * Reads a boosted poll again, because a stream has no results, and the user may have voted long
+   * ago.
+   */
+  private CompletionStage<Optional<String>> render(Post post) {
+    if (!post.hasBoost() || !post.hasPoll()) {
+      return statuses.json(request, post);
+    }
+    return request
+        .findPostAsync(Entities.index(post))
+        .thenCompose(
+            one ->
+                one.isEmpty()
+                    ? CompletableFuture.completedStage(Optional.empty())
+                    : statuses.json(request, one.get(0)));
   }
 
   /**

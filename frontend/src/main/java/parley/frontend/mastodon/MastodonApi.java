@@ -169,6 +169,8 @@ public final class MastodonApi {
     add("POST /api/v1/statuses/{id}/unmute", StatusEndpoints::unmute);
     add("POST /api/v1/statuses/{id}/pin", StatusEndpoints::pin);
     add("POST /api/v1/statuses/{id}/unpin", StatusEndpoints::unpin);
+    add("GET /api/v1/polls/{id}", PollEndpoints::one);
+    add("POST /api/v1/polls/{id}/votes", PollEndpoints::vote);
     routes.addUpload("POST /api/v1/media", "file", MediaEndpoints::create);
     routes.addUpload("POST /api/v2/media", "file", MediaEndpoints::create);
     add("GET /api/v1/media/{id}", MediaEndpoints::one);

@@ -100,7 +100,6 @@ final class MissingFeatures {
           "fields_attributes", "Profiles have no extra fields here. Write it into your bio.",
           "header", "Profiles have no header picture here, only an avatar.",
           "languages", "You can't choose the languages in which you read a person.",
-          "poll[options]", "Parley has no polls.",
           "quoted_status_id", "Posts can't be quoted here. Write the post's address into yours.",
           "scheduled_at", "Posts can't be scheduled here.");
 

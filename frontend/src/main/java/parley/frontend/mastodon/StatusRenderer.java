@@ -77,10 +77,13 @@ final class StatusRenderer {
 
   private void addUpToReblog(Entities entities, Post post, List<byte[]> parts) {
     User author = entities.users().get(post.getAuthor());
+    // A poll differs with each vote and each voter, so its fragments would only evict useful ones.
     parts.add(
-        fragment(
-            new Key(entities.origin(), post, named(entities, post)),
-            () -> entities.statusFields(post)));
+        post.hasPoll()
+            ? unclosed(entities.statusFields(post))
+            : fragment(
+                new Key(entities.origin(), post, named(entities, post)),
+                () -> entities.statusFields(post)));
     parts.add(ACCOUNT);
     parts.add(
         fragment(
@@ -103,11 +106,11 @@ final class StatusRenderer {
   }
 
   private byte[] fragment(Key key, Supplier<Object[]> fields) {
-    return fragments.get(
-        key,
-        missing -> {
-          byte[] object = Json.bytes(fields.get());
-          return Arrays.copyOf(object, object.length - 1);
-        });
+    return fragments.get(key, missing -> unclosed(fields.get()));
+  }
+
+  private static byte[] unclosed(Object[] fields) {
+    byte[] object = Json.bytes(fields);
+    return Arrays.copyOf(object, object.length - 1);
   }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -28,8 +29,13 @@ public record FoundPosts(
    * @param profiles of the users whom the posts name; empty if not asked for, or if they are too
    *     many
    * @param readIndex how far the viewer has read the home timeline
+   * @param polls by post. They are separate, because they change with each vote
    */
-  public record Details(List<ByteString> posts, List<ByteString> profiles, long readIndex) {
+  public record Details(
+      List<ByteString> posts,
+      List<ByteString> profiles,
+      long readIndex,
+      Map<Long, PollResults> polls) {
     /** Decodes one of the posts. */
     public static IndexedPost post(ByteString bytes) {
       return ReaderQuestions.post(parse(parley.proto.store.IndexedPost.parser(), bytes));

@@ -38,6 +38,7 @@ public final class Lookup {
    * @param gaps the deleted replies that link other posts of a thread, each with the post that it
    *     answered
    * @param roots see {@link #root}
+   * @param polls by post, without deleted and hidden ones
    */
   public record Found(
       List<List<Long>> lists,
@@ -47,7 +48,8 @@ public final class Lookup {
       Map<Long, GroupRef> groups,
       long cutBehind,
       Map<Long, Long> gaps,
-      Map<Long, Long> roots) {
+      Map<Long, Long> roots,
+      Map<Long, PollResults> polls) {
     /** Returns the first post of a post's thread, if the question was {@link Lookup#withRoots}. */
     public long root(long post) {
       return roots.getOrDefault(post, post);
@@ -106,6 +108,12 @@ public final class Lookup {
   /** Asks how many indexes this list has. */
   public Lookup length(long key) {
     request.addCountedKeys(key);
+    return this;
+  }
+
+  /** Asks for the results of the poll in the post at this index. */
+  public Lookup poll(long index) {
+    request.addPolls(index);
     return this;
   }
 
@@ -222,6 +230,7 @@ public final class Lookup {
         groups,
         reply.getCutBehind(),
         reply.getGapsMap(),
-        reply.getRootsMap());
+        reply.getRootsMap(),
+        PollResults.byPost(reply.getPollsMap()));
   }
 }

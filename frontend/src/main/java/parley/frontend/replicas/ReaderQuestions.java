@@ -114,7 +114,10 @@ public final class ReaderQuestions {
     return reply.getHasDetails()
         ? Optional.of(
             new FoundPosts.Details(
-                reply.getDetailedPostsList(), reply.getProfilesList(), reply.getReadIndex()))
+                reply.getDetailedPostsList(),
+                reply.getProfilesList(),
+                reply.getReadIndex(),
+                PollResults.byPost(reply.getPollsMap())))
         : Optional.empty();
   }
 

@@ -36,6 +36,7 @@ import parley.frontend.v1.pictures.PictureMethods;
 import parley.frontend.v1.pictures.PictureUploads;
 import parley.frontend.v1.posts.EditMethod;
 import parley.frontend.v1.posts.PinMethods;
+import parley.frontend.v1.posts.PollMethods;
 import parley.frontend.v1.posts.PostMethods;
 import parley.frontend.v1.posts.PostStream;
 import parley.frontend.v1.posts.ReactionMethods;
@@ -93,6 +94,7 @@ public final class ParleyService implements AutoCloseable {
                       new PostStream(
                           s.services, s.personal, s.readings, s.userNames, s.resent, s.loop, call)),
           new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages, s.sender)),
+          new Feature<>(PollMethods.CALLS, s -> new PollMethods()),
           new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
           new Feature<>(PinMethods.CALLS, s -> new PinMethods(s.pages, s.personal)),
           new Feature<>(

@@ -180,7 +180,7 @@ class EditsTest extends MastodonTest {
     assertThat(as(alice, "PUT" + STATUSES + boost, "status", "Ours").statusCode()).isEqualTo(404);
     assertThat(refusal(as(alice, put, "status", " "))).startsWith("422 The post is empty");
     assertThat(refusal(as(alice, put, "status", "x", "poll[options][]", "a")))
-        .startsWith("422 Parley has no polls");
+        .startsWith("422 An edit can't add or change a poll");
     assertThat(fields(edit(id, "status", "Mine"), "text", "edited_at")).isEqualTo("Mine null");
   }
 

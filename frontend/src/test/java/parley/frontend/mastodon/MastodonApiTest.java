@@ -533,7 +533,7 @@ class MastodonApiTest extends MastodonTest {
           """
           POST /api/v1/statuses?status=x&visibility=private    | 422 | cannot be private
           POST /api/v1/statuses?status=x&visibility=direct     | 422 | Begin with the names
-          POST /api/v1/statuses?status=x&poll[options][]=a     | 422 | Parley has no polls.
+          POST /api/v1/statuses?status=x&poll[options][]=a     | 422 | A poll needs 2 to 10 options, not 1.
           POST /api/v1/statuses?status=x&quoted_status_id=1    | 422 | Posts can't be quoted here.
           POST /api/v1/statuses?status=x&scheduled_at=2030     | 422 | Posts can't be scheduled here.
           POST /api/v1/statuses                                | 422 | The post is empty
@@ -620,6 +620,7 @@ class MastodonApiTest extends MastodonTest {
             "POST /api/v1/notifications/ID/dismiss",
             "GET /api/v1/lists/",
             "GET /api/v1/polls/",
+            "POST /api/v1/polls/ID/votes?choices=0",
             "DELETE /api/v2/filters/")) {
       String named = what.contains("ID") ? what.replace("ID", id) : what + id;
       HttpResponse<String> answer = as(alice, named);

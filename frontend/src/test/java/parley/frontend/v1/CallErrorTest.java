@@ -293,6 +293,22 @@ class CallErrorTest {
       ListReactedPosts   | page_size            | user: 'ann' reaction: LIKE page_size: -1
       ListReactedPosts   | page_token           | user: 'ann' reaction: LIKE page_token: 'x'
       ListReactedPosts   | viewer               | user: 'ann' reaction: LIKE viewer: 'x{65}'
+      GetPoll            | index                | viewer: 'ann'
+      GetPoll            | viewer               | index: 1 viewer: 'x{65}'
+      Vote               | user                 | index: 1 choices: 0
+      Vote               | index                | user: 'ann' choices: 0
+      Vote               | choices              | user: 'ann' index: 1                  | the vote is empty: choose an option
+      CreatePost         | poll                 | author: 'ann' request_id: 'id' poll { options: 'a' } | a poll needs 2 to 10 options, not 1
+      CreatePost         | poll                 | author: 'ann' request_id: 'id' poll { (options: 'a' ){11} }
+      CreatePost         | poll.options         | author: 'ann' request_id: 'id' poll { options: ['a', ' '] }
+      CreatePost         | poll.options         | author: 'ann' request_id: 'id' poll { options: ['a', 'a '] } | the poll has the option 'a' twice: remove one
+      CreatePost         | poll.options         | author: 'ann' request_id: 'id' poll { options: ['a', 'b\\nc'] }
+      CreatePost         | poll.options         | author: 'ann' request_id: 'id' poll { options: ['a', 'x{101}'] }
+      CreatePost         | poll.duration_seconds | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] duration_seconds: 299 } | a poll lasts from 5 minutes to 31 days, not 299 seconds
+      CreatePost         | poll.duration_seconds | author: 'ann' request_id: 'id' poll { options: ['a', 'b'] duration_seconds: 2678401 }
+      StreamPosts        | post.poll            | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll {} }
+      StreamPosts        | post.poll.options    | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll { options: ['a', ''] } }
+      StreamPosts        | post.poll.duration_seconds | opening { author: 'ann' writer: 7 } & post { sequence: 1 poll { options: ['a', 'b'] } }
       ListReactors       | index                | reaction: LIKE
       ListReactors       | reaction             | index: 1 reaction: BOOKMARK           | bookmarks are private: ask for LIKE or BOOST
       ListReactors       | page_size            | index: 1 reaction: LIKE page_size: -1

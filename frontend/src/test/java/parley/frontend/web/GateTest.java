@@ -153,6 +153,10 @@ class GateTest {
       200 401 403 200 200 GET /v1/posts:search ?query=tea
       200 401 403 200 200 GET /v1/posts/{index}
       200 401 403 200 200 GET /v1/posts/{index}/thread
+      404 401 403 404 404 GET /v1/posts/{index}/poll
+      401 401 403 404 404 POST /v1/posts/{index}/poll/votes {"user":"NAME","choices":[0]}
+      404 401 403 404 404 GET /api/v1/polls/{id}
+      401 401 403 404 404 POST /api/v1/polls/{id}/votes {"choices":[0]}
       200 401 403 200 200 GET /v1/posts/{index}/reactions/{reaction}
       401 401 403 200 200 GET /v1/users/{user}/home
       401 401 403 200 200 PUT /v1/users/{user}/home/read {"index":1}
@@ -416,6 +420,7 @@ class GateTest {
           UpdatePost ListAnnouncements AddDocument DownloadDocument
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
+          GetPoll Vote
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
           SendMessage ListTalks ListMessages LeaveTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList

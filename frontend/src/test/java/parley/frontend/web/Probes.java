@@ -25,6 +25,7 @@ import parley.log.GroupRef;
 import parley.proto.hw2.MessengerServerGrpc;
 import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.DeletePictureRequest;
+import parley.proto.v1.NewPoll;
 import parley.proto.v1.ParleyGrpc;
 
 /**
@@ -45,6 +46,9 @@ record Probes(
               + "|endpoint|p256dh|auth|policy|origin|list");
 
   private static final Set<String> WORDS = Set.of("text", "query", "warning", "description");
+
+  private static final NewPoll POLL =
+      NewPoll.newBuilder().addOptions("a").addOptions("b").setDurationSeconds(3_600).build();
 
   /** The parts of a path that name the user who acts. */
   private static final String USER = "\\{(name|user|author|follower)}";
@@ -192,7 +196,13 @@ record Probes(
       FieldDescriptor field,
       String name,
       Predicate<FieldDescriptor> isSet) {
+    if (field.getName().equals("poll")) {
+      // Requests without switches have no poll, so both ways of posting are probed.
+      return Optional.of(POLL)
+          .filter(it -> isSet.test(NewPoll.getDescriptor().findFieldByName("multiple")));
+    }
     return switch (field.getJavaType()) {
+      case INT -> Optional.of(0).filter(it -> field.getName().equals("choices"));
       case STRING -> text(field, name);
       case LONG -> Optional.of(isIndex(field) ? index : 1L);
       case BOOLEAN -> Optional.of(true);
@@ -276,7 +286,7 @@ record Probes(
     String json =
         """
         {"status": "%s", "in_reply_to_id": "%d", "account_id": "1", "status_ids": ["%2$d"],
-         "home": {"last_read_id": "%2$d"}}
+         "home": {"last_read_id": "%2$d"}, "choices": [0]}
         """;
     return Stream.of(new Probe.Http(route, path, json.formatted(word, index)));
   }

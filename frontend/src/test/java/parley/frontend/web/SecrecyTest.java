@@ -41,6 +41,7 @@ import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Picture;
+import parley.log.Poll;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.hw2.MessengerServerGrpc;
@@ -50,12 +51,14 @@ import parley.proto.v1.WatchHomeTimelineRequest;
 /**
  * Nobody outside a talk or a group learns what is written there, or that anything is. Two clusters
  * get the same commands, but where one has a secret, the other has a MarkRead that changes nothing.
- * Outsiders send the same {@link Probes} to both, and all answers must be equal.
+ * Outsiders send the same {@link Probes} to both, and all answers must be equal. For {@link
+ * Secret#VOTERS}, both have the same vote by different users.
  */
 class SecrecyTest {
   private static final String WORD = "hush";
   private static final String EARLY = "Early";
   private static final String LATE = "Late";
+  private static final Poll POLL = new Poll(List.of(WORD, "no"), false, false, 86_400_000);
 
   private static final Pattern LIVE = Pattern.compile("/events$|/streaming(?!/health)|/Chat$");
 
@@ -85,6 +88,8 @@ class SecrecyTest {
 
   /** The {@link #turn} of the first of these. */
   private static final int FIRST_OF_LAST = 3;
+
+  private static final int DELETING = 2;
 
   @AutoClose private Side with;
   @AutoClose private Side without;
@@ -117,7 +122,16 @@ class SecrecyTest {
         "GET /api/v1/statuses/{id}",
         "GET /api/v1/accounts/{id}/statuses",
         "GET /api/v1/timelines/list/{id}",
-        "GET /api/v2/search");
+        "GetPoll",
+        "GET /api/v1/polls/{id}",
+        "GET /api/v2/search"),
+    VOTERS(
+        "GetPoll",
+        "GetPost",
+        "GetThread",
+        "ListPosts",
+        "GET /api/v1/polls/{id}",
+        "GET /api/v1/accounts/{id}/statuses");
 
     final ImmutableList<String> doors;
 
@@ -127,7 +141,7 @@ class SecrecyTest {
 
     Stream<Who> strangers() {
       return Stream.of(Who.values())
-          .filter(who -> who != Who.READER)
+          .filter(who -> who != Who.READER && (this == VOTERS || who != Who.AUTHOR))
           .filter(who -> this == GROUP_POSTS || who != Who.REQUESTER && who != Who.WITHOUT_HEADER);
     }
   }
@@ -141,6 +155,8 @@ class SecrecyTest {
     LEFT("carol"),
     OPERATOR(""),
     REQUESTER("rita"),
+    /** Knows all other secrets, but not who has voted in her poll. */
+    AUTHOR("alice"),
     /** A member of the group whose client does not ask for groups. All others do. */
     WITHOUT_HEADER("ida"),
     /** No stranger: his answers show that the test can find a difference. */
@@ -240,13 +256,22 @@ class SecrecyTest {
         commitSecret(GroupRef.NONE, Deed.NONE, message(talk, "bob"));
         return;
       }
+      if (secret == Secret.VOTERS) {
+        long poll =
+            store.commit(
+                new Command.Post("alice", TEXT, 0, 0, false).with(More.NONE.withPoll(POLL)));
+        store.commit(vote(hasSecrets ? "bob" : "ida", poll));
+        return;
+      }
       // Outsiders are mentioned, too, as if they had left while the post was on its way.
       More more =
           new More(0, "", USERS, "")
+              .withPoll(POLL)
               .withPictures(List.of(picture))
               .withDocuments(List.of(document));
       Command.Post first = new Command.Post("alice", TEXT, 0, 0, false).with(more);
       long index = inGroup(first);
+      inGroup(vote("bob", index));
       inGroup(reply(index, "alice"));
       inGroup(reply(carolsPost, "carol"));
       inGroup(new Command.EditPost("alice", index, TEXT + "!", more, 0));
@@ -256,6 +281,10 @@ class SecrecyTest {
       like("alice", carolsPost, "carol");
       like("bob", index, "alice");
       FANS.forEach(fan -> like(fan, index, "alice"));
+    }
+
+    private static Command vote(String user, long poll) {
+      return new Command.Vote(user, "alice", poll, List.of(0), POLL.endsMs(), poll, 0);
     }
 
     private static Command reply(long to, String author) {
@@ -372,7 +401,10 @@ class SecrecyTest {
    * as Alice, and as the caller or else as Bob.
    */
   private List<Probe> probes(Who who, long secrets) {
-    List<String> names = List.of("alice", who.user.isEmpty() ? "bob" : who.user);
+    boolean namesBob = who.user.isEmpty() || who == Who.AUTHOR;
+    // A vote is Bob's secret, so strangers try his name in place of Alice's.
+    boolean asksForVoter = with.secret == Secret.VOTERS && !namesBob && who != Who.READER;
+    List<String> names = List.of(asksForVoter ? "bob" : "alice", namesBob ? "bob" : who.user);
     long index = who == Who.LEFT && with.secret == Secret.MESSAGES ? secrets + 1 : secrets;
     return new Probes(names, index, WORD, with.picture.name(), with.group, with.list)
         .all().stream()
@@ -418,7 +450,7 @@ class SecrecyTest {
     if (route.startsWith("GET ")) {
       return 0;
     }
-    return last >= 0 ? FIRST_OF_LAST + last : route.startsWith("DELETE ") ? 2 : 1;
+    return last >= 0 ? FIRST_OF_LAST + last : route.startsWith("DELETE ") ? DELETING : 1;
   }
 
   @ParameterizedTest
@@ -437,7 +469,8 @@ class SecrecyTest {
     List<Asked> all = new ArrayList<>();
     turns.forEach(
         (turn, requests) -> {
-          if (turn == FIRST_OF_LAST) {
+          // Alice's requests delete her poll.
+          if (turn == (secret == Secret.VOTERS ? DELETING : FIRST_OF_LAST)) {
             assertThat(doorsThatTellTheReader(secrets)).as("so far").contains(secret.doors.get(0));
           }
           List<Asked> asked = requests.stream().map(it -> ask(it.getKey(), it.getValue())).toList();
@@ -469,7 +502,7 @@ class SecrecyTest {
                 probe
                     .route()
                     .matches(
-                        "GET .*/(talks|notifications|conversations|statuses|posts|groups|pins|home|reactions|announcements|list|search).*"))
+                        "GET .*/(talks|notifications|conversations|statuses|posts|groups|pins|polls|home|reactions|announcements|list|search).*"))
         .filter(probe -> !isLive(probe))
         .filter(probe -> ask(Who.READER, probe).differs())
         .map(Probe::door);
@@ -491,6 +524,29 @@ class SecrecyTest {
         .filter(it -> it.who() == Who.OPERATOR || it.one().has("OK null"))
         .forEach(it -> unknown.remove(it.probe().door()));
     assertThat(unknown).as("methods for which Probes makes no valid request").isEmpty();
+  }
+
+  @Test
+  void theIndexOfAVoteTellsAStrangerNothing() {
+    start(Secret.VOTERS);
+    long vote = commitSecrets() + 1;
+
+    assertThat(
+            Secret.VOTERS
+                .strangers()
+                .flatMap(
+                    who ->
+                        probes(who, vote).stream()
+                            .filter(
+                                probe ->
+                                    probe
+                                        .route()
+                                        .matches(
+                                            ".*(\\{index}|/(statuses|polls|notifications)/).*"))
+                            .map(probe -> ask(who, probe))))
+        .isNotEmpty()
+        .filteredOn(Asked::differs)
+        .isEmpty();
   }
 
   @Test
@@ -518,7 +574,7 @@ class SecrecyTest {
       with = new Side(one.cluster(), secret, true);
       without = new Side(other.cluster(), secret, false);
       assertThat(Maps.difference(with.pushes(one), without.pushes(other)).entriesDiffering())
-          .containsOnlyKeys(Who.READER);
+          .containsOnlyKeys(secret == Secret.VOTERS ? List.of() : List.of(Who.READER));
     }
   }
 
@@ -530,8 +586,8 @@ class SecrecyTest {
     for (Who who : Stream.concat(secret.strangers(), Stream.of(Who.READER)).toList()) {
       probes(who, 1).stream()
           .filter(SecrecyTest::isLive)
-          // Only one Chat can have Bob's name, and that is the operator's.
-          .filter(probe -> who != Who.READER || !probe.door().equals("Chat"))
+          // Only one Chat can have Alice's or Bob's name, and that is the operator's.
+          .filter(probe -> who != Who.READER && who != Who.AUTHOR || !probe.door().equals("Chat"))
           .forEach(probe -> streams.add(send(who, probe)));
     }
     awaitLive(streams);
@@ -550,7 +606,9 @@ class SecrecyTest {
     awaitAll(streams, it -> isSilent(it) || it.has(LATE) && (!it.wantsInbox() || it.has(inbox)));
     // An app gets the late post twice, as an update and as a notification. A leak would stay.
     awaitAll(streams, it -> it.who() == Who.READER || !it.differs());
-    assertThat(resumed).anyMatch(it -> it.who() == Who.READER && it.differs());
+    assertThat(resumed.stream().anyMatch(it -> it.who() == Who.READER && it.differs()))
+        .as("the reader's streams bring every secret but a vote")
+        .isEqualTo(secret != Secret.VOTERS);
     assertThat(streams.stream().filter(it -> it.one().has(LATE)).map(it -> it.probe().door()))
         .contains("WatchHomeTimeline", "Chat", "GET /api/v1/streaming/user");
   }

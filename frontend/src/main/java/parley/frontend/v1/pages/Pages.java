@@ -1,6 +1,8 @@
 package parley.frontend.v1.pages;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -10,6 +12,8 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
+import parley.frontend.replicas.FoundPosts;
+import parley.frontend.replicas.PollResults;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReaderQuestions;
@@ -182,14 +186,23 @@ public final class Pages {
                 query.whose() instanceof PostQuery.InGroup in
                     ? GroupAccess.notMember(in.group())
                     : CallError.noUser(user));
+    Map<Long, PollResults> polls = new HashMap<>();
+    Consumer<FoundPosts> keepPolls =
+        answer -> answer.details().ifPresent(it -> polls.putAll(it.polls()));
     PostPage.Source source =
         (rest, limit, page) ->
             questions.page(
-                rest, limit, wanted, new ReplicaCallback<>(call::isPending, page, unknown));
+                rest,
+                limit,
+                wanted,
+                new ReplicaCallback<>(call::isPending, keepPolls.andThen(page), unknown));
     Consumer<TimelinePage> found =
         page -> {
           if (page.readIndex().isPresent()) {
-            details.readMarks(call, viewer, page.posts(), marked -> then.accept(page.map(marked)));
+            TimelinePage counted =
+                polls.isEmpty() ? page : page.map(details.results(call, viewer, polls));
+            details.readMarks(
+                call, viewer, page.posts(), marked -> then.accept(counted.map(marked)));
           } else {
             // A replica of release 0.3 or older has answered, or the posts are very long.
             addDetails(

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PollResults;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.log.Command;
 import parley.log.Command.React;
@@ -29,8 +31,8 @@ import parley.proto.v1.Reaction;
 
 /**
  * Adds details to posts that are no part of them. These are the numbers of replies, likes and
- * boosts, and the viewer's own reactions. One question to a replica serves all posts of a page.
- * Owned by the loop.
+ * boosts, poll results, and the viewer's own reactions. One question to a replica serves all posts
+ * of a page. Owned by the loop.
  */
 public final class PostDetails {
   /** The lists whose lengths are needed for each post. */
@@ -69,9 +71,11 @@ public final class PostDetails {
         lookup.list(kind.mine().mine(viewer.id(), index));
       }
     }
+    posts.stream().filter(Post::hasPoll).forEach(post -> lookup.poll(post.getIndex()));
     Consumer<Lookup.Found> answer =
         found -> {
-          UnaryOperator<Post> counted = details(viewer, found);
+          Function<Post, Post> counted =
+              details(viewer, found).andThen(results(call, viewer, found.polls()));
           readMarks(
               call,
               viewer,
@@ -79,6 +83,26 @@ public final class PostDetails {
               marked -> then.accept(post -> marked.apply(counted.apply(post))));
         };
     services.replicas().as(call.reader()).lookup(lookup, call.callback(answer));
+  }
+
+  /**
+   * Returns a function that adds results, which were read as the caller, to the polls of these
+   * posts.
+   */
+  UnaryOperator<Post> results(PendingCall call, Viewer viewer, Map<Long, PollResults> byPost) {
+    return post -> {
+      PollResults results = post.hasPoll() ? byPost.get(post.getIndex()) : null;
+      return results == null
+          ? post
+          : post.toBuilder()
+              .setPoll(
+                  PollMapping.withResults(
+                      post.getPoll(),
+                      results,
+                      call.caller().proves(viewer.name()),
+                      services.time().nowMs()))
+              .build();
+    };
   }
 
   /**

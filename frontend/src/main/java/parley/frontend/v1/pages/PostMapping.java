@@ -107,6 +107,7 @@ public final class PostMapping {
     if (post.editedMs() != 0) {
       encoded.setEditTime(time(post.editedMs()));
     }
+    more.poll().map(PollMapping::encode).ifPresent(encoded::setPoll);
     return encoded.build();
   }
 

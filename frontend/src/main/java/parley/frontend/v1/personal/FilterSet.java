@@ -72,6 +72,7 @@ final class FilterSet {
     }
     List<String> texts = new ArrayList<>(List.of(post.getWarning(), post.getText()));
     post.getPicturesList().forEach(picture -> texts.add(picture.getDescription()));
+    post.getPoll().getOptionsList().forEach(option -> texts.add(option.getText()));
     Map<Integer, FilterMatch.Builder> matches = new TreeMap<>();
     for (Filter.Keyword keyword : matcher.find(texts)) {
       FilterMatch.Builder match =

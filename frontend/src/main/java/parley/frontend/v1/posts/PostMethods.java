@@ -16,6 +16,7 @@ import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.OutcomeListener;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.pictures.Documents;
@@ -102,10 +103,14 @@ public record PostMethods(
             request.hasAuthorTime(),
             RequestIds.writer(request.getRequestId()),
             SEQUENCE);
+    if (request.hasPoll()) {
+      PollMapping.check("poll", request.getPoll());
+    }
     UploadedPictures.checkShown(request.getPicturesList());
     Documents.check(request.getDocumentsList());
     if (request.getPicturesCount() == 0
         && request.getDocumentsCount() == 0
+        && !request.hasPoll()
         && groupName.isEmpty()) {
       submit(call, new Destination(GroupRef.NONE, request.getAnnounce()), post, more, request);
       return;
@@ -128,7 +133,12 @@ public record PostMethods(
           More whole =
               more.withPictures(shown)
                   .withDocuments(Documents.find(blocking, author, request.getDocumentsList()));
-          if (groupName.isPresent() || request.getDocumentsCount() > 0) {
+          if (request.hasPoll()) {
+            // A frontend that has just started does not know the cluster's time yet.
+            blocking.sync();
+            whole = whole.withPoll(PollMapping.start(request.getPoll(), services.time().nowMs()));
+          }
+          if (groupName.isPresent() || whole.format() >= EntryCodec.POLL_FORMAT) {
             services.checkFits("text", call.caller(), to, post.with(whole));
           }
           submit(call, to, post, whole, request);

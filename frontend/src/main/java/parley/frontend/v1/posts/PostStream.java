@@ -9,6 +9,7 @@ import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommandLane;
 import parley.frontend.replicas.OutcomeListener;
+import parley.frontend.v1.pages.PollMapping;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
@@ -128,6 +129,10 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
       return;
     }
     More more = PostMapping.withDefaults(PostMapping.readMore("post.", post), post, defaults);
+    if (post.hasPoll()) {
+      PollMapping.check("post.poll", post.getPoll());
+      more = more.withPoll(PollMapping.start(post.getPoll(), services.time().nowMs()));
+    }
     Command.Post command =
         PostMapping.command(
                 author,
@@ -141,6 +146,9 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
     if (!services.knows(more.format())) {
       fail(FrontendServices.notYet(more.format()));
       return;
+    }
+    if (post.hasPoll()) {
+      services.checkFits("post.text", caller(), command);
     }
     take(command);
     maybeRequest();

@@ -20,6 +20,7 @@ import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
 import parley.proto.v1.StreamPostsRequest.NewPost;
 
@@ -54,6 +55,8 @@ class PostFieldsTest {
             "{ id: %d }".formatted(store.addPicture("ann", "a cat")),
             "documents",
             "{ id: %d name: 'a.pdf' }".formatted(store.addDocument("ann", "").upload()),
+            "poll",
+            "{ options: ['a', 'b'] multiple: true hide_totals: true duration_seconds: 300 }",
             "announce",
             "false",
             "language",
@@ -104,6 +107,14 @@ class PostFieldsTest {
         assertThat(post.getPictures(0).getId()).isEqualTo(create.getPictures(0).getId());
       } else if (request instanceof CreatePostRequest create && name.equals("documents")) {
         assertThat(post.getDocuments(0).getName()).isEqualTo(create.getDocuments(0).getName());
+      } else if (name.equals("poll")) {
+        assertThat(post.getPoll().getOptionsList())
+            .map(Poll.Option::getText)
+            .containsExactly("a", "b");
+        assertThat(post.getPoll())
+            .returns(true, Poll::getMultiple)
+            .returns(true, Poll::getHideTotals)
+            .returns(true, Poll::hasEndTime);
       } else {
         Object sent = request.getField(request.getDescriptorForType().findFieldByName(name));
         assertThat(post.getField(field))

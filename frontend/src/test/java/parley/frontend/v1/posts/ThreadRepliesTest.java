@@ -30,7 +30,15 @@ class ThreadRepliesTest {
     return ThreadReplies.of(
         1,
         new Lookup.Found(
-            List.of(order), Map.of(), commands, Map.of(), Map.of(), cutBehind, Map.of(), Map.of()),
+            List.of(order),
+            Map.of(),
+            commands,
+            Map.of(),
+            Map.of(),
+            cutBehind,
+            Map.of(),
+            Map.of(),
+            Map.of()),
         Set.of());
   }
 
@@ -65,7 +73,15 @@ class ThreadRepliesTest {
     List<Long> hidden = LongStream.range(2, 2 + ThreadReplies.LOOKED_UP).boxed().toList();
     Lookup.Found found =
         new Lookup.Found(
-            List.of(hidden), Map.of(), commands, Map.of(), Map.of(), 0, Map.of(), Map.of());
+            List.of(hidden),
+            Map.of(),
+            commands,
+            Map.of(),
+            Map.of(),
+            0,
+            Map.of(),
+            Map.of(),
+            Map.of());
     assertThat(ThreadReplies.of(1, found, Set.copyOf(hidden)))
         .as("all are direct")
         .isEqualTo(new ThreadReplies(List.of(), hidden.get(hidden.size() - 1) - 1));

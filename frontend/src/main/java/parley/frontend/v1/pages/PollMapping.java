@@ -1,0 +1,116 @@
+package parley.frontend.v1.pages;
+
+import com.google.common.collect.Lists;
+import com.google.protobuf.util.Timestamps;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.replicas.PollResults;
+import parley.log.Poll;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.NewPoll;
+
+/** Converts polls between {@code parley.v1} and the log. Stateless. */
+public final class PollMapping {
+  private PollMapping() {}
+
+  /**
+   * Validates a new poll.
+   *
+   * @param field its path in the request, such as "post.poll"
+   * @throws InvalidInput if no post can have it
+   */
+  public static void check(String field, NewPoll poll) {
+    int count = poll.getOptionsCount();
+    if (count < Poll.OPTIONS_MIN || count > Poll.OPTIONS_MAX) {
+      throw invalid(
+          field,
+          "a poll needs {} to {} options, not {}",
+          Poll.OPTIONS_MIN,
+          Poll.OPTIONS_MAX,
+          count);
+    }
+    checkOptions(field + ".options", options(poll));
+    int seconds = poll.getDurationSeconds();
+    if (seconds < Poll.DURATION_MIN.toSeconds() || seconds > Poll.DURATION_MAX.toSeconds()) {
+      throw invalid(
+          field + ".duration_seconds",
+          "a poll lasts from {} minutes to {} days, not {} seconds",
+          Poll.DURATION_MIN.toMinutes(),
+          Poll.DURATION_MAX.toDays(),
+          seconds);
+    }
+  }
+
+  private static void checkOptions(String field, List<String> options) {
+    for (String option : options) {
+      int chars = option.codePointCount(0, option.length());
+      if (chars == 0 || chars > Poll.OPTION_CHARS_MAX) {
+        throw invalid(
+            field,
+            "the option '{}' has {} characters: use 1 to {}",
+            option,
+            chars,
+            Poll.OPTION_CHARS_MAX);
+      }
+      if (Collections.frequency(options, option) > 1) {
+        throw invalid(field, "the poll has the option '{}' twice: remove one", option);
+      }
+      InputRules.checkOneLine(field, option);
+    }
+  }
+
+  private static InvalidInput invalid(String field, String template, Object... values) {
+    return new InvalidInput(field, ErrorReason.INVALID_POLL, template, values);
+  }
+
+  private static List<String> options(NewPoll poll) {
+    return Lists.transform(poll.getOptionsList(), String::strip);
+  }
+
+  /** Converts a valid new poll that starts at this cluster time. */
+  public static Poll start(NewPoll poll, long nowMs) {
+    return new Poll(
+        options(poll),
+        poll.getMultiple(),
+        poll.getHideTotals(),
+        nowMs + TimeUnit.SECONDS.toMillis(poll.getDurationSeconds()));
+  }
+
+  /**
+   * Converts a poll as it was posted. The result depends on neither time nor reader, so it can be
+   * cached.
+   */
+  public static parley.proto.v1.Poll encode(Poll poll) {
+    var encoded =
+        parley.proto.v1.Poll.newBuilder()
+            .setMultiple(poll.multiple())
+            .setHideTotals(poll.hideTotals())
+            .setTotalsHidden(poll.hideTotals())
+            .setEndTime(PostMapping.time(poll.endsMs()));
+    poll.options().forEach(text -> encoded.addOptionsBuilder().setText(text));
+    return encoded.build();
+  }
+
+  /**
+   * Adds the results that readers may see at this cluster time to an {@linkplain #encode encoded}
+   * poll.
+   */
+  public static parley.proto.v1.Poll withResults(
+      parley.proto.v1.Poll poll, PollResults results, boolean withOwnChoices, long nowMs) {
+    boolean hasEnded = nowMs >= Timestamps.toMillis(poll.getEndTime());
+    var counted =
+        poll.toBuilder()
+            .setEnded(hasEnded)
+            .setTotalsHidden(poll.getHideTotals() && !hasEnded)
+            .setVoterCount(results.voters());
+    if (!counted.getTotalsHidden()) {
+      for (int i = 0; i < poll.getOptionsCount(); i++) {
+        counted.getOptionsBuilder(i).setVoteCount(results.totals().get(i));
+      }
+    }
+    return counted.addAllOwnChoices(withOwnChoices ? results.ownChoices() : List.of()).build();
+  }
+}
