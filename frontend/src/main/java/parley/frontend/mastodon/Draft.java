@@ -83,7 +83,9 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
     }
     if (isBlank(warning)) {
       throw AppErrors.impossible(
-          "The %s is empty. Write something, or add a picture.".formatted(what));
+          PollEndpoints.isDrafted(request) || old.hasPoll()
+              ? "The poll has no question. Write it as the text of the post."
+              : "The %s is empty. Write something, or add a picture.".formatted(what));
     }
     return new Draft(request, warning, "", pictures);
   }

@@ -104,6 +104,22 @@ class PollsTest extends MastodonTest {
         .isEqualTo("null");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"\u00A0", "\u200B \u2060"})
+  void anInvisibleOptionIsRefused(String option) throws Exception {
+    assertThat(refusal(as(alice, CREATE, days("poll[options][]", option))))
+        .startsWith("422 An option is blank");
+  }
+
+  @Test
+  void aPollWithoutTextIsRefusedForItsMissingQuestion() throws Exception {
+    assertThat(
+            List.of(
+                as(alice, CREATE + "?status=+", DAYS),
+                as(alice, "PUT /api/v1/statuses/" + ask(), "status", "")))
+        .allSatisfy(it -> assertThat(refusal(it)).startsWith("422 The poll has no question"));
+  }
+
   @Test
   void wrongAndRepeatedVotesAreRefused() throws Exception {
     String id = ask();

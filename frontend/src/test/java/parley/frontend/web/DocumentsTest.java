@@ -170,6 +170,7 @@ class DocumentsTest {
         "\"; filename=\"x.html\"; 'a'+100%0d.pdf",
         "x".repeat(251) + ".pdf",
         "通".repeat(83) + "ab.pdf",
+        "\u200Fa.pdf",
         "Bob.pdf");
   }
 
@@ -194,6 +195,7 @@ class DocumentsTest {
         List.of(
             "",
             "../a.pdf",
+            "a\u202Efdp.docx",
             "c:\\a.pdf",
             "a\r\nset-cookie: b.pdf",
             "a.html\0.pdf",

@@ -5,6 +5,7 @@ import com.google.protobuf.util.Timestamps;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.replicas.PollResults;
@@ -14,6 +15,8 @@ import parley.proto.v1.NewPoll;
 
 /** Converts polls between {@code parley.v1} and the log. Stateless. */
 public final class PollMapping {
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{Cf}]*");
+
   private PollMapping() {}
 
   /**
@@ -46,8 +49,11 @@ public final class PollMapping {
 
   private static void checkOptions(String field, List<String> options) {
     for (String option : options) {
+      if (INVISIBLE.matcher(option).matches()) {
+        throw invalid(field, "an option is blank: fill it in, or remove it");
+      }
       int chars = option.codePointCount(0, option.length());
-      if (chars == 0 || chars > Poll.OPTION_CHARS_MAX) {
+      if (chars > Poll.OPTION_CHARS_MAX) {
         throw invalid(
             field,
             "the option '{}' has {} characters: use 1 to {}",

@@ -21,7 +21,10 @@ enum DocumentType {
 
   private static final int NAME_BYTES_MAX = 255;
   private static final int MAGIC_BYTES_MAX = 1_024;
-  private static final Pattern NOT_IN_NAMES = Pattern.compile("[/\\\\\\p{Cc}\\p{Zl}\\p{Zp}]");
+
+  /** A direction override would display a false extension. Arabic and Hebrew names need none. */
+  private static final Pattern NOT_IN_NAMES =
+      Pattern.compile("[/\\\\\\p{Cc}\\p{Zl}\\p{Zp}\\x{202D}\\x{202E}]");
 
   /** Some programs write a byte order mark or blank lines first. */
   private static final Pattern PDF_MAGIC = Pattern.compile("(\\xEF\\xBB\\xBF)?\\s*%PDF-");
