@@ -58,7 +58,7 @@ class Request {
       const start = stream => {
         this.#stream = stream;
       };
-      this.#resolve({ ok: true, body: new ReadableStream({ start }) });
+      this.#resolve({ ok: true, headers: new Map(), body: new ReadableStream({ start }) });
     }
     this.#stream.enqueue(Buffer.from(part));
     return settle();

@@ -5,7 +5,8 @@ import org.junit.jupiter.api.Tag;
 /** People use the page, also while hosts break. */
 @Tag("system")
 class BrowsersIT extends SharedHosts
-    implements Browsers,
+    implements AttachmentsOnThePage,
+        Browsers,
         Communities,
         Corrections,
         GroupsOnThePage,

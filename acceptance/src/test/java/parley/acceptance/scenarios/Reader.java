@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -170,7 +171,9 @@ final class Reader implements AutoCloseable {
   void assertAccessible() throws IOException {
     progressWait.await(
         "the view has loaded",
-        () -> run("return !document.querySelector('main[aria-busy], main .gap')").equals(true));
+        () ->
+            run("return !document.querySelector('main[aria-busy], main .gap:not([hidden])')")
+                .equals(true));
     if (run("return !window.axe").equals(true)) {
       try (InputStream script = Reader.class.getResourceAsStream("/axe.min.js")) {
         run(new String(script.readAllBytes(), StandardCharsets.UTF_8));
@@ -188,6 +191,18 @@ final class Reader implements AutoCloseable {
     assertThat(run("return document.documentElement.scrollWidth <= innerWidth"))
         .as("whether %s fits the window", driver.getCurrentUrl())
         .isEqualTo(true);
+  }
+
+  /** Requires that an action saves a copy of a file. The copy goes into a new folder beside it. */
+  void assertDownloads(Path original, Runnable action) throws IOException {
+    Path folder = Files.createTempDirectory(original.getParent(), "downloads");
+    driver.executeCdpCommand(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", folder.toString()));
+    action.run();
+    Path copy = folder.resolve(original.getFileName());
+    progressWait.await("the browser has saved " + copy, () -> copy.toFile().length() > 0);
+    assertThat(copy).hasSameBinaryContentAs(original);
   }
 
   /** Closes the page, as one closes a tab. */

@@ -48,6 +48,7 @@ public final class Web implements AutoCloseable {
           "/notifications",
           "/messages",
           "/messages/{talk}",
+          "/documents/{index}/{position}",
           "/tags",
           "/tags/{name}",
           "/community",
@@ -64,7 +65,7 @@ public final class Web implements AutoCloseable {
   /** Further headers that scripts of other pages may read. */
   private static final String EXPOSED =
       "link, retry-after, x-ratelimit-limit, x-ratelimit-remaining, x-ratelimit-reset,"
-          + " www-authenticate, date";
+          + " www-authenticate, date, content-disposition";
 
   /** These paths are for programs. They get JSON, even if they accept HTML. */
   private static final Pattern INTERFACES =

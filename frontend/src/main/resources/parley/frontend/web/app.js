@@ -4,6 +4,7 @@ import { clusterView } from './cluster.js';
 import { access, administers, community, communityKnown, toDecide } from './community.js';
 import { communityView } from './community-view.js';
 import { write } from './composer.js';
+import { documentView } from './document/view.js';
 import { badge, drawCount, h, openDialog, soon } from './dom.js';
 import { drawEdits } from './edits.js';
 import { expired, inviteView, loginView, signupView, waitingView } from './entrance.js';
@@ -42,6 +43,8 @@ let madeFor;
 /** The path of a link, also in capitals or with more after the code. The host finds the code in the group. */
 const LINK = /^\/invite\/+([^/]+)/i;
 
+const DOCUMENT = /^\/documents\/(\d+)\/(\d+)$/;
+
 /** Returns whether this address is a way in. Its view goes on by itself after the sign-in. */
 const isEntrance = url => /^\/(login|signup)$/.test(url.pathname) || LINK.test(url.pathname);
 
@@ -57,6 +60,7 @@ function viewOf(url, place) {
   const [messages, part] = url.pathname.match(/^\/messages(?:\/(new|\d+))?$/) ?? [];
   const [, list] = url.pathname.match(/^\/lists\/([^/]+)$/) ?? [];
   const [, group] = url.pathname.match(/^\/groups\/([^/]+)$/) ?? [];
+  const [, holder, position] = url.pathname.match(DOCUMENT) ?? [];
   if (index) {
     const view = parameters.show ? reactorsView : threadView;
     return view({ ...parameters, name: decodeURIComponent(name), index });
@@ -66,6 +70,8 @@ function viewOf(url, place) {
     return userView(asked).catch(error => (error.status === 404 ? groupView(asked) : Promise.reject(error)));
   } else if (group) {
     return groupView({ ...parameters, name: decodeURIComponent(group), place });
+  } else if (holder) {
+    return documentView({ index: holder, position: Number(position), signIn: () => loginView({ go }) });
   } else if (tag) {
     return tagView({ tag: decodeURIComponent(tag) });
   } else if (list) {
@@ -430,7 +436,12 @@ document.querySelector('.skip').addEventListener('click', event => {
 
 bus.addEventListener('connection', drawConnection);
 bus.addEventListener('unproven', expired);
-bus.addEventListener('login', ({ detail }) => go(`/login?name=${encodeURIComponent(detail)}`));
+bus.addEventListener('login', ({ detail }) => {
+  // A document's view asks for the sign-in itself, so that its link survives an expired token.
+  if (!DOCUMENT.test(location.pathname)) {
+    go(`/login?name=${encodeURIComponent(detail)}`);
+  }
+});
 bus.addEventListener('open', ({ detail: address }) => go(address)); // the reader has tapped a notification
 bus.addEventListener('home', () => drop('/')); // the home timeline has other posts now
 bus.addEventListener('inbox', drawInbox);

@@ -1,12 +1,12 @@
-/** The pictures of a post that is being written. They are uploaded and described meanwhile. */
+/** The pictures and documents of a post that is being written. They are uploaded and described meanwhile. */
+import { DocumentUploads, isDocument } from './document/uploads.js';
 import { h, icon, say } from './dom.js';
 import { image } from './pictures.js';
 import { count } from './text.js';
-import { readPicture, uploadPicture } from './upload.js';
+import { isExpired, readPicture, uploadPicture } from './upload.js';
 
 const PICTURES_MAX = 4;
 const DESCRIPTION_CHARS_MAX = 1_500;
-const KEPT_MS = 20 * 60 * 60_000; // a post may use a picture within a day after its upload
 
 export class Attachments {
   #items = [];
@@ -23,7 +23,7 @@ export class Attachments {
       this.#files.value = ''; // so that the same file can be chosen again
     },
   });
-  element = h(
+  #picturePart = h(
     'div',
     { class: 'attachments' },
     this.#list,
@@ -31,25 +31,38 @@ export class Attachments {
     h('label', { class: 'choice' }, this.#sensitive, 'Hide the pictures until people ask for them'),
     this.#files,
   );
+  documentUploads = new DocumentUploads(() => this.onchange());
+  element = h('div', { class: 'attached' }, this.#picturePart, this.documentUploads.element);
+
+  /** False in an edit, which cannot change a post's documents. */
+  takesDocuments = true;
 
   /** Called after each change. */
   onchange = () => {};
 
   get count() {
-    return this.#items.length;
+    return this.#items.length + this.documentUploads.count;
   }
 
   get isBusy() {
-    return this.#items.some(item => !item.picture && !item.problem);
+    return this.#items.some(item => !item.picture && !item.problem) || this.documentUploads.isBusy;
   }
 
   get hasFailed() {
-    return this.#items.some(item => item.problem);
+    return this.#items.some(item => item.problem) || this.documentUploads.hasFailed;
+  }
+
+  get documents() {
+    return this.documentUploads.documents;
+  }
+
+  set documents(documents) {
+    this.documentUploads.documents = documents;
   }
 
   /** Whether readers see the pictures only when they ask for them. */
   get sensitive() {
-    return this.count > 0 && this.#sensitive.checked;
+    return this.#items.length > 0 && this.#sensitive.checked;
   }
 
   set sensitive(sensitive) {
@@ -67,7 +80,7 @@ export class Attachments {
     this.#items = [];
     this.#list.replaceChildren();
     for (const { description = '', ...picture } of pictures) {
-      if (!(picture.time < Date.now() - KEPT_MS)) {
+      if (!isExpired(picture)) {
         this.#show({ picture, description }, image(picture, { small: true, alt: '' }));
       }
     }
@@ -80,12 +93,18 @@ export class Attachments {
   }
 
   /** Adds files that the reader has chosen, dropped or pasted. */
-  add(files) {
-    const room = PICTURES_MAX - this.count;
+  add([...all]) {
+    if (this.takesDocuments) {
+      this.documentUploads.add(all.filter(isDocument));
+    } else if (all.some(isDocument)) {
+      say('An edit can’t add documents. Add them to a reply instead.');
+    }
+    const files = all.filter(file => !isDocument(file));
+    const room = PICTURES_MAX - this.#items.length;
     if (files.length > room) {
       say(`A post can have up to ${PICTURES_MAX} pictures.`);
     }
-    for (const file of [...files].slice(0, room)) {
+    for (const file of files.slice(0, room)) {
       const item = { description: '' };
       this.#show(item, h('span', { class: 'preview' }));
       this.#upload(item, file);
@@ -183,6 +202,6 @@ export class Attachments {
   #draw() {
     const silent = this.#items.filter(item => !item.description.trim()).length;
     this.#reminder.textContent = silent ? `${count(silent, 'picture')} without a description` : '';
-    this.element.hidden = !this.count;
+    this.#picturePart.hidden = !this.#items.length;
   }
 }

@@ -12,6 +12,7 @@ import {
   toDecide,
 } from './community.js';
 import { settingsPart, warnings } from './community-settings.js';
+import { markCopies } from './document/list.js';
 import { actionButton, ask, h, say } from './dom.js';
 import { pagedFeed, settle } from './feed.js';
 import { groupMark } from './group/labels.js';
@@ -120,6 +121,7 @@ function copyOfMessage(message) {
 
 function reportRow(report) {
   const { index, user, about, text, posts = [], messages = [], createTime } = report;
+  markCopies(report);
   const close = async () => {
     const effect = h(
       'p',

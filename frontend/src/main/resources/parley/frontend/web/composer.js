@@ -4,6 +4,7 @@ import { h, icon, openDialog, say } from './dom.js';
 import { Audience } from './group/audience.js';
 import { nameCompletion } from './names.js';
 import { send } from './outbox.js';
+import { PollEditor } from './poll/editor.js';
 import { privateKey, rememberOwn } from './private.js';
 import { bus, me } from './session.js';
 import { keys, recall, remember } from './storage.js';
@@ -33,17 +34,17 @@ function draftKeys(answered, group) {
 
 const indexIn = name => Number(name.split(' ').at(-1));
 
-/** Returns a stored draft: its text, and its warning and pictures if it has them. */
+/** Returns a stored draft: its text, and its warning, files and poll if it has them. */
 function draftOf({ open, inGroup }) {
   const draft = (inGroup && recall(inGroup)) ?? (open && recall(open));
   return typeof draft === 'string' ? { text: draft } : (draft ?? {});
 }
 
 /** Stores a draft. Of unsent replies, it keeps those to the 100 newest posts. */
-function keepDraft({ open, inGroup }, { text, warning, pictures, sensitive, announce, group } = {}) {
-  const whole = { text, warning: warning || undefined, pictures, sensitive, announce, group };
+function keepDraft({ open, inGroup }, { text, warning, pictures, sensitive, documents, poll, announce, group } = {}) {
+  const whole = { text, warning: warning || undefined, pictures, sensitive, documents, poll, announce, group };
   if (open) {
-    remember(open, group ? null : warning || pictures?.length || announce ? whole : text || null);
+    remember(open, group ? null : warning || pictures?.length || documents || poll || announce ? whole : text || null);
   }
   if (inGroup) {
     rememberOwn(inGroup, group ? whole : null);
@@ -52,8 +53,8 @@ function keepDraft({ open, inGroup }, { text, warning, pictures, sensitive, anno
   answers.slice(0, -ANSWERS_MAX).forEach(old => remember(old, null));
 }
 
-/** Returns what belongs to the pictures of a draft or post. */
-const picturesIn = ({ pictures, sensitive }) => ({ pictures, sensitive });
+/** Returns what belongs to the pictures and documents of a draft or post. */
+const filesIn = ({ pictures, sensitive, documents }) => ({ pictures, sensitive, documents });
 
 const attached = new Map();
 bus.addEventListener('session', () => attached.clear()); // pictures must not outlast the audience of their draft
@@ -63,17 +64,19 @@ function attachmentsOf(stored) {
   const name = stored.open ?? stored.inGroup;
   if (!attached.has(name)) {
     attached.set(name, new Attachments());
-    Object.assign(attached.get(name), picturesIn(draftOf(stored)));
+    Object.assign(attached.get(name), filesIn(draftOf(stored)));
   }
   return attached.get(name);
 }
 
 /**
  * Creates the fields and buttons with which people write or edit a post. Its `fill` shows a text and a warning, and its
- * `written` returns them with the pictures.
+ * `written` returns them with the files and the poll.
  *
  * @param action names the button that sends, and `verb` stands on it
  * @param beginning a text that is not worth sending
+ * @param poll a {@link PollEditor}, if the post can get a poll
+ * @param mayBeEmpty whether the post has content that the form does not show
  * @param notes elements above the buttons
  * @param buttons further buttons
  * @param footer an element below the buttons that describes the field
@@ -82,7 +85,7 @@ function attachmentsOf(stored) {
  */
 export function postForm(options) {
   const { label, placeholder, action, verb, beginning = '', attachments, onchange, submit } = options;
-  const { notes, buttons, footer } = options;
+  const { notes, buttons, footer, poll, mayBeEmpty } = options;
   const left = h('output', {
     'aria-live': 'off',
     id: `left-${++forms}`,
@@ -117,6 +120,11 @@ export function postForm(options) {
   const attach = tool('attach', 'picture', 'Add pictures', 'Add pictures, or drop or paste them', () =>
     attachments.choose(),
   );
+  const attachDocument =
+    attachments.takesDocuments &&
+    tool('attach-document', 'document', 'Add documents', 'Add PDF or office documents', () =>
+      attachments.documentUploads.choose(),
+    );
   const warn = tool('warn', 'warning', 'Content warning', 'Hide the post behind a content warning', () => {
     fill({ text: text.value, warning: warning.hidden ? '' : undefined });
     (warning.hidden ? text : warning).focus();
@@ -142,7 +150,8 @@ export function postForm(options) {
   const written = () => ({
     text: text.value,
     ...(warning.value.trim() && { warning: warning.value.trim() }),
-    ...(attachments.count && picturesIn(attachments)),
+    ...(attachments.count && filesIn(attachments)),
+    ...(poll?.written && { poll: poll.written }),
   });
 
   function draw() {
@@ -152,7 +161,7 @@ export function postForm(options) {
       : room < 0
         ? `${count(-room, 'character')} too long`
         : attachments.hasFailed
-          ? 'A picture wasn’t uploaded'
+          ? 'A file wasn’t uploaded'
           : '';
     if (problem && !left.classList.contains('over')) {
       say(problem, true);
@@ -161,7 +170,8 @@ export function postForm(options) {
     left.textContent = problem || `${count(room, 'character')} left`;
     left.hidden = !problem && (room > NEAR_BYTES || !text.value);
     const isEmpty = isBlank(text.value) || text.value.trim() === beginning.trim();
-    button.disabled = Boolean(problem) || (isEmpty && !attachments.count) || isWaiting || isSending;
+    const isComplete = (poll?.validate(!isEmpty) ?? true) && (!isEmpty || attachments.count || mayBeEmpty);
+    button.disabled = Boolean(problem) || !isComplete || isWaiting || isSending;
     button.textContent = isWaiting ? 'Uploading…' : isSending ? 'Saving…' : verb;
     text.readOnly = warning.readOnly = attach.disabled = warn.disabled = attachments.element.inert = isSending;
   }
@@ -213,8 +223,9 @@ export function postForm(options) {
     },
     warning,
     text,
+    poll?.element,
     notes,
-    h('div', { class: 'buttons' }, attach, warn, left, buttons, button),
+    h('div', { class: 'buttons' }, attach, attachDocument, poll?.button, warn, left, buttons, button),
     footer,
     nameCompletion(text), // below the buttons, which must not move when it closes
   );
@@ -235,17 +246,19 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   const stored = draftKeys(answered, group);
   const attachments = attachmentsOf(stored);
   const audience = new Audience(group, Boolean(answered));
+  const poll = new PollEditor();
   /** A chosen group stays chosen, so that the next post is not public by surprise. */
   const emptyDraft = () => (group ? {} : { group: audience.group });
 
   function keep() {
     const { text, warning } = form.elements;
-    const isNew = text.value === beginning && !warning.value && !attachments.count;
-    const draft = { text: text.value, warning: warning.value, ...audience.chosen, ...picturesIn(attachments) };
-    keepDraft(stored, isNew ? emptyDraft() : draft);
+    const isNew = text.value === beginning && !warning.value && !attachments.count && !poll.draft;
+    const draft = { text: text.value, warning: warning.value, ...audience.chosen, ...filesIn(attachments) };
+    keepDraft(stored, isNew ? emptyDraft() : { ...draft, poll: poll.draft });
   }
 
   function show(draft) {
+    poll.draft = draft.poll;
     form.fill({ text: beginning, ...draft });
     audience.show(draft);
   }
@@ -256,7 +269,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
       ...(answered && { replyTo: String(answered.index), replyToAuthor: answered.author }),
       ...audience.chosen,
     });
-    Object.assign(attachments, picturesIn({}));
+    Object.assign(attachments, filesIn({}));
     keepDraft(stored, emptyDraft());
     show(emptyDraft());
     done();
@@ -269,6 +282,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     verb: answered ? 'Reply' : 'Post',
     beginning,
     attachments,
+    poll,
     notes: !answered && audience.announceBox,
     footer: audience.line,
     onchange: keep,
@@ -296,7 +310,7 @@ export function write(post) {
   const here = answered ? null : document.querySelector(`main [data-composer="${group ?? ''}"]`);
   if (post) {
     keepDraft(stored, post);
-    Object.assign(attachmentsOf(stored), picturesIn(post));
+    Object.assign(attachmentsOf(stored), filesIn(post));
     here?.refresh();
   }
   if (here && here.getBoundingClientRect().bottom > 60) {

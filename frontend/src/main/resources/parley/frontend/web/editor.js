@@ -77,6 +77,12 @@ function editor(post, close) {
   const { author, index } = post;
   const before = JSON.stringify(requestOf(post));
   const attachments = Object.assign(new Attachments(), { pictures: post.pictures, sensitive: post.sensitive });
+  attachments.takesDocuments = false;
+  const hasDocuments = post.documents?.length > 0;
+  const unchanged = [
+    post.poll && h('p', { class: 'reminder' }, 'An edit keeps the poll and its votes.'),
+    hasDocuments && h('p', { class: 'reminder' }, 'An edit keeps the documents. To remove them, delete the post.'),
+  ];
   const mentions = newMentions(post);
   const problem = h('p', { class: 'problem', role: 'alert' });
   let isDeleted = false;
@@ -126,7 +132,8 @@ function editor(post, close) {
     action: 'save',
     verb: 'Save',
     attachments,
-    notes: [mentions, problem],
+    mayBeEmpty: hasDocuments && !post.poll,
+    notes: [...unchanged, mentions, problem],
     footer: post.group ? h('small', {}, groupAudience(post.group)) : undefined,
     buttons: h('button', { type: 'button', 'data-action': 'cancel', onclick: cancel }, 'Cancel'),
     onchange: () => mentions.draw(form.elements.text.value),

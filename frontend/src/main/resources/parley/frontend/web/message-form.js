@@ -45,11 +45,11 @@ export function messageForm({ talk, destination, done = () => {} }) {
 
   function keep() {
     const draft = form.written();
-    rememberOwn(key, draft.text || draft.warning || draft.pictures ? draft : null);
+    rememberOwn(key, draft.text || draft.warning || draft.pictures || draft.documents ? draft : null);
   }
 
-  function show({ text = '', warning, pictures, sensitive }) {
-    Object.assign(attachments, { pictures, sensitive });
+  function show({ text = '', warning, pictures, sensitive, documents }) {
+    Object.assign(attachments, { pictures, sensitive, documents });
     form.fill({ text, warning });
     keep();
   }

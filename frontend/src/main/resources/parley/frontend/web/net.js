@@ -131,6 +131,18 @@ async function refusal(response) {
   return new Refused(response.status, await response.json().catch(() => undefined));
 }
 
+/** Returns a signal that aborts a download once `keepAlive` has not been called for a while. */
+function idleTimeout() {
+  const controller = new AbortController();
+  let timer;
+  const keepAlive = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => controller.abort(), SILENCE_MS);
+  };
+  keepAlive();
+  return { signal: controller.signal, keepAlive };
+}
+
 /**
  * Calls the cluster, at any host that answers. Throws {@link Refused} if the cluster refuses the call. Its `unsure`
  * says that an earlier attempt may have succeeded. Throws another error if no host has answered for `patience`
@@ -138,16 +150,17 @@ async function refusal(response) {
  *
  * @param {string} method
  * @param {string} path
- * @param {{body?: object, key?: string, patience?: number, proving?: boolean, limited?: boolean, optional?: boolean, isWanted?: Function}} [options]
+ * @param {{body?: object, key?: string, patience?: number, proving?: boolean, limited?: boolean, optional?: boolean, isWanted?: Function, read?: Function}} [options]
  * @param limited whether the cluster limits how many of such things there are. Status 429 is then a refusal, and does
  *     not mean that a host is busy
  * @param optional whether a host that does not know the call refuses it. Otherwise the page looks for a newer host
  * @param isWanted asked before each attempt. If it returns false, the call ends with an error
+ * @param read reads a response that is not JSON. It may take any time while it keeps calling its second argument
  */
 export async function call(
   method,
   path,
-  { body, key, patience = 30_000, proving = false, limited = false, optional = false, isWanted = () => true } = {},
+  { body, key, read, patience = 30_000, proving = false, limited = false, optional = false, isWanted = () => true } = {},
 ) {
   const end = Date.now() + patience;
   for (let attempt = 0, unsure = false; ; attempt++) {
@@ -156,6 +169,7 @@ export async function call(
     }
     const base = bases[0];
     const used = token();
+    const idle = read && idleTimeout();
     try {
       const response = await fetch(base + path, {
         method,
@@ -166,10 +180,10 @@ export async function call(
         body: body && JSON.stringify(body),
         credentials: 'omit',
         cache: 'no-store',
-        signal: AbortSignal.timeout(ANSWER_MS),
+        signal: idle?.signal ?? AbortSignal.timeout(ANSWER_MS),
       });
       if (response.ok) {
-        const answer = await response.json();
+        const answer = await (read ? read(response, idle.keepAlive) : response.json());
         failures = 0;
         if (connection.state !== 'live') {
           report('connected', base);

@@ -119,10 +119,11 @@ function groupElement(group, isNew) {
 
 function excerptOf(post) {
   const element = h('p', { class: 'excerpt', dir: 'auto' });
-  return followEdits(element, post, () => element.replaceChildren(post.warning || post.text || pictureWords(post)));
+  return followEdits(element, post, () => element.replaceChildren(post.warning || post.text || fileWords(post)));
 }
 
-const pictureWords = ({ pictures = [] }) => pictures.find(picture => picture.description)?.description ?? 'Picture';
+const fileWords = ({ pictures = [], documents = [] }) =>
+  documents[0]?.name ?? pictures.find(picture => picture.description)?.description ?? 'Picture';
 
 function answerElement({ kind, user, post }, isNew) {
   if (kind === 'POSTED') {

@@ -85,7 +85,7 @@ export function holdBack(author, problem) {
 /**
  * Sends a post now, or as soon as a host can be reached.
  *
- * @param post the fields of a CreatePostRequest. Only the page needs `replyToAuthor`, and the rest of each picture.
+ * @param post the fields of a CreatePostRequest. Only the page needs `replyToAuthor`, and the rest of each file.
  *     With `group`, only that group gets it
  */
 export function send(post) {
@@ -111,9 +111,10 @@ function enqueue(entry) {
 }
 
 /** Returns a post without the parts that only the page needs. The host refuses fields that it does not know. */
-const requestOf = ({ replyToAuthor, group, pictures, ...fields }) => ({
+const requestOf = ({ replyToAuthor, group, pictures, documents, ...fields }) => ({
   ...fields,
   pictures: pictures?.map(({ id, description }) => ({ id, description })),
+  documents: documents?.map(({ id, name }) => ({ id, name })),
 });
 
 /** Returns the request for an entry that an older release has stored without one. */
@@ -192,8 +193,8 @@ function confirmMessage(entry, message) {
   tell('outbox');
 }
 
-const gistOf = ({ text, warning = '', pictures = [] }) =>
-  JSON.stringify([text, warning, pictures.map(one => one.name)]);
+const gistOf = ({ text, warning = '', pictures = [], documents = [] }) =>
+  JSON.stringify([text, warning, pictures.map(one => one.name), documents.map(one => one.id)]);
 
 /** Confirms the oldest entry that this message stands for. Its answer is lost, or still on the way. */
 function recognizeMessage(message) {

@@ -1,5 +1,6 @@
 /** Shows one post, and loads posts for lists. */
 import { composer } from './composer.js';
+import { documentList } from './document/list.js';
 import { h, icon, say, sure } from './dom.js';
 import { edit } from './editor.js';
 import { followEdits, learnEdit } from './edits.js';
@@ -12,6 +13,7 @@ import { avatar, introduce, nameLink, userLink } from './people.js';
 import { filterWarnings, isFilteredOut } from './personal/matches.js';
 import { pictureGrid } from './pictures.js';
 import { learnPins, pinButton } from './pin/button.js';
+import { pollOf } from './poll/view.js';
 import { drawReactions, learn, reactionsTo } from './reactions.js';
 import { me, tell } from './session.js';
 import { exactly, moment, timeOf } from './text.js';
@@ -21,8 +23,8 @@ const LONG_LINES = 16;
 const NUMBERS_MS = 20_000;
 
 /**
- * Creates the text and pictures of a post. A long text shows its beginning and a button, so that it cannot fill others'
- * pages.
+ * Creates the text, files and poll of a post. A long text shows its beginning and a button, so that it cannot fill
+ * others' pages.
  *
  * @param context selects the reader's filters that apply, such as 'HOME'
  */
@@ -49,7 +51,8 @@ export function contentOf(post, context) {
   const grid = pictureGrid(post);
   const { whole, pictures } = filterWarnings(post, context);
   const veil = grid && !post.warning && (pictures || (post.sensitive && 'Sensitive pictures'));
-  const content = [element, more, veil ? folded(post, veil, grid) : grid].flat().filter(Boolean);
+  const shownGrid = veil ? folded(post, veil, grid) : grid;
+  const content = [element, more, shownGrid, documentList(post), pollOf(post)].flat().filter(Boolean);
   const warned = post.warning ? folded(post, post.warning, ...content) : content;
   return whole ? folded((post.filterFold ??= {}), whole, ...warned) : warned;
 }

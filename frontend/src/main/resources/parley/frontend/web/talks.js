@@ -45,7 +45,8 @@ function firstWords({ people, lastMessage: last }) {
     return 'No messages';
   }
   const who = last.author === me() ? 'You: ' : people.join() !== last.author && [them(last.author), ': '];
-  const words = last.warning || last.text || (['', 'Picture'][last.pictures.length] ?? 'Pictures');
+  const files = last.documents?.[0]?.name ?? ['', 'Picture'][last.pictures.length] ?? 'Pictures';
+  const words = last.warning || last.text || files;
   return [who || [], h('span', { dir: 'auto' }, words)].flat();
 }
 

@@ -7,7 +7,7 @@ export const bytes = text => new TextEncoder().encode(text).length;
 /** Returns whether a text is invisible, because it has only blanks and characters without a shape. */
 export const isBlank = text => /^[\s\p{Cc}\p{Default_Ignorable_Code_Point}]*$/u.test(text);
 
-const LANGUAGE = navigator.language.startsWith('en') ? navigator.language : 'en-GB';
+export const LANGUAGE = navigator.language.startsWith('en') ? navigator.language : 'en-GB';
 const format = options => new Intl.DateTimeFormat(LANGUAGE, options);
 const toTheSecond = format({ dateStyle: 'full', timeStyle: 'medium' });
 const clock = format({ hour: 'numeric', minute: '2-digit' });
@@ -74,6 +74,12 @@ setInterval(() => {
     }
   }
 }, 20_000);
+
+/**
+ * @param {number} number
+ * @param {Intl.NumberFormatOptions} [options]
+ */
+export const formatNumber = (number, options) => number.toLocaleString(LANGUAGE, options);
 
 const short = new Intl.NumberFormat(LANGUAGE, { notation: 'compact' });
 

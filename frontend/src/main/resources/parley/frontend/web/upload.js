@@ -7,8 +7,12 @@ const KEPT_PIXELS = 2_048 * 2_048; // hosts keep no more; they count the area, s
 const KEPT_LONG = 16_384;
 const PREVIEW_LONG = 320;
 const AVATAR_LONG = 400;
-const FILE_BYTES_MAX = 8 << 20;
+export const FILE_BYTES_MAX = 8 << 20;
+const KEPT_MS = 20 * 60 * 60_000; // a post may use a file within a day after its upload
 const FORMATS = document.documentElement.dataset.pictureTypes.split(','); // the browser converts all others
+
+/** Returns whether an upload is too old for a new post. @param {{time?: number}} upload */
+export const isExpired = ({ time }) => time < Date.now() - KEPT_MS;
 
 const dataAddress = file =>
   new Promise((resolve, reject) => {

@@ -49,6 +49,7 @@ class WebTest {
         "/@alice/17",
         "/tags/caf%C3%A9",
         "/notifications",
+        "/documents/17/0",
         "/messages",
         "/messages/17",
         "/messages/new?to=bob",

@@ -1,0 +1,186 @@
+/** The documents of a post or direct message that is being written. They upload in the meantime. */
+import { h, icon, say } from '../dom.js';
+import { path, query, upload } from '../net.js';
+import { me, token } from '../session.js';
+import { formatNumber, LANGUAGE, sentence } from '../text.js';
+import { FILE_BYTES_MAX, isExpired } from '../upload.js';
+import { documentLabel, formatSize } from './list.js';
+
+/** @typedef {import('./list.js').FileInfo} FileInfo */
+/** @typedef {FileInfo & {id: string, time: number}} Uploaded */
+/**
+ * @typedef {object} Item
+ * @property {HTMLProgressElement} progress
+ * @property {HTMLElement} problem
+ * @property {HTMLElement} remove
+ * @property {AbortController} controller
+ * @property {Uploaded} [uploaded]
+ */
+
+const DOCUMENTS_MAX = 4;
+const EXTENSIONS = ['.pdf', '.docx', '.xlsx', '.pptx', '.odt', '.ods', '.odp'];
+
+/** @param {File} file */
+export const isDocument = file => EXTENSIONS.some(extension => file.name.toLowerCase().endsWith(extension));
+
+/** Returns why a host would refuse a file, as far as that is known without an upload. @param {File} file */
+function problemOf(file) {
+  if (!token()) {
+    return 'Only accounts with a password can add documents.';
+  }
+  if (!isDocument(file)) {
+    return `Choose a file whose name ends in ${new Intl.ListFormat(LANGUAGE, { type: 'disjunction' }).format(EXTENSIONS)}.`;
+  }
+  return file.size > FILE_BYTES_MAX ? `This file is too large. The limit is ${formatSize(FILE_BYTES_MAX)}.` : '';
+}
+
+export class DocumentUploads {
+  /** @type {Item[]} */
+  #items = [];
+  #onchange;
+  #list = h('ul', { class: 'documents', 'aria-label': 'Documents' });
+  #files = h('input', {
+    type: 'file',
+    accept: EXTENSIONS.join(),
+    multiple: true,
+    hidden: true,
+    onchange: () => {
+      this.add([...this.#files.files]);
+      this.#files.value = ''; // so that the same file can be chosen again
+    },
+  });
+
+  element = h(
+    'div',
+    { class: 'document-uploads' },
+    this.#list,
+    h('small', {}, 'Documents are shared as they are, including any author names and comments in them.'),
+    this.#files,
+  );
+
+  /** @param {() => void} onchange */
+  constructor(onchange) {
+    this.#onchange = onchange;
+  }
+
+  get count() {
+    return this.#items.length;
+  }
+
+  get isBusy() {
+    return this.#items.some(item => !item.progress.hidden);
+  }
+
+  get hasFailed() {
+    return this.#items.some(item => item.problem.hasChildNodes());
+  }
+
+  /** @returns {Uploaded[] | undefined} undefined if there are none, because older hosts refuse even an empty field */
+  get documents() {
+    const documents = this.#items.flatMap(item => item.uploaded ?? []);
+    return documents.length ? documents : undefined;
+  }
+
+  set documents(documents) {
+    for (const item of this.#items.splice(0)) {
+      item.controller.abort();
+    }
+    this.#list.replaceChildren();
+    for (const uploaded of documents ?? []) {
+      const item = Object.assign(this.#append(uploaded), { uploaded });
+      if (isExpired(uploaded)) {
+        item.problem.append('This upload has expired. Remove the document, and add it again.');
+      }
+    }
+  }
+
+  choose() {
+    this.#files.click();
+  }
+
+  /** @param {File[]} files */
+  add(files) {
+    const room = DOCUMENTS_MAX - this.count;
+    if (files.length > room) {
+      say(`You can add up to ${formatNumber(DOCUMENTS_MAX)} documents.`);
+    }
+    for (const file of files.slice(0, room)) {
+      this.#upload(this.#append({ name: file.name, sizeBytes: file.size }), file);
+    }
+  }
+
+  /**
+   * @param {Item} item
+   * @param {File} file
+   */
+  async #upload(item, file) {
+    item.problem.textContent = problemOf(file);
+    if (!item.problem.textContent) {
+      item.progress.removeAttribute('value');
+      item.progress.hidden = false;
+      this.#onchange();
+      const address = path`/v1/users/${me()}/documents` + query({ name: file.name });
+      const progress = (/** @type {number} */ part) => item.progress.setAttribute('value', `${part}`);
+      const body = file.slice(0, file.size, 'application/octet-stream'); // the device may not know the type
+      await upload(address, body, { progress, signal: item.controller.signal }).then(
+        uploaded => {
+          item.uploaded = { ...uploaded, time: Date.now() };
+          say(sentence('{name} was uploaded.', { name: file.name }), true);
+        },
+        error => this.#showFailure(item, file, error),
+      );
+      item.progress.hidden = true;
+    }
+    this.#onchange();
+  }
+
+  /**
+   * @param {Item} item
+   * @param {File} file
+   * @param {Error & {status?: number, reason?: string, outdated?: boolean}} error
+   */
+  #showFailure(item, file, { status, reason, outdated, message }) {
+    if (reason === 'DOCUMENT_TYPE') {
+      item.problem.append('The content of this file doesn’t match its name. Save it as a PDF, and add that.');
+      return;
+    }
+    item.problem.append(outdated ? 'You can add documents once all hosts are upgraded.' : message);
+    if (status !== 400 && status !== 403) {
+      const onclick = () => {
+        item.remove.focus();
+        this.#upload(item, file);
+      };
+      item.problem.append(' ', h('button', { type: 'button', class: 'link', onclick }, 'Try again'));
+    }
+  }
+
+  /**
+   * @param {FileInfo} info
+   * @returns {Item}
+   */
+  #append(info) {
+    const onclick = () => {
+      item.controller.abort();
+      this.#items.splice(this.#items.indexOf(item), 1);
+      const neighbour = row.nextElementSibling ?? row.previousElementSibling;
+      (neighbour?.lastChild ?? row.closest('form').elements.text).focus();
+      row.remove();
+      this.#onchange();
+    };
+    const label = `Remove ${info.name}`;
+    const item = {
+      progress: h('progress', { 'aria-label': `Upload of ${info.name}`, hidden: true }),
+      problem: h('span', { class: 'problem', role: 'alert' }),
+      remove: h(
+        'button',
+        { type: 'button', class: 'quiet', 'aria-label': label, title: label, onclick },
+        icon('close'),
+      ),
+      controller: new AbortController(),
+    };
+    const row = h('li', { class: 'document' }, documentLabel(info, item.problem), item.progress, item.remove);
+    this.#items.push(item);
+    this.#list.append(row);
+    return item;
+  }
+}

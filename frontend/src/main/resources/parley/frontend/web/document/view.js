@@ -1,0 +1,50 @@
+/** The view at /documents/INDEX/N, to which apps link. */
+import { h } from '../dom.js';
+import { me } from '../session.js';
+import { fetchDocument, UNAVAILABLE } from './download.js';
+import { downloadButton } from './list.js';
+
+/**
+ * Loads the document first, because only that tells its name and whether the reader needs to sign in. Saving it takes a
+ * click, so that a link alone puts no file on the device.
+ *
+ * @param {{index: string, position: number, signIn: () => {element: Element}}} options
+ */
+export function documentView({ index, position, signIn }) {
+  const title = 'Document';
+  const heading = h('h1', { tabindex: '-1' }, title);
+  const body = h('div', { 'aria-live': 'polite' });
+  const element = h('div', { class: 'document-view' }, heading, body);
+
+  /** @param {File} file */
+  function offer(file) {
+    body.replaceChildren(
+      h('p', {}, 'Select the document to save it on this device.'),
+      downloadButton({ name: file.name, sizeBytes: file.size }, async () => file),
+      h('small', {}, 'Parley doesn’t scan documents for viruses. Open it only if you trust the sender.'),
+    );
+  }
+
+  /** @param {Error & {status?: number}} error */
+  function explain({ status, message }) {
+    if (!me() && (status === 401 || status === 404)) {
+      element.replaceChildren(signIn().element);
+      element.querySelector('h1').after(h('p', { class: 'notice' }, 'Sign in to download this document.'));
+      element.querySelector('h1').focus();
+    } else if (status === 404) {
+      body.replaceChildren(h('p', {}, UNAVAILABLE), h('a', { class: 'button', href: '/' }, 'Go to Home'));
+    } else {
+      body.replaceChildren(h('p', { class: 'problem' }, message), h('button', { onclick: load }, 'Try again'));
+    }
+  }
+
+  function load() {
+    const progress = h('progress', { 'aria-label': 'Download' });
+    heading.focus();
+    body.replaceChildren(h('p', {}, 'The document is loading.'), progress);
+    return fetchDocument(index, position, progress).then(offer, explain);
+  }
+
+  // The view is not kept for the Back button, because it holds the file.
+  return { title, element, ready: load(), passing: true };
+}

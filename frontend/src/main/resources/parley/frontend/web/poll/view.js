@@ -1,0 +1,179 @@
+/** Shows the poll of a post. Results change in place, so a refresh keeps the focus and the selection. */
+import { h, icon, say } from '../dom.js';
+import { me, tell, token } from '../session.js';
+import { count, exactly, formatNumber, LANGUAGE } from '../text.js';
+import { Ballot } from './ballot.js';
+
+/** @typedef {import('./ballot.js').Poll} Poll */
+
+const REFRESH_MS = 2_000;
+const relativeTime = new Intl.RelativeTimeFormat(LANGUAGE);
+
+/** @type {WeakMap<object, Ballot>} by post, because edits and scrolling replace a post's elements */
+const ballots = new WeakMap();
+/** @type {WeakMap<Element, () => Promise<void>>} */
+const refreshers = new WeakMap();
+
+/** @param {Ballot} ballot */
+function endText({ poll, isGone }) {
+  if (isGone || poll.ended) {
+    return isGone ? 'The poll is no longer available.' : 'The poll has ended.';
+  }
+  const minutes = Math.round((Date.parse(poll.endTime) - Date.now()) / 60_000);
+  const hours = Math.round(minutes / 60);
+  /** @type {[number, Intl.RelativeTimeFormatUnit]} */
+  const left = minutes < 60 ? [minutes, 'minute'] : hours < 48 ? [hours, 'hour'] : [Math.round(hours / 24), 'day'];
+  return minutes < 1 ? 'The poll ends soon.' : `The poll ends ${relativeTime.format(...left)}.`;
+}
+
+/** @param {Poll} poll */
+function votersText({ voterCount = 0 }) {
+  const number = formatNumber(voterCount);
+  return voterCount === 1 ? `${number} person has voted.` : `${number} people have voted.`;
+}
+
+/** @param {Ballot} ballot */
+function hintText({ hasVoted, acceptsVote, poll }) {
+  if (!acceptsVote) {
+    return hasVoted ? 'Your vote was counted.' : '';
+  }
+  if (me() && !token()) {
+    return 'Only accounts with a password can vote.';
+  }
+  return poll.multiple ? 'Choose one or more. Your vote is final.' : 'Choose one. Your vote is final.';
+}
+
+/**
+ * Leaves an unchanged text alone, because the reader may have selected it.
+ *
+ * @param {Element} element
+ * @param {string} text
+ */
+function setText(element, text) {
+  if (element.textContent !== text) {
+    element.textContent = text;
+  }
+}
+
+/**
+ * @param {Ballot} ballot
+ * @param {number} position
+ * @param {string} [lang]
+ */
+function optionRow(ballot, position, lang) {
+  const { multiple, options } = ballot.poll;
+  const checked = ballot.selected.includes(position);
+  const input = h('input', { type: multiple ? 'checkbox' : 'radio', name: 'choice', value: position, checked });
+  const own = h('span', { role: 'img', 'aria-label': 'Your choice', title: 'Your choice' }, icon('check'));
+  const votes = h('small');
+  const percent = h('b');
+  const element = h(
+    'label',
+    { class: 'poll-option' },
+    input,
+    own,
+    h('bdi', { lang, translate: 'yes' }, options[position].text),
+    h('span', { class: 'poll-result' }, votes, ' ', percent),
+  );
+  function draw() {
+    const { options, voterCount, totalsHidden, ownChoices = [] } = ballot.poll;
+    const { voteCount = 0 } = options[position];
+    const share = voterCount ? voteCount / voterCount : 0;
+    input.hidden = input.disabled = !(ballot.acceptsVote && token());
+    own.hidden = !ownChoices.includes(position);
+    setText(votes, totalsHidden ? '' : count(voteCount, 'vote'));
+    setText(percent, totalsHidden ? '' : formatNumber(share, { style: 'percent' }));
+    element.style.setProperty('--share', share);
+  }
+  return { element, input, draw };
+}
+
+/**
+ * @param {Ballot} ballot
+ * @param {string} [language]
+ */
+function votingForm(ballot, language) {
+  const rows = ballot.poll.options.map((_, position) => optionRow(ballot, position, language));
+  const button = h('button', { 'data-action': 'vote' });
+  const hint = h('span');
+  const voters = h('span');
+  const end = h('span', { title: exactly(ballot.poll.endTime) });
+  const withheld = h('small', {}, 'The results are hidden until the end.');
+  const summary = h('p', { tabindex: '-1' }, hint, ' ', h('small', {}, voters, ' ', end), ' ', withheld);
+  let isSending = false;
+
+  function draw() {
+    const hadFocus = form.contains(document.activeElement);
+    for (const row of rows) {
+      row.draw();
+    }
+    button.hidden = !ballot.acceptsVote || Boolean(me() && !token());
+    button.setAttribute('aria-disabled', isSending); // a disabled button would lose the focus
+    setText(button, isSending ? 'Voting…' : me() ? 'Vote' : 'Sign in to vote');
+    setText(hint, hintText(ballot));
+    setText(voters, votersText(ballot.poll));
+    setText(end, endText(ballot));
+    withheld.hidden = !ballot.poll.totalsHidden;
+    if (hadFocus && button.hidden && document.activeElement !== summary) {
+      summary.focus({ preventScroll: true });
+    }
+  }
+
+  /** @param {Event} event */
+  async function onsubmit(event) {
+    event.preventDefault();
+    if (!me()) {
+      tell('login', '');
+    } else if (!isSending) {
+      isSending = true;
+      draw();
+      await ballot.vote().catch(error => say(error.message));
+      isSending = false;
+      draw();
+    }
+  }
+
+  function onchange() {
+    ballot.selected = rows.flatMap(({ input }, position) => (input.checked ? [position] : []));
+  }
+
+  const form = h(
+    'form',
+    { class: 'poll', onsubmit, onchange },
+    h('fieldset', { 'aria-label': 'Poll' }, ...rows.map(row => row.element)),
+    h('div', { class: 'poll-summary' }, summary, button),
+  );
+  refreshers.set(form, () => ballot.refresh().then(draw));
+  draw();
+  return form;
+}
+
+/**
+ * Creates the poll of a post, if it has one. An unsent post and a report's copy only list the options.
+ *
+ * @param {{index?: string, poll?: Poll | import('./editor.js').NewPoll, language?: string, inReport?: object}} post
+ */
+export function pollOf(post) {
+  const { index, poll, language, inReport } = post;
+  if (!poll) {
+    return null;
+  }
+  if (index && 'endTime' in poll && !inReport) {
+    const ballot = ballots.get(post) ?? new Ballot(index, poll);
+    ballots.set(post, ballot);
+    return votingForm(ballot, language);
+  }
+  const rows = poll.options.map(option =>
+    h('li', { class: 'poll-option', dir: 'auto' }, typeof option === 'string' ? option : option.text),
+  );
+  return h('ul', { class: 'poll', 'aria-label': 'Poll' }, rows);
+}
+
+setInterval(() => {
+  for (const form of document.hidden ? [] : document.querySelectorAll('form.poll')) {
+    const { top, bottom } = form.getBoundingClientRect();
+    if (bottom > 0 && top < innerHeight) {
+      refreshers.get(form)?.();
+    }
+  }
+}, REFRESH_MS);

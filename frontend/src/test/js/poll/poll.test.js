@@ -1,0 +1,102 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Browser } from '../browser.js';
+
+const OPEN = { options: [{ text: 'Monday' }, { text: 'Friday' }], endTime: '2026-01-01T03:00:00Z' };
+const VOTED = { ...OPEN, voterCount: 1, ownChoices: [1] };
+
+async function selectFriday() {
+  const browser = new Browser();
+  const tab = browser.open();
+  const { Ballot } = await tab.load('poll/ballot.js');
+  return { browser, tab, ballot: Object.assign(new Ballot('7', OPEN), { selected: [1] }) };
+}
+
+async function show(poll) {
+  const browser = new Browser();
+  const tab = browser.open();
+  const form = (await tab.load('poll/view.js')).pollOf({ index: '7', poll });
+  const box = { top: 100, bottom: 300 };
+  form.getBoundingClientRect = () => box;
+  tab.window.document.body.append(form);
+  return { browser, form, box, document: tab.window.document };
+}
+
+for (const reason of ['ALREADY_VOTED', 'POLL_ENDED']) {
+  test(`a vote whose response was lost succeeds, although its retry gets ${reason}`, async () => {
+    const { browser, ballot } = await selectFriday();
+    const voting = ballot.vote();
+    await browser.take().fail();
+    await browser.advance(100);
+    await browser.take().answer({ reason }, 412);
+    await browser.take().answer(VOTED);
+    await voting;
+    assert.ok(ballot.hasVoted);
+  });
+}
+
+for (const [reason, poll, message] of [
+  ['ALREADY_VOTED', { ...VOTED, ownChoices: [0] }, /already voted/],
+  ['POLL_ENDED', { ...OPEN, ended: true }, /ended before your vote/],
+]) {
+  test(`the reader learns that a vote did not count because of ${reason}`, async () => {
+    const { browser, ballot } = await selectFriday();
+    const refused = assert.rejects(ballot.vote(), message);
+    await browser.take().answer({ reason }, 412);
+    await browser.take().answer(poll);
+    await refused;
+    assert.equal(ballot.acceptsVote, false);
+  });
+}
+
+test('a slow refresh does not undo the vote', async () => {
+  const { browser, ballot } = await selectFriday();
+  ballot.refresh();
+  const slow = browser.take();
+  ballot.vote();
+  await browser.take().answer(VOTED);
+  await slow.answer(OPEN);
+  assert.ok(ballot.hasVoted);
+});
+
+test('a vote is not retried with the token of the next user', async () => {
+  const { browser, tab, ballot } = await selectFriday();
+  const refused = assert.rejects(ballot.vote());
+  await browser.take().fail();
+  (await tab.load('session.js')).setSession('bob', 'other');
+  await browser.assertSilent();
+  await refused;
+});
+
+test('only a visible poll is refreshed, with one request at a time', async () => {
+  const { browser, form, box, document } = await show(OPEN);
+  assert.match(form.textContent, /ends in 3 hours/);
+  await browser.advance(6_000);
+  await browser.take().answer({ ...OPEN, voterCount: 1_200 });
+  assert.match(form.textContent, /1,200 people have voted/);
+  document.hidden = true;
+  await browser.assertSilent();
+  document.hidden = false;
+  Object.assign(box, { top: 900, bottom: 1_100 });
+  await browser.assertSilent();
+});
+
+test('the cluster ends a poll, whatever the clock of the device says', async () => {
+  const { browser, form } = await show({ ...OPEN, totalsHidden: true, endTime: '2025-01-01T00:00:00Z' });
+  assert.equal(form.querySelector('button').hidden, false);
+  assert.doesNotMatch(form.textContent, /%/);
+  await browser.advance(2_000);
+  const options = OPEN.options.map((option, i) => ({ ...option, voteCount: 3 + i }));
+  await browser.take().answer({ ...OPEN, options, voterCount: 4, ended: true });
+  assert.match(form.textContent, /3 votes 75%.*4 votes 100%.*has ended/);
+  assert.equal(form.querySelector('button').hidden, true);
+  await browser.assertSilent();
+});
+
+test('a deleted poll is not requested again', async () => {
+  const { browser, form } = await show(OPEN);
+  await browser.advance(2_000);
+  await browser.take().answer({}, 404);
+  assert.match(form.textContent, /no longer available/);
+  await browser.assertSilent();
+});
