@@ -48,6 +48,8 @@
     <agrona.version>2.2.4</agrona.version>
     <roaringBitmap.version>1.6.30</roaringBitmap.version>
     <acme4j.version>4.0.0</acme4j.version>
+    <httpclient.version>5.6.5</httpclient.version>
+    <nimbusOidc.version>11.39</nimbusOidc.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <h2.version>2.4.240</h2.version>
@@ -289,6 +291,16 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${nimbusOidc.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
@@ -478,7 +490,7 @@
               <configuration>
                 <includeScope>runtime</includeScope>
                 <!-- Annotations that only compilers read, and jars without classes: a process that starts opens each. -->
-                <excludeArtifactIds>animal-sniffer-annotations,annotations,audience-annotations,error_prone_annotations,grpc-context,j2objc-annotations,jspecify,jsr305,listenablefuture</excludeArtifactIds>
+                <excludeArtifactIds>animal-sniffer-annotations,annotations,audience-annotations,error_prone_annotations,grpc-context,j2objc-annotations,jcip-annotations,jspecify,jsr305,listenablefuture</excludeArtifactIds>
                 <outputDirectory>${parley.home}/lib</outputDirectory>
               </configuration>
             </execution>

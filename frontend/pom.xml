@@ -92,6 +92,16 @@
       <groupId>org.shredzone.acme4j</groupId>
       <artifactId>acme4j-client</artifactId>
     </dependency>
+    <!-- Requests to push services and to the identity provider. -->
+    <dependency>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+    </dependency>
+    <!-- Single sign-on. -->
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>oauth2-oidc-sdk</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-core</artifactId>
