@@ -23,7 +23,8 @@ interface AppsThatEdit extends Apps {
           seen = reader.status(post)
           assert (seen.content, seen.edited_at) == ('<p>version %d</p>' % version, edited.edited_at), seen
       assert (seen.id, seen.favourites_count, seen.created_at) == (post.id, 1, post.created_at), seen
-      assert [each.content for each in reader.status_history(post)] == [seen.content]
+      erased, present = reader.status_history(post)
+      assert 'was erased' in erased.content and present.content == seen.content, (erased, present)
       assert author.status_source(post).text == 'version %d' % version
       print('done')
       """;
@@ -64,8 +65,9 @@ interface AppsThatEdit extends Apps {
           break;
         }
       }
-      const [version, ...former] = await reader.v1.statuses.$select(post.id).history.list();
-      assert.deepEqual([version.content, former], [edited.content, []]);
+      const [erased, version, ...further] = await reader.v1.statuses.$select(post.id).history.list();
+      assert.match(erased.content, /was erased/);
+      assert.deepEqual([version.content, further], [edited.content, []]);
       assert.ok((await fetch(version.mediaAttachments[0].url)).ok);
       console.log('done');
       process.exit();

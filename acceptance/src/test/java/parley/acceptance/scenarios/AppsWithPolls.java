@@ -55,7 +55,8 @@ interface AppsWithPolls extends Apps {
       letter = parent.status(requests.post(own + '/posts', json=draft, headers=token).json()['index'])
       link = '%s/documents/%d/0' % (elsewhere, letter.id)
       assert (letter.card.url, letter.card.title, letter.media_attachments) == (link, 'Grüße.pdf', []), letter
-      assert 'href="%s"' % link in letter.content and requests.get(link).ok, letter
+      assert 'href="%s"' % link in letter.content, letter
+      requests.get(link).raise_for_status()
 
       pinned = lambda: [status.id for status in parent.account_statuses(letter.account, pinned=True)]
       assert teacher.status_pin(letter).pinned and teacher.status_pin(question).pinned
