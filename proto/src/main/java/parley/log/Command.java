@@ -186,10 +186,31 @@ public sealed interface Command {
       String password,
       ByteString link,
       List<String> told,
+      Identity identity,
       long timeMs)
       implements Joining {
     public CreateUser {
       told = List.copyOf(told);
+    }
+
+    /** Creates a user who does not use single sign-on. */
+    public CreateUser(
+        String name,
+        Profile profile,
+        String password,
+        ByteString link,
+        List<String> told,
+        long timeMs) {
+      this(name, profile, password, link, told, Identity.NONE, timeMs);
+    }
+
+    /**
+     * Creates a member who uses single sign-on, and needs neither a link nor an approval. {@link
+     * Outcome#IDENTITY_TAKEN} takes precedence over the outcomes for the name.
+     */
+    public static CreateUser linked(String name, Profile profile, Identity identity) {
+      return new CreateUser(
+          name, profile, Identity.LOCKED_PASSWORD, ByteString.EMPTY, List.of(), identity, 0);
     }
 
     /** Creates a user who has no link, and of whom nobody is told. */
@@ -480,10 +501,31 @@ public sealed interface Command {
    *
    * @param password a bcrypt hash; empty for none: then anyone can post as this user
    * @param link the digest of a link for this user, in place of any other proof; empty for none
+   * @param byOperator lets the command unlink an account; false before {@link
+   *     EntryCodec#SIGN_ON_FORMAT}
    * @param timeMs as in {@link Post}; 0 without a link
    */
-  record SetPassword(String name, String password, ByteString link, long timeMs)
+  record SetPassword(
+      String name,
+      String password,
+      ByteString link,
+      Identity identity,
+      boolean byOperator,
+      long timeMs)
       implements Command {
+    /** Creates the command of a user who knows the old password or has a link. */
+    public SetPassword(String name, String password, ByteString link, long timeMs) {
+      this(name, password, link, Identity.NONE, false, timeMs);
+    }
+
+    /**
+     * Replaces a user's password with single sign-on. A waiting user becomes a member. The outcome
+     * may be {@link Outcome#IDENTITY_TAKEN} or {@link Outcome#ALREADY_LINKED}.
+     */
+    public static SetPassword linking(String name, Identity identity) {
+      return new SetPassword(name, Identity.LOCKED_PASSWORD, ByteString.EMPTY, identity, false, 0);
+    }
+
     /** Creates the command without a link. */
     public SetPassword(String name, String password) {
       this(name, password, ByteString.EMPTY, 0);
@@ -496,7 +538,9 @@ public sealed interface Command {
 
     @Override
     public Command at(long newTimeMs) {
-      return hasLink() ? new SetPassword(name, password, link, newTimeMs) : this;
+      return hasLink()
+          ? new SetPassword(name, password, link, identity, byOperator, newTimeMs)
+          : this;
     }
 
     @Override
@@ -515,7 +559,8 @@ public sealed interface Command {
     @Override
     public Command at(long newTimeMs) {
       return new AddToken(
-          name, new Token(token.digest(), token.device(), newTimeMs, token.expiresMs()));
+          name,
+          new Token(token.digest(), token.device(), newTimeMs, token.expiresMs(), token.session()));
     }
 
     @Override
@@ -1306,8 +1351,21 @@ public sealed interface Command {
    * @param device the user's name for the device that has the token
    * @param createdMs as {@link Post#timeMs}
    * @param expiresMs by the same clock
+   * @param session see {@link Identity#session}; empty unless a logout at the provider ends the
+   *     token
    */
-  record Token(ByteString digest, String device, long createdMs, long expiresMs) {
+  record Token(
+      ByteString digest, String device, long createdMs, long expiresMs, ByteString session) {
+    /** Creates a token without a session. */
+    public Token(ByteString digest, String device, long createdMs, long expiresMs) {
+      this(digest, device, createdMs, expiresMs, ByteString.EMPTY);
+    }
+
+    /** Returns whether a logout at the sign-on provider ends the token. */
+    public boolean hasSession() {
+      return !session.isEmpty();
+    }
+
     /** Returns the digest as the state keeps it. */
     public TokenDigest id() {
       return new TokenDigest(digest);

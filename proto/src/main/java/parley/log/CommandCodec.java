@@ -49,6 +49,7 @@ final class CommandCodec {
               message.getCreateUser().getPassword(),
               message.getCreateUser().getLink(),
               message.getCreateUser().getToldList(),
+              new Identity(message.getCreateUser().getIdentity()),
               message.getCreateUser().getTimeMs());
       case FOLLOW ->
           new Command.Follow(
@@ -69,6 +70,7 @@ final class CommandCodec {
                   message.getSetProfile().getDisplayName(),
                   message.getSetProfile().getAbout(),
                   Picture.decode(message.getSetProfile().getPicture())));
+      case SET_PASSWORD -> password(message.getSetPassword());
       case ADD_TOKEN ->
           new Command.AddToken(
               message.getAddToken().getName(),
@@ -76,7 +78,8 @@ final class CommandCodec {
                   message.getAddToken().getDigest(),
                   message.getAddToken().getDevice(),
                   message.getAddToken().getTimeMs(),
-                  message.getAddToken().getExpiresMs()));
+                  message.getAddToken().getExpiresMs(),
+                  message.getAddToken().getSession()));
       case REACT -> EntryCodec.react(message.getReact());
       case ADD_PICTURE ->
           new Command.AddPicture(
@@ -107,6 +110,16 @@ final class CommandCodec {
                   + " holds no command that this release knows");
       default -> CommandType.of(message.getCommandCase()).decode(message);
     };
+  }
+
+  private static Command password(SetPassword set) {
+    return new Command.SetPassword(
+        set.getName(),
+        set.getPassword(),
+        set.getLink(),
+        new Identity(set.getIdentity()),
+        set.getByOperator(),
+        set.getTimeMs());
   }
 
   private static Command membership(SetMembership set) {
@@ -190,6 +203,7 @@ final class CommandCodec {
             .setPassword(create.password())
             .setLink(create.link())
             .addAllTold(create.told())
+            .setIdentity(create.identity().sha256())
             .setTimeMs(create.timeMs()));
   }
 
@@ -223,7 +237,11 @@ final class CommandCodec {
 
   private Entry.Builder of(Command.SetPassword set) {
     SetPassword.Builder password =
-        SetPassword.newBuilder().setName(set.name()).setPassword(set.password());
+        SetPassword.newBuilder()
+            .setName(set.name())
+            .setPassword(set.password())
+            .setIdentity(set.identity().sha256())
+            .setByOperator(set.byOperator());
     if (set.hasLink()) {
       password.setLink(set.link()).setTimeMs(set.timeMs());
     }
@@ -236,6 +254,7 @@ final class CommandCodec {
             .setName(add.name())
             .setDigest(add.token().digest())
             .setDevice(add.token().device())
+            .setSession(add.token().session())
             .setTimeMs(add.token().createdMs())
             .setExpiresMs(add.token().expiresMs()));
   }

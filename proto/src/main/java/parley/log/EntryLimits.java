@@ -53,6 +53,9 @@ final class EntryLimits {
       check(edit.more());
     } else if (command instanceof Command.CreateUser create) {
       checkSize("a user's name", create.name().length(), EntryCodec.NAME_CHARS_MAX);
+      check(create.identity(), create.password());
+    } else if (command instanceof Command.SetPassword set) {
+      check(set.identity(), set.password());
     } else if (command instanceof Command.CreateGroup create) {
       checkSize("a group's name", create.group().length(), EntryCodec.NAME_CHARS_MAX);
     } else if (command instanceof Command.SetProfile) {
@@ -69,6 +72,16 @@ final class EntryLimits {
         && !Poll.areChoices(vote.choices(), Poll.OPTIONS_MAX)) {
       throw new MalformedEntries(
           "a vote needs distinct choices from 0 to " + (Poll.OPTIONS_MAX - 1));
+    }
+  }
+
+  private static void check(Identity identity, String password) {
+    if (!identity.isNone()) {
+      checkDigest("an identity", identity.sha256());
+      if (!password.equals(Identity.LOCKED_PASSWORD)) {
+        throw new MalformedEntries(
+            "an account with an identity needs the password hash " + Identity.LOCKED_PASSWORD);
+      }
     }
   }
 

@@ -65,7 +65,11 @@ public enum Outcome {
   /** SetMembership: members would remain without a manager. */
   LAST_MANAGER,
   /** Vote: the primary received it at or after the end of the poll. */
-  POLL_ENDED;
+  POLL_ENDED,
+  /** CreateUser, SetPassword: an account has this identity already, perhaps the same account. */
+  IDENTITY_TAKEN,
+  /** SetPassword: the account uses single sign-on, which only an operator or a link can end. */
+  ALREADY_LINKED;
 
   private static final Outcome[] ALL = values();
 

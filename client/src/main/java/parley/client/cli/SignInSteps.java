@@ -118,6 +118,11 @@ final class SignInSteps {
       if (account.isEmpty()) {
         return create(client, joiners);
       }
+      if (account.get().singleSignOn() && !(newPassword && callers.isOperator())) {
+        throw new UserError(
+            "%s uses single sign-on, which works in the web UI and in apps. To replace it with a password, an operator runs on a host: parley account %s --new-password"
+                .formatted(name, name));
+      }
       boolean hasPassword = account.get().hasPassword();
       if (newPassword || !hasPassword && (isClosed || !hasProfile)) {
         return changePassword(client, hasPassword);

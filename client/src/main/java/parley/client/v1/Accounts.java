@@ -21,13 +21,25 @@ public interface Accounts {
    * @param about a short text by the user; may be empty
    * @param hasPassword false: anyone can post as this user
    * @param picture shown beside the name; empty if there is none
+   * @param singleSignOn whether the user signs in at a provider. No password works then, although
+   *     {@code hasPassword} is true
    */
   record Account(
       String name,
       String displayName,
       String about,
       boolean hasPassword,
-      Optional<Picture> picture) {
+      Optional<Picture> picture,
+      boolean singleSignOn) {
+    /** An account without single sign-on. */
+    public Account(
+        String name,
+        String displayName,
+        String about,
+        boolean hasPassword,
+        Optional<Picture> picture) {
+      this(name, displayName, about, hasPassword, picture, false);
+    }
 
     /** An account without a picture. */
     public Account(String name, String displayName, String about, boolean hasPassword) {

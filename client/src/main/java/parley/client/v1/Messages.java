@@ -190,7 +190,8 @@ final class Messages {
         user.getDisplayName(),
         user.getAbout(),
         user.getHasPassword(),
-        user.hasPicture() ? Optional.of(picture(user.getPicture())) : Optional.empty());
+        user.hasPicture() ? Optional.of(picture(user.getPicture())) : Optional.empty(),
+        user.getSingleSignOn());
   }
 
   static Picture picture(parley.proto.v1.Picture picture) {

@@ -201,7 +201,7 @@ public final class AccessControl implements AccessListener {
         principal instanceof Principal.SignedIn caller
             && find(privateAccount, caller.token()) == null;
     return principal.mayActAs(user) && !hasEnded
-        || !ownNamesOnly() && !privateAccount.hasPassword();
+        || !ownNamesOnly() && !privateAccount.isProtected();
   }
 
   /**
@@ -392,7 +392,7 @@ public final class AccessControl implements AccessListener {
   private void endOthers(String user, PrivateAccount privateAccount) {
     for (UserStream stream : List.copyOf(present.getOrDefault(user, List.of()))) {
       if (!admits(stream.principal, user, privateAccount)
-          || stream.needsToken && !privateAccount.hasPassword()) {
+          || stream.needsToken && !privateAccount.isProtected()) {
         end(stream, "the token is no longer valid, or the password has changed");
       } else if (stream.isInDoubt) {
         stream.isInDoubt = false;

@@ -77,6 +77,7 @@ public record FrontendServices(
               "you can post, but not keep lists, filters or other personal settings";
           case EntryCodec.GROUP_FORMAT -> "there are no groups";
           case EntryCodec.POLL_FORMAT -> "there are no polls, documents or pinned posts";
+          case EntryCodec.SIGN_ON_FORMAT -> "there is no single sign-on";
           default ->
               "posts can't be unlisted, pictures can't be hidden, and mutes can't have an end";
         };

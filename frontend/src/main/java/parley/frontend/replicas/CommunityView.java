@@ -56,6 +56,14 @@ public record CommunityView(
       long cluster,
       List<String> groups) {}
 
+  /** Returns the links for a new password that were made by or for a user. */
+  public List<Invitation> passwordLinksOf(String user) {
+    return invitations.stream()
+        .filter(one -> !one.forUser().isEmpty())
+        .filter(one -> one.forUser().equals(user) || one.by().equals(user))
+        .toList();
+  }
+
   static CommunityView of(CommunityReply reply) {
     return new CommunityView(
         CommunitySettings.of(reply.getSettings()),

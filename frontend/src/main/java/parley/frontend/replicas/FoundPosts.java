@@ -13,14 +13,14 @@ import java.util.Optional;
  * @param complete false if further posts were found, but did not fit into one answer
  * @param goOnAt where the next query continues, with {@link PostQuery#from}; 0 if the replica has
  *     looked at everything
- * @param hasPassword whether the author or reader has a password
+ * @param isProtected whether the author or reader has a password or uses single sign-on
  * @param details empty if none were asked for, or the replica has not added them
  */
 public record FoundPosts(
     List<IndexedPost> posts,
     boolean complete,
     long goOnAt,
-    boolean hasPassword,
+    boolean isProtected,
     Optional<Details> details) {
   /**
    * A whole page. Its parts stay encoded, so that the caller can cache what it makes of them.

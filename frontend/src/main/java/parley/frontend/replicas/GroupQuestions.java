@@ -88,7 +88,10 @@ public final class GroupQuestions {
   public void findMembers(
       GroupRef group, List<String> names, ReplicaCallback<Page<Member>> callback) {
     members(
-        GroupMembersRequest.newBuilder().setGroup(group.id()).addAllNames(names),
+        GroupMembersRequest.newBuilder()
+            .setGroup(group.id())
+            .addAllNames(names)
+            .setWithAddedBy(true),
         names.size(),
         callback);
   }
@@ -137,6 +140,8 @@ public final class GroupQuestions {
 
   private static Member member(GroupMembersReply.Member found) {
     return new Member(
-        ReaderQuestions.profile(found.getProfile()), GroupRole.of(found.getRoleValue()));
+        ReaderQuestions.profile(found.getProfile()),
+        GroupRole.of(found.getRoleValue()),
+        found.getAddedBy());
   }
 }

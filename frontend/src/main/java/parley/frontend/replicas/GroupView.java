@@ -9,6 +9,7 @@ import parley.proto.store.Group;
  * A group as one reader may know it.
  *
  * @param settingsIndex the index of the command that made the settings
+ * @param createdByAdministrator false except for administrators and hosts
  * @param requests 0 except for managers, administrators and hosts
  * @param managers those whom a command notifies. Non-members must not learn them
  */
@@ -20,6 +21,7 @@ public record GroupView(
     boolean managersOnly,
     long settingsIndex,
     long createdMs,
+    boolean createdByAdministrator,
     int members,
     int requests,
     List<String> managers,
@@ -37,8 +39,13 @@ public record GroupView(
       long readIndex,
       int unread) {}
 
-  /** A user with a role in a group. */
-  public record Member(PublicProfile profile, GroupRole role) {}
+  /**
+   * A user with a role in a group.
+   *
+   * @param addedBy the {@link parley.log.Entry#sender} who began the membership. Only a host learns
+   *     it, from {@link GroupQuestions#findMembers}
+   */
+  public record Member(PublicProfile profile, GroupRole role, String addedBy) {}
 
   /** A page of groups or members. If there are {@code more}, they begin at {@code next}. */
   public record Page<T>(List<T> items, int next, boolean more) {}
@@ -60,6 +67,7 @@ public record GroupView(
         group.getManagersOnly(),
         group.getSettingsIndex(),
         group.getCreatedMs(),
+        group.getCreatedByAdministrator(),
         group.getMembers(),
         group.getRequests(),
         group.getManagersList(),

@@ -2,6 +2,7 @@ package parley.frontend.replicas;
 
 import java.util.List;
 import parley.log.Command;
+import parley.log.Identity;
 import parley.log.Standing;
 
 /**
@@ -17,6 +18,7 @@ import parley.log.Standing;
 public record PrivateAccount(
     int id,
     String password,
+    Identity identity,
     List<Command.Token> tokens,
     long readIndex,
     long notificationsIndex,
@@ -25,10 +27,23 @@ public record PrivateAccount(
     int rule) {
   /** Stands for a user who does not exist. */
   public static final PrivateAccount NOBODYS =
-      new PrivateAccount(-1, "", List.of(), 0, 0, 0, Standing.MEMBER, 0);
+      new PrivateAccount(-1, "", Identity.NONE, List.of(), 0, 0, 0, Standing.MEMBER, 0);
 
-  /** Returns whether the user has a password. Anybody can act in a name without one. */
-  public boolean hasPassword() {
+  /**
+   * Returns whether the user has a password or uses single sign-on. Otherwise anybody can act in
+   * the name.
+   */
+  public boolean isProtected() {
     return !password.isEmpty();
+  }
+
+  /** Returns whether the user uses single sign-on. */
+  public boolean isLinked() {
+    return !identity.isNone();
+  }
+
+  /** Returns whether the password and the identity are still those of an earlier read. */
+  public boolean hasCredentialsOf(PrivateAccount earlier) {
+    return password.equals(earlier.password) && identity.equals(earlier.identity);
   }
 }

@@ -217,6 +217,26 @@ public final class ReaderQuestions {
     users(UsersRequest.newBuilder().setWithPush(true), asOfIndex, from, limit, callback);
   }
 
+  /**
+   * Reads the names of the linked accounts that have tokens, as {@link #users} does. Only a host
+   * gets any. It needs {@link EntryCodec#SIGN_ON_FORMAT}.
+   *
+   * @param session only accounts with a token of this {@link Command.Token#session}; empty for all
+   */
+  public void signedOnUsers(
+      ByteString session,
+      long asOfIndex,
+      long from,
+      int limit,
+      ReplicaCallback<UserPage> callback) {
+    users(
+        UsersRequest.newBuilder().setSignedOn(true).setSession(session),
+        asOfIndex,
+        from,
+        limit,
+        callback);
+  }
+
   /** Reads the users whom a user has muted, in pages like those of {@link #usersWith}. */
   public void muted(
       String user, long asOfIndex, long from, int limit, ReplicaCallback<UserPage> callback) {
@@ -509,6 +529,7 @@ public final class ReaderQuestions {
         new Command.Profile(
             profile.getDisplayName(), profile.getAbout(), Picture.of(profile.getPicture())),
         profile.getHasPassword(),
+        profile.getSingleSignOn(),
         profile.getCreatedMs(),
         profile.getFollowers(),
         profile.getFollowees(),

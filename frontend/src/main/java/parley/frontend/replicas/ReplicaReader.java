@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.loop.FrontendLoop;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.Identity;
 import parley.log.Standing;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
@@ -80,6 +81,18 @@ public final class ReplicaReader {
     account(AccountRequest.newBuilder().setName(name), asOfIndex, callback, ReplicaReader::account);
   }
 
+  /**
+   * Reads the name of the user who is linked to an identity. The callback learns of an unknown user
+   * if there is none.
+   */
+  public void linkedUser(Identity identity, long asOfIndex, ReplicaCallback<String> callback) {
+    account(
+        AccountRequest.newBuilder().setIdentity(identity.sha256()),
+        asOfIndex,
+        callback,
+        AccountReply::getName);
+  }
+
   /** Reads a user's account with its push subscriptions. */
   public void pushAccount(String name, long asOfIndex, ReplicaCallback<PushAccount> callback) {
     account(
@@ -115,6 +128,7 @@ public final class ReplicaReader {
     return new PrivateAccount(
         reply.getUser(),
         reply.getPassword(),
+        new Identity(reply.getIdentity()),
         reply.getTokensList().stream().map(ReplicaReader::token).toList(),
         reply.getReadIndex(),
         reply.getNotificationsIndex(),
@@ -132,7 +146,11 @@ public final class ReplicaReader {
 
   private static Command.Token token(AccountReply.Token token) {
     return new Command.Token(
-        token.getDigest(), token.getDevice(), token.getCreatedMs(), token.getExpiresMs());
+        token.getDigest(),
+        token.getDevice(),
+        token.getCreatedMs(),
+        token.getExpiresMs(),
+        token.getSession());
   }
 
   /** Returns the time that decides which mutes have ended. */

@@ -81,7 +81,7 @@ final class HistoryQuery {
     if (!visibility.knows(user)) {
       return HistoryReply.newBuilder().setUnknownUser(true);
     }
-    return posts(Optional.of(authors())).setHasPassword(graph.account(user).hasPassword());
+    return posts(Optional.of(authors())).setHasPassword(graph.account(user).isProtected());
   }
 
   private boolean isByAnybody() {

@@ -204,7 +204,8 @@ final class StoreCodec {
             .setName(user.name())
             .setDisplayName(account.profile().displayName())
             .setAbout(account.profile().about())
-            .setHasPassword(account.hasPassword())
+            .setHasPassword(account.isProtected())
+            .setSingleSignOn(account.isLinked())
             .setCreatedMs(user.createdMs())
             .setFollowers(user.followers())
             .setFollowees(user.followees());
@@ -232,6 +233,7 @@ final class StoreCodec {
     AccountReply.Builder reply =
         AccountReply.newBuilder()
             .setPassword(account.password())
+            .setIdentity(account.identity().sha256())
             .setReadIndex(account.read().timeline())
             .setNotificationsIndex(account.read().notifications())
             .setClearedIndex(account.read().cleared());
@@ -241,6 +243,7 @@ final class StoreCodec {
           AccountReply.Token.newBuilder()
               .setDigest(token.digest())
               .setDevice(token.device())
+              .setSession(token.session())
               .setCreatedMs(token.createdMs())
               .setExpiresMs(token.expiresMs()));
     }

@@ -1,5 +1,6 @@
 package parley.timelineservice.rpc;
 
+import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import java.util.Arrays;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
+import parley.log.Identity;
 import parley.log.LinkDigest;
 import parley.log.SearchQuery;
 import parley.log.Standing;
@@ -44,6 +46,7 @@ import parley.proto.store.RecordsReply;
 import parley.proto.store.RecordsRequest;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
+import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Community;
 import parley.timelineservice.state.Groups;
 import parley.timelineservice.state.Mutes;
@@ -210,7 +213,20 @@ final class TimelineQueries {
                   visibility.isOwn(graph.name(id))
                       && graph.community().phones().has(graph.name(id)));
     }
+    if (request.getSignedOn()) {
+      among =
+          among.and(
+              id ->
+                  Deed.isHost(request.getCaller())
+                      && isSignedOn(reads.graph().account(id), request.getSession()));
+    }
     return among;
+  }
+
+  private static boolean isSignedOn(Account account, ByteString session) {
+    return account.isLinked()
+        && account.tokens().stream()
+            .anyMatch(given -> session.isEmpty() || session.equals(given.token().session()));
   }
 
   ProfilesReply profiles(ProfilesRequest request) {
@@ -265,17 +281,21 @@ final class TimelineQueries {
 
   AccountReply account(AccountRequest request) {
     requireApplied(request.getAppliedIndex());
-    int user = reads.graph().id(request.getName());
-    Community.Status status = reads.graph().community().status(request.getName());
+    SocialGraph graph = reads.graph();
+    Identity identity = new Identity(request.getIdentity());
+    int user = identity.isNone() ? graph.id(request.getName()) : graph.linkedTo(identity);
     if (user == SocialGraph.UNKNOWN) {
       return AccountReply.newBuilder().setUnknownUser(true).build();
     }
-    AccountReply.Builder reply = StoreCodec.toProto(reads.graph().account(user));
+    String name = graph.name(user);
+    Community.Status status = graph.community().status(name);
+    AccountReply.Builder reply =
+        StoreCodec.toProto(graph.account(user)).setName(identity.isNone() ? "" : name);
     if (request.getWithPush()) {
       Phones phones = reads.graph().community().phones();
       for (AccountReply.Token.Builder token : reply.getTokensBuilderList()) {
         phones
-            .of(request.getName(), new TokenDigest(token.getDigest()))
+            .of(name, new TokenDigest(token.getDigest()))
             .ifPresent(
                 push ->
                     token.setPush(EntryCodec.message(push.command())).setPushIndex(push.index()));
@@ -330,7 +350,7 @@ final class TimelineQueries {
     return reply
         .setUser(user)
         .setMore(count < found.ids().length)
-        .setHasPassword(graph.account(user).hasPassword())
+        .setHasPassword(graph.account(user).isProtected())
         .build();
   }
 

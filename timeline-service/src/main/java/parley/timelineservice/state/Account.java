@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import parley.log.Command;
+import parley.log.Identity;
 import parley.log.Picture;
 import parley.log.TokenDigest;
 
@@ -16,6 +17,7 @@ import parley.log.TokenDigest;
  * @param profileIndex 0 without a profile
  * @param password as bcrypt writes it; empty for none
  * @param passwordIndex 0 for none
+ * @param identity from the same command as the password
  * @param tokens in order of their creation
  */
 public record Account(
@@ -23,12 +25,13 @@ public record Account(
     long profileIndex,
     String password,
     long passwordIndex,
+    Identity identity,
     List<GivenToken> tokens,
     ReadMarks read) {
 
   /** The account of a user who has none. */
   public static final Account NONE =
-      new Account(Command.Profile.EMPTY, 0, "", 0, List.of(), ReadMarks.NONE);
+      new Account(Command.Profile.EMPTY, 0, "", 0, Identity.NONE, List.of(), ReadMarks.NONE);
 
   /** The most tokens of a user. One more ends the oldest. */
   static final int TOKENS_MAX = 20;
@@ -37,6 +40,8 @@ public record Account(
   private static final int ACCOUNT_BYTES = 100;
   private static final int READ_MARKS_BYTES = 40;
   private static final int TOKEN_BYTES = 150;
+  private static final int IDENTITY_BYTES = 150;
+  private static final int SESSION_BYTES = 72;
   private static final int PICTURE_BYTES = 120;
   private static final int TEXT_BYTES = 44;
 
@@ -57,8 +62,17 @@ public record Account(
     public static final ReadMarks NONE = new ReadMarks(0, 0, 0);
   }
 
-  public boolean hasPassword() {
+  /**
+   * Returns whether the user has a password or uses single sign-on. Otherwise anybody may act in
+   * the name.
+   */
+  public boolean isProtected() {
     return !password.isEmpty();
+  }
+
+  /** Returns whether the user uses single sign-on. */
+  public boolean isLinked() {
+    return !identity.isNone();
   }
 
   boolean hasToken(TokenDigest digest) {
@@ -67,13 +81,13 @@ public record Account(
 
   Account withProfile(Command.Profile told, long index) {
     long from = told.equals(Command.Profile.EMPTY) ? 0 : index;
-    return new Account(told, from, password, passwordIndex, tokens, read);
+    return new Account(told, from, password, passwordIndex, identity, tokens, read);
   }
 
   /** Sets the password, and ends all tokens. Somebody who knew the old password may have one. */
-  Account withPassword(String chosen, long index) {
+  Account withPassword(String chosen, Identity linked, long index) {
     long from = chosen.isEmpty() ? 0 : index;
-    return new Account(profile, profileIndex, chosen, from, List.of(), read);
+    return new Account(profile, profileIndex, chosen, from, linked, List.of(), read);
   }
 
   /** Adds a token. Ends the expired ones, and the oldest one if there are too many. */
@@ -96,7 +110,7 @@ public record Account(
   }
 
   private Account withTokens(List<GivenToken> left) {
-    return new Account(profile, profileIndex, password, passwordIndex, left, read);
+    return new Account(profile, profileIndex, password, passwordIndex, identity, left, read);
   }
 
   /**
@@ -110,7 +124,7 @@ public record Account(
             Math.max(read.timeline(), Math.min(marked.index(), index)),
             Math.max(read.notifications(), Math.min(marked.notificationsIndex(), index)),
             Math.max(read.cleared(), Math.min(marked.clearedIndex(), index)));
-    return new Account(profile, profileIndex, password, passwordIndex, tokens, furthest);
+    return new Account(profile, profileIndex, password, passwordIndex, identity, tokens, furthest);
   }
 
   /** Returns the indexes of the commands whose texts are in this account. */
@@ -128,8 +142,10 @@ public record Account(
     int bytes = ACCOUNT_BYTES + bytes(password) + bytes(profile.displayName());
     bytes += bytes(profile.about()) + bytes(profile.picture());
     bytes += (read.equals(ReadMarks.NONE) ? 0 : READ_MARKS_BYTES);
+    bytes += isLinked() ? IDENTITY_BYTES : 0;
     for (GivenToken token : tokens) {
       bytes += TOKEN_BYTES + bytes(token.token().device());
+      bytes += token.token().hasSession() ? SESSION_BYTES : 0;
     }
     return bytes;
   }

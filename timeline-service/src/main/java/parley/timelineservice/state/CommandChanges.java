@@ -11,6 +11,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
+import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.log.TokenDigest;
 import parley.timelineservice.state.Invitations.Invitation;
@@ -61,7 +62,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
             id,
             Account.NONE
                 .withProfile(create.profile(), index)
-                .withPassword(create.password(), index)));
+                .withPassword(create.password(), create.identity(), index)));
     if (!create.password().isEmpty()) {
       changes.addAll(joinedByLink(id, create));
     }
@@ -70,7 +71,10 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   /** Returns that the new user has used a link, or waits, or neither. */
   private List<Change> joining(Command.CreateUser create) {
-    boolean waits = !entry.authenticated() && community.joiners() == Joiners.APPROVED;
+    boolean waits =
+        !entry.authenticated()
+            && create.identity().isNone()
+            && community.joiners() == Joiners.APPROVED;
     return community
         .invitations()
         .of(create)
@@ -106,7 +110,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     int user = graph.id(use.name());
     return join(
         join(used(community.invitations().of(use).orElseThrow()), withoutStanding(use.name())),
-        graph.account(user).hasPassword() ? joinedByLink(user, use) : List.of());
+        graph.account(user).isProtected() ? joinedByLink(user, use) : List.of());
   }
 
   /** Returns the end of a user's present standing. The reason of a user who waited goes with it. */
@@ -218,11 +222,25 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.SetPassword set) {
     int user = graph.id(set.name());
-    // Anybody can claim a name without a password, and would then read its groups.
-    List<Change> left = set.password().isEmpty() ? graph.groups().leaveAll(user) : List.of();
-    return join(
-        join(left, account(user, graph.account(user).withPassword(set.password(), index))),
-        withoutInvitations(one -> one.isFor(set.name())));
+    Account before = graph.account(user);
+    Account after = before.withPassword(set.password(), set.identity(), index);
+    List<Change> changes = new ArrayList<>();
+    if (!after.isProtected()) {
+      // Anybody can claim a name without a password, and would then read its groups.
+      changes.addAll(graph.groups().leaveAll(user));
+    }
+    changes.addAll(account(user, after));
+    changes.addAll(withoutInvitations(one -> one.isFor(set.name())));
+    if (before.isLinked()) {
+      community
+          .records()
+          .of(set.name(), RecordKind.REFRESH_TOKEN.number())
+          .forEach(stored -> changes.addAll(erased(stored.index())));
+    }
+    if (after.isLinked() && community.standing(set.name()) == Standing.WAITING) {
+      changes.addAll(withoutStanding(set.name()));
+    }
+    return changes;
   }
 
   @Override

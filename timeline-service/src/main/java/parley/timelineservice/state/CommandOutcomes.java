@@ -6,6 +6,7 @@ import parley.log.CommunitySettings.Joiners;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.log.Identity;
 import parley.log.Outcome;
 import parley.log.Standing;
 
@@ -87,6 +88,9 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
    */
   @Override
   public Outcome of(Command.CreateUser create) {
+    if (isTaken(create.identity())) {
+      return Outcome.IDENTITY_TAKEN;
+    }
     Outcome first = community.isClosed() ? joining(create) : naming(create.name());
     if (first != Outcome.DONE) {
       return first;
@@ -94,10 +98,16 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     return community.isClosed() ? naming(create.name()) : joining(create);
   }
 
-  /** Only an operator is authenticated for a new name, and needs no link. */
+  private boolean isTaken(Identity identity) {
+    return graph.linkedTo(identity) != SocialGraph.UNKNOWN;
+  }
+
+  /**
+   * An operator, who is authenticated for a new name, needs no link. Neither does single sign-on.
+   */
   private Outcome joining(Command.CreateUser create) {
     Joiners joiners = community.joiners();
-    if (entry.authenticated()) {
+    if (entry.authenticated() || !create.identity().isNone()) {
       return Outcome.DONE;
     }
     if (community.isClosed() && create.password().isEmpty()) {
@@ -217,7 +227,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
    */
   @Override
   public Outcome of(Command.Vote vote) {
-    if (!hasPassword(vote.name())) {
+    if (!isProtected(vote.name())) {
       return ofUser(vote.name(), false, Outcome.NOT_PROVEN);
     }
     if (!isUser(vote.author()) || !isThere(vote.index())) {
@@ -285,6 +295,13 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (set.hasLink() && community.invitations().of(set).isEmpty()) {
       return Outcome.NOT_INVITED;
     }
+    if (isTaken(set.identity())) {
+      return Outcome.IDENTITY_TAKEN;
+    }
+    // A frontend may have verified the old password just before the account was linked.
+    if (graph.account(graph.id(set.name())).isLinked() && !set.hasLink() && !set.byOperator()) {
+      return Outcome.ALREADY_LINKED;
+    }
     boolean isAdministrator = community.standing(set.name()) == Standing.ADMINISTRATOR;
     return ofUser(set.name(), !isAdministrator || !set.password().isEmpty(), Outcome.NOT_PROVEN);
   }
@@ -343,7 +360,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
    */
   @Override
   public Outcome of(Command.SetStanding set) {
-    boolean isSomebody = set.standing() == Standing.MEMBER || hasPassword(set.name());
+    boolean isSomebody = set.standing() == Standing.MEMBER || isProtected(set.name());
     if (!isUser(set.name())
         || !isSomebody
         || set.name().equals(entry.deed().by())
@@ -424,7 +441,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
             .anyMatch(other -> !areTwo(author, other) || community.parts(author, other))) {
       return Outcome.INVALID_USER;
     }
-    if (!hasPassword(author) || !others.stream().allMatch(this::hasPassword)) {
+    if (!isProtected(author) || !others.stream().allMatch(this::isProtected)) {
       return Outcome.NOT_PROVEN;
     }
     return graph.talks().hasOpened(graph.id(author), SEATS_EACH_MAX)
@@ -432,8 +449,8 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
         : Outcome.DONE;
   }
 
-  private boolean hasPassword(String user) {
-    return graph.account(graph.id(user)).hasPassword();
+  private boolean isProtected(String user) {
+    return graph.account(graph.id(user)).isProtected();
   }
 
   /**
@@ -504,7 +521,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.CreateGroup create) {
-    if (!hasPassword(create.name())) {
+    if (!isProtected(create.name())) {
       return ofUser(create.name(), false, Outcome.NOT_PROVEN);
     }
     return graph.groups().of(graph.id(create.name())).size() < Groups.GROUPS_EACH_MAX

@@ -47,7 +47,7 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.CreateUser create) {
-    return of(8, create.name(), 0);
+    return of(8, create.name(), create.identity().hash64());
   }
 
   @Override
@@ -78,7 +78,7 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.SetPassword set) {
-    return of(14, set.name(), 0);
+    return of(14, set.name(), set.identity().hash64());
   }
 
   @Override

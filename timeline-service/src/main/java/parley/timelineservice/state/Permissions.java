@@ -48,7 +48,7 @@ final class Permissions {
             && entry.group().isNone()
             && !(command instanceof Command.CreateGroup)
             && !community.isClosed()
-            && !graph.account(graph.id(user)).hasPassword();
+            && !graph.account(graph.id(user)).isProtected();
     return (entry.authenticated() || isAnybodys) && fits(community.standing(user), command, format);
   }
 

@@ -3,13 +3,16 @@ package parley.timelineservice.state;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
+import parley.log.Identity;
 
 /**
  * Users by name and id, with their accounts, follows and mutes. An id is the user's position in the
@@ -55,6 +58,7 @@ public final class SocialGraph {
   /** The accounts of the users who have one. */
   private final Int2ObjectHashMap<Account> accounts = new Int2ObjectHashMap<>();
 
+  private final Map<Identity, Integer> linked = new LinkedHashMap<>();
   private final Roaring64Bitmap sourcesOfAccounts = new Roaring64Bitmap();
   private final StateChecksum checksum;
   private final Removals removals;
@@ -213,6 +217,11 @@ public final class SocialGraph {
   /** Returns the user's account; {@link Account#NONE} if there is none. */
   public synchronized Account account(int id) {
     return accounts.getOrDefault(id, Account.NONE);
+  }
+
+  /** Returns the id of the user who is linked to an identity, or {@link #UNKNOWN}. */
+  public synchronized int linkedTo(Identity identity) {
+    return linked.getOrDefault(identity, UNKNOWN);
   }
 
   /** Returns whether an account has a text of the command at this index. */
@@ -405,12 +414,16 @@ public final class SocialGraph {
     Account before = account(stands.user());
     if (!before.equals(Account.NONE)) {
       accounts.remove(stands.user());
+      linked.remove(before.identity());
       before.sources().forEach(sourcesOfAccounts::removeLong);
       bytes -= before.bytes();
       checksum.remove(new Change.AccountStands(stands.user(), before));
     }
     if (!stands.account().equals(Account.NONE)) {
       accounts.put(stands.user(), stands.account());
+      if (stands.account().isLinked()) {
+        linked.put(stands.account().identity(), stands.user());
+      }
       stands.account().sources().forEach(sourcesOfAccounts::addLong);
       bytes += stands.account().bytes();
       checksum.add(stands);

@@ -47,7 +47,7 @@ public final class Visibility {
     community = graph.community();
     mutes = graph.mutes(graph.id(viewer));
     isViewerOwn =
-        isOwn(viewer) || !community.isClosed() && !graph.account(graph.id(viewer)).hasPassword();
+        isOwn(viewer) || !community.isClosed() && !graph.account(graph.id(viewer)).isProtected();
     callerFacts = new UserFacts(caller);
     viewerFacts = isViewerOwn && !viewer.equals(caller) ? new UserFacts(viewer) : callerFacts;
   }

@@ -102,7 +102,7 @@ public final class TimelineFunctions {
                             name,
                             account.profile().displayName(),
                             account.profile().about(),
-                            account.hasPassword(),
+                            account.isProtected(),
                             account.read().timeline()
                           }
                         })));

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.Identity;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
@@ -106,7 +107,8 @@ class CommandsTest extends TimelineTest {
     expect(Outcome.DONE, new Command.CreateUser("ann", PROFILE, "hash", 7_999));
     expect(Outcome.NOT_PROVEN, post("ann", "too late"));
     assertThat(account("ann"))
-        .isEqualTo(new Account(PROFILE, 1, "hash", 1, List.of(), Account.ReadMarks.NONE));
+        .isEqualTo(
+            new Account(PROFILE, 1, "hash", 1, Identity.NONE, List.of(), Account.ReadMarks.NONE));
     assertThat(timeline.graph().user(0).createdMs()).isEqualTo(7_000);
   }
 

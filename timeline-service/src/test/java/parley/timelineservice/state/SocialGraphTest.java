@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import parley.log.Command;
+import parley.log.Identity;
 
 /** Users and follows in little memory; what they mean, the tests of the state machine show. */
 class SocialGraphTest {
@@ -72,7 +73,7 @@ class SocialGraphTest {
             Account account =
                 Account.NONE
                     .withProfile(profile, 1 + 4L * id)
-                    .withPassword("x".repeat(56) + (1_000 + id % 9_000), 2 + 4L * id)
+                    .withPassword("x".repeat(56) + (1_000 + id % 9_000), Identity.NONE, 2 + 4L * id)
                     .withToken(new Command.Token(digest, "device " + id, 0, 1), 3 + 4L * id)
                     .withToken(new Command.Token(digest, "other " + id, 0, 1), 4 + 4L * id);
             graph.make(new Change.AccountStands(id, account));

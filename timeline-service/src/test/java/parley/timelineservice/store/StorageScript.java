@@ -346,7 +346,7 @@ final class StorageScript {
     Command command = possibleEdits.get(random.nextInt(possibleEdits.size())).at(steps);
     List<String> withPassword =
         IntStream.range(0, timeline.graph().users())
-            .filter(user -> timeline.graph().account(user).hasPassword())
+            .filter(user -> timeline.graph().account(user).isProtected())
             .mapToObj(timeline.graph()::name)
             .limit(3)
             .toList();

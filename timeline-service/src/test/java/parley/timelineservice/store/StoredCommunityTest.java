@@ -166,7 +166,7 @@ class StoredCommunityTest {
         default -> replica.commitProven(new Command.UseLink("wes", ClosedCommunity.link(2), 5));
       }
       replica.awaitNoFileHas("555 0100");
-      assertThat(graph.account(graph.id("wes")).hasPassword())
+      assertThat(graph.account(graph.id("wes")).isProtected())
           .isEqualTo(!decision.equals("declined"));
     }
   }

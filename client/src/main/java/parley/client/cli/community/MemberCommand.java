@@ -177,6 +177,8 @@ public final class MemberCommand implements Callable<Integer> {
     String introduction = (member.joinReason() + "\n" + account.about()).strip();
     if (!account.hasPassword()) {
       words += " without a password";
+    } else if (account.singleSignOn()) {
+      words += " with single sign-on";
     } else if (member.standing() == Standing.WAITING && !introduction.isEmpty()) {
       words += ": " + introduction.replaceAll("\\s*\\R\\s*", " ");
     }

@@ -187,7 +187,9 @@ public final class Passwords {
     PrivateAccount account = call.account(name).orElse(PrivateAccount.NOBODYS);
     PasswordAttemptLimit.Account target = PasswordAttemptLimit.Account.of(name, account.password());
     if (!work(
-        call, () -> beginAttempt(call, target), () -> matches(password, account.password()))) {
+        call,
+        () -> beginAttempt(call, target),
+        () -> matches(password, account.isLinked() ? "" : account.password()))) {
       return Optional.empty();
     }
     attempts.wasRight(target, call.unary().address(), call.services().platform().nanoTime());

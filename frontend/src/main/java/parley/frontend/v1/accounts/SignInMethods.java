@@ -19,6 +19,7 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.Identity;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
@@ -66,22 +67,40 @@ public record SignInMethods(Passwords passwords) {
           ErrorReason.ACCOUNT_NEEDS_PASSWORD,
           "this user has no password yet; an operator can set one on a host: parley account NAME");
 
+  private static final ApiError LINKED =
+      new ApiError(
+          ErrorReason.ACCOUNT_USES_SIGN_ON,
+          "This account uses single sign-on, so it has no password. Ask an administrator if you"
+              + " need one.");
+
   private SignInResponse signIn(Call call, SignInRequest request) {
     String name = call.user("name", request.getName()).name();
     Passwords.checkGiven("password", request.getPassword());
     call.rules().checkLabel("device", request.getDevice());
     PrivateAccount proven =
         passwords.verify(call, name, request.getPassword()).orElseThrow(() -> WRONG);
+    return giveToken(call, name, proven, request.getDevice(), ByteString.EMPTY);
+  }
+
+  /**
+   * Creates a token. Fails if the user is suspended, or if the password or the identity has
+   * changed.
+   *
+   * @param proven the account as it was when the caller authenticated
+   * @param session see {@link Command.Token}
+   */
+  static SignInResponse giveToken(
+      Call call, String name, PrivateAccount proven, String device, ByteString session) {
     refuseSuspended(call, proven);
     AccessToken token = AccessToken.draw(name);
     long expiresMs = call.services().access().newExpiryMs();
-    Command.Token stored = new Command.Token(token.digest(), request.getDevice(), 0, expiresMs);
+    Command.Token stored = new Command.Token(token.digest(), device, 0, expiresMs, session);
     boolean isAdded =
         call.submitAs(userNamed(name), new Command.AddToken(name, stored)).outcome()
             == Outcome.DONE;
     call.sync();
     PrivateAccount account = call.account(name).orElseThrow(() -> WRONG);
-    if (isAdded && !account.password().equals(proven.password())) {
+    if (isAdded && !account.hasCredentialsOf(proven)) {
       // The token may come after the change of the password in the log, and must not count.
       call.submitAs(userNamed(name), new Command.RemoveToken(name, token.digest()));
       throw WRONG;
@@ -184,14 +203,21 @@ public record SignInMethods(Passwords passwords) {
       }
     } else if (call.caller() != Principal.OPERATOR) {
       checkOldPassword(call, user, request.getOldPassword());
+    } else {
+      call.sync(); // A frontend that has just started does not know the log format yet.
     }
     String hash = passwords.hash(call, request.getNewPassword());
-    Command set = new Command.SetPassword(user.name(), hash, CommunityReader.digest(call, code), 0);
+    boolean byOperator =
+        call.caller() == Principal.OPERATOR && call.knows(EntryCodec.SIGN_ON_FORMAT);
+    Command set =
+        new Command.SetPassword(
+            user.name(), hash, CommunityReader.digest(call, code), Identity.NONE, byOperator, 0);
     String needed = "the new_password is empty; an administrator needs one";
     call.submitAs(code.isEmpty() ? userNamed(user.name()) : Principal.ANYBODY, set)
         .failWith(
             new InvalidInput("new_password", ErrorReason.FIELD_EMPTY, needed), Outcome.NOT_PROVEN)
         .failWith(CallError.linkRefused(code), Outcome.NOT_INVITED)
+        .failWith(LINKED, Outcome.ALREADY_LINKED)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
         .check();
     call.sync(); // Otherwise this frontend might still accept the old tokens after the reply.
@@ -202,9 +228,13 @@ public record SignInMethods(Passwords passwords) {
   private void checkOldPassword(Call call, NamedUser user, String password) {
     Passwords.checkGiven("old_password", password);
     call.sync();
-    if (!call.services().access().isClosed()
-        && !call.account(user.name()).orElseThrow(() -> CallError.noUser(user)).hasPassword()) {
-      throw NO_PASSWORD;
+    if (!call.services().access().isClosed()) {
+      PrivateAccount account = call.account(user.name()).orElseThrow(() -> CallError.noUser(user));
+      if (account.isLinked()) {
+        throw LINKED;
+      } else if (!account.isProtected()) {
+        throw NO_PASSWORD;
+      }
     }
     if (passwords.verify(call, user.name(), password).isEmpty()) {
       throw WRONG;

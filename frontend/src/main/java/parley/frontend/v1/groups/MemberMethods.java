@@ -125,7 +125,7 @@ public record MemberMethods(Pages pages) {
     if (profile.blockedByViewer()) {
       throw CallError.blocked(member);
     }
-    if (!profile.hasPassword()) {
+    if (!profile.isProtected()) {
       throw CallError.unmet(
           ErrorReason.USER_HAS_NO_PASSWORD,
           "'{name}' has no password, so anybody could read the group in this name: ask an operator"

@@ -120,7 +120,7 @@ abstract class FileUpload<Q extends Message, R> extends OpeningStream<Q, R>
   }
 
   private void checkAccount(PrivateAccount account) {
-    if (account.hasPassword()) {
+    if (account.isProtected()) {
       userId = account.id();
       places.join(this);
     } else {

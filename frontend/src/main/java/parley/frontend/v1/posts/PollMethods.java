@@ -84,7 +84,7 @@ public record PollMethods() {
   /** An operator's key is not enough, because a refusal would reveal that the user has voted. */
   private static void requireOwnToken(Call call, NamedUser user) {
     if (!call.caller().proves(user.name())) {
-      throw call.actAs(user).hasPassword()
+      throw call.actAs(user).isProtected()
           ? new ApiError(
               ErrorReason.WRONG_USER,
               "an operator's key can't vote: sign in as '{name}'",

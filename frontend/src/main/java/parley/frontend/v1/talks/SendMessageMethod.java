@@ -208,7 +208,7 @@ public record SendMessageMethod(TalkReader talks, PostSender sender) {
     String text =
         "{name} has no password, so anybody could read this. Ask an administrator for a link that"
             + " sets one.";
-    return user.hasPassword()
+    return user.isProtected()
         ? Optional.empty()
         : Optional.of(CallError.unmet(ErrorReason.USER_HAS_NO_PASSWORD, text, named));
   }

@@ -76,7 +76,7 @@ public final class TalkReader {
       PendingCall call, NamedUser user, PrivateAccount account, Consumer<Reader> then) {
     if (isProven(call, user, account)) {
       then.accept(withMessages(call.readerAs(user.name())));
-    } else if (account.hasPassword()) {
+    } else if (account.isProtected()) {
       call.refuse(
           new ApiError(
                   ErrorReason.WRONG_USER,
@@ -90,7 +90,7 @@ public final class TalkReader {
   }
 
   private static boolean isProven(PendingCall call, NamedUser user, PrivateAccount account) {
-    return call.caller().proves(user.name()) && account.hasPassword();
+    return call.caller().proves(user.name()) && account.isProtected();
   }
 
   /** Returns the caller of a stream as a reader. Only a user's token adds messages. */

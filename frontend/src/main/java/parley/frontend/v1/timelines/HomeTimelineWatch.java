@@ -285,7 +285,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     enter(
         user,
         account -> {
-          if (account.hasPassword() && inboxOwner.withGroups()) {
+          if (account.isProtected() && inboxOwner.withGroups()) {
             selection =
                 selection.with(withHiddenGroups ? Selection.Groups.ALL : Selection.Groups.IN_HOME);
             // This also covers the removal of the password, which ends all memberships.

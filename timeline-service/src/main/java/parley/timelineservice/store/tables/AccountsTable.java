@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import parley.log.Command;
+import parley.log.Identity;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Change;
 
@@ -125,6 +126,7 @@ final class AccountsTable {
         row.profile(),
         password(commands.get(row.password())),
         row.password(),
+        identity(commands.get(row.password())),
         row.tokens().stream().map(index -> token(index, commands.get(index))).toList(),
         row.read());
   }
@@ -141,6 +143,13 @@ final class AccountsTable {
       return create.password();
     }
     return source instanceof Command.SetPassword set ? set.password() : "";
+  }
+
+  private static Identity identity(Command source) {
+    if (source instanceof Command.CreateUser create) {
+      return create.identity();
+    }
+    return source instanceof Command.SetPassword set ? set.identity() : Identity.NONE;
   }
 
   private static Account.GivenToken token(long index, Command source) {
