@@ -268,6 +268,11 @@ interface GroupsOnThePage extends Operated {
     reader.choose(".block:last-child article:last-child [data-action=pin]");
     reader.awaitRead(List.of(older, newer, older));
     reader.awaitFocus(".block [data-action=pin][aria-pressed=true]");
+    assertThat(
+            reader.run(
+                "return document.activeElement.getBoundingClientRect().bottom < innerHeight"))
+        .as("whether the button is still on the screen")
+        .isEqualTo(true);
     reader.assertAccessible();
   }
 

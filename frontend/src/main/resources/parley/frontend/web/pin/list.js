@@ -1,5 +1,6 @@
 /** Shows the pinned posts of a profile or a group above its feed. */
 import { h, icon } from '../dom.js';
+import { steadily } from '../feed.js';
 import { call, inTurn, path, query } from '../net.js';
 import { meetPosts, postElement, whileSeen } from '../post.js';
 import { drawReactions } from '../reactions.js';
@@ -49,7 +50,13 @@ export function withPins({ feed, end }, owner) {
       const { posts = [] } = answer;
       await meetPosts(posts);
       replacePins(owner, posts);
-      feed.above(() => draw(posts));
+      // A new pin must not push the button that made it off the screen.
+      const pressed = feed.element.querySelector('[data-pin]:focus');
+      if (pressed) {
+        steadily([pressed], () => draw(posts));
+      } else {
+        feed.above(() => draw(posts));
+      }
       drawReactions(element);
     }
   });
