@@ -9,6 +9,7 @@ import { postingSettings } from './personal/defaults.js';
 import { filterSettings } from './personal/filters.js';
 import { pushSettings } from './push.js';
 import { me, renewing, setSession, tell, token } from './session.js';
+import { signOnSettings } from './sign-on/views.js';
 import { recall, remember } from './storage.js';
 import { dayOf } from './text.js';
 import { readPicture, uploadPicture } from './upload.js';
@@ -290,7 +291,7 @@ export async function settingsView() {
       postingSettings(),
       home(),
       appearance(),
-      password(mine),
+      mine.singleSignOn ? signOnSettings() : password(mine),
       token() && devices(mine),
       filterSettings(),
       muted(),

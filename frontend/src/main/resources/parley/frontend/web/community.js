@@ -89,8 +89,8 @@ export function introduction() {
 // ------------------------------------------------------------ staying up to date
 
 bus.addEventListener('session', () => {
-  const { readers, joiners, name, about, rules, contact } = community;
-  community = { readers, joiners, name, about, rules, contact }; // the rest was for the previous reader
+  const { readers, joiners, name, about, rules, contact, signOnProvider } = community;
+  community = { readers, joiners, name, about, rules, contact, signOnProvider }; // the rest was for the previous reader
   answered = asked;
   first = refreshCommunity();
 });

@@ -16,6 +16,7 @@ import { invitedGroups, joinForm } from './group/invited.js';
 import { call, path, query } from './net.js';
 import { holdBack, unsent, unsentMessages } from './outbox.js';
 import { me, renewing, setSession, tell, token } from './session.js';
+import { signOnButton } from './sign-on/views.js';
 import { bytes, count } from './text.js';
 
 /** The host has written these settings into the page. */
@@ -71,6 +72,9 @@ export async function signIn(name, password) {
       'name',
       'There’s no account with that username.',
     );
+    if (found.singleSignOn) {
+      throw wrong('name', 'This account uses single sign-on, and has no password here.');
+    }
     if (found.hasPassword) {
       throw wrong('password', 'Enter your password.');
     }
@@ -276,10 +280,12 @@ function suspendedView(name, reason) {
 /** The view to sign in. In a closed community, strangers get it at each address. `go` shows another view. */
 export function loginView({ name = '', invitation, go }) {
   const kept = name ? unsent(name).length : 0;
+  const next = invitation ? path`/invite/${invitation}` : '/';
   const view = entrance(
     'Sign in',
     isClosed() && notice(audience()),
     kept > 0 && notice(`This browser keeps ${count(kept, 'unsent post')} until you sign in again.`),
+    signOnButton(location.pathname === '/login' ? next : location.pathname + location.search),
     form(
       [
         field('Username', usernameInput({ value: name })),
@@ -308,7 +314,7 @@ export function loginView({ name = '', invitation, go }) {
           return view.element.querySelector('h1').focus();
         }
         if (location.pathname === '/login') {
-          go(invitation ? path`/invite/${invitation}` : '/');
+          go(next);
         } // any other address shows its own view now
       },
     ),
@@ -380,12 +386,16 @@ export async function signupView({ go }) {
   if (joiners === 'INVITED') {
     return entrance(
       'Sign up',
-      notice('You need a link to join. Ask an administrator', ofCommunity(), ' for one.'),
+      signOnButton('/'),
+      community.signOnProvider
+        ? notice('To join with a password, ask an administrator for a link.')
+        : notice('You need a link to join. Ask an administrator', ofCommunity(), ' for one.'),
       orSignIn(),
     );
   }
   return entrance(
     joiners === 'APPROVED' ? 'Ask to join' : 'Sign up',
+    signOnButton('/people'),
     signupForm(undefined, () => go(joiners === 'APPROVED' ? '/' : '/people')),
     orSignIn(),
   );
@@ -489,6 +499,7 @@ export async function inviteView({ code, go }) {
       ' ',
       groups.length ? invitedGroups(groups) : audience(),
     ),
+    !waits && signOnButton(groups.length ? location.pathname : '/public'),
     groups.length > 0 && orSignIn(code),
     waits
       ? form([], 'Join', joinWithoutWaiting)

@@ -3,6 +3,7 @@ import { administers, isOperator } from './community.js';
 import { ask, field, form, h, openDialog, say, wrong } from './dom.js';
 import { pagedFeed, settle } from './feed.js';
 import { call, path, pages, unlessGone } from './net.js';
+import { unlinkWarning } from './sign-on/views.js';
 import { count, dayOf, sentence, until } from './text.js';
 
 const LINKS_MAX = 1_000;
@@ -101,11 +102,14 @@ function handOver(lines, explanation) {
 // ------------------------------------------------------------ links for a new password
 
 /** Makes the link with which one member chooses a new password. */
-export async function passwordLink({ name }) {
+export async function passwordLink({ name, singleSignOn }) {
   let links;
   const isMade = await ask(
     ['Make a link for a new password for ', h('bdi', {}, name), '?'],
-    [h('p', {}, 'Anyone who opens it can take over this account. Make sure that the right person has asked you.')],
+    [
+      h('p', {}, 'Anyone who opens it can take over this account. Make sure that the right person has asked you.'),
+      singleSignOn && unlinkWarning(),
+    ],
     'Make link',
     async () => (links = await makeLinks({ forUser: name }, { limited: true })),
   );

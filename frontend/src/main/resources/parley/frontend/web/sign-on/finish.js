@@ -1,0 +1,17 @@
+/** Runs in the document that ends single sign-on. Stores the token from that document, and opens the web UI. */
+import { h } from '../dom.js';
+import { setSession } from '../session.js';
+import { recall } from '../storage.js';
+import { takeDestination } from './destination.js';
+
+/** @param {string} name */
+const meta = name => document.querySelector(`meta[name=${name}]`)?.getAttribute('content');
+
+const token = meta('parley-token');
+setSession(meta('parley-user'), token);
+if (recall('session')?.token === token) {
+  location.replace(takeDestination());
+} else {
+  const problem = 'Your browser didn’t save the sign-in. Allow this site to store data, and sign in again.';
+  (document.querySelector('main') ?? document.body).append(h('p', { class: 'problem', role: 'alert' }, problem));
+}

@@ -1,0 +1,45 @@
+/** The parts of other views that are about single sign-on. */
+import { community, communityKnown } from '../community.js';
+import { h } from '../dom.js';
+import { sentence } from '../text.js';
+import { setDestination } from './destination.js';
+
+const provider = () => /** @type {{signOnProvider?: string}} */ (community).signOnProvider ?? '';
+
+/**
+ * Creates the button that starts single sign-on. The element stays empty if the community has no provider.
+ *
+ * @param {string} destination the path and query of the view to show afterwards
+ */
+export function signOnButton(destination) {
+  const element = h('div', { class: 'sign-on' });
+  // On a slow connection, the sign-in view appears before the community's settings arrive.
+  communityKnown().then(() => {
+    if (provider()) {
+      const link = {
+        class: 'button primary',
+        href: '/oidc/start',
+        target: '_self', // app.js leaves such links to the browser
+        'data-action': 'sign-on',
+        onclick: () => setDestination(destination),
+      };
+      element.append(
+        h('a', link, sentence('Continue with {provider}', { provider: provider() })),
+        h('p', { class: 'muted' }, 'or'),
+      );
+    }
+  });
+  return element;
+}
+
+/** Creates the section that replaces the password form in the settings of a linked account. */
+export function signOnSettings() {
+  const text = provider()
+    ? 'You sign in with {provider}. Change your password there.'
+    : 'Your account uses single sign-on, which is turned off. Ask an administrator for a link that sets a password.';
+  return h('section', {}, h('h2', {}, 'Password'), h('p', {}, sentence(text, { provider: provider() })));
+}
+
+/** Creates the warning for an administrator who makes a password link for a linked account. */
+export const unlinkWarning = () =>
+  h('p', {}, 'A new password ends single sign-on for this account. It then keeps its access if its owner leaves.');

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Browser, HOSTS } from '../browser.js';
+
+/** Opens a stranger's tab, which records where it is sent. */
+function open() {
+  const browser = new Browser();
+  delete browser.stored['parley.session'];
+  const tab = browser.open();
+  const visited = [];
+  tab.window.sessionStorage = new Browser().storageFor(tab);
+  tab.window.location.replace = address => visited.push(address);
+  return { browser, tab, visited };
+}
+
+/** Loads the document that ends single sign-on. */
+function finish(tab) {
+  tab.window.document.body.innerHTML = '<meta name="parley-user" content="uma"><meta name="parley-token" content="t">';
+  return tab.load('sign-on/finish.js');
+}
+
+test('the button appears when the settings arrive, and sign-on returns to its view', async () => {
+  const { browser, tab, visited } = open();
+  const element = (await tab.load('sign-on/views.js')).signOnButton('/search?q=zoo');
+  await browser.advance(0);
+  await browser.take().answer({ signOnProvider: 'id.example.org' });
+  assert.equal(element.querySelector('a').textContent, 'Continue with id.example.org');
+
+  element.querySelector('a').click();
+  await finish(tab);
+
+  assert.deepEqual(JSON.parse(browser.stored['parley.session']), { name: 'uma', token: 't' });
+  assert.deepEqual(visited, [`${HOSTS[0]}/search?q=zoo`]);
+});
+
+test('a community without a provider has no button', async () => {
+  const { browser, tab } = open();
+  const element = (await tab.load('sign-on/views.js')).signOnButton('/');
+  await browser.advance(0);
+  await browser.take().answer({});
+  assert.equal(element.innerHTML, '');
+});
+
+test('a destination stays on this site, and is used once', async () => {
+  const { setDestination, takeDestination } = await open().tab.load('sign-on/destination.js');
+  setDestination('//elsewhere.test/');
+  assert.equal(new URL(takeDestination(), HOSTS[0]).origin, HOSTS[0]);
+  assert.equal(takeDestination(), `${HOSTS[0]}/`);
+});
+
+test('a browser without storage says why sign-on failed', async () => {
+  const { tab, visited } = open();
+  tab.window.localStorage = null;
+  await finish(tab);
+  assert.match(tab.window.document.querySelector('[role=alert]').textContent, /Allow this site to store data/);
+  assert.deepEqual(visited, []);
+});
