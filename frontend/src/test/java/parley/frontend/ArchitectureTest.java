@@ -216,7 +216,8 @@ class ArchitectureTest {
   static final ArchRule onlyTheAppKnowsTheProcess =
       noClasses()
           .that()
-          .resideOutsideOfPackages("parley.frontend.app..", "parley.frontend.https..")
+          .resideOutsideOfPackages(
+              "parley.frontend.app..", "parley.frontend.https..", "parley.frontend.oidc..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

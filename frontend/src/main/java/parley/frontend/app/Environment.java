@@ -1,6 +1,8 @@
 package parley.frontend.app;
 
+import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import parley.frontend.loop.Platform;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
@@ -11,6 +13,10 @@ import parley.frontend.replicas.ReplicaChannels;
  *
  * @param replicas the channels to the timeline services; the frontend closes them
  * @param push creates the transport to push services; the frontend closes it
+ * @param provider creates the transport to the OpenID provider, if one is configured
  */
 public record Environment(
-    Platform platform, ReplicaChannels replicas, Function<PushSettings, PushTransport> push) {}
+    Platform platform,
+    ReplicaChannels replicas,
+    Function<PushSettings, PushTransport> push,
+    Supplier<HTTPRequestSender> provider) {}

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.PictureFolder;
+import parley.common.config.OidcSettings;
 import parley.common.config.Settings;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.Connections;
@@ -40,6 +41,9 @@ import parley.frontend.hw2.OutgoingMessages;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Platform;
 import parley.frontend.mastodon.MastodonApi;
+import parley.frontend.oidc.SingleSignOn;
+import parley.frontend.outbound.Network;
+import parley.frontend.outbound.NimbusSender;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.presence.LocalPresence;
@@ -96,6 +100,7 @@ public final class Frontend implements AutoCloseable {
   private final PrimaryLink primaryLink;
   private final PushSender pushSender;
   private final ParleyService parley;
+  private final Optional<SingleSignOn> signOn;
   private final GrpcServices grpc;
   private final ClientLimits limits;
   private final ClientMemory clients;
@@ -162,7 +167,8 @@ public final class Frontend implements AutoCloseable {
         new Environment(
             Platform.SYSTEM,
             new ReplicaChannels(stores, tls.stores(), tls.hostName()),
-            PushClient::new),
+            PushClient::new,
+            () -> new NimbusSender(Network.SYSTEM)),
         host,
         stores,
         settings,
@@ -304,6 +310,10 @@ public final class Frontend implements AutoCloseable {
             pictures,
             pushSettings,
             pushSender);
+    signOn =
+        Optional.of(settings.oidc())
+            .filter(OidcSettings::isOn)
+            .map(oidc -> new SingleSignOn(loop, services, oidc, environment.provider().get()));
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());
@@ -342,6 +352,7 @@ public final class Frontend implements AutoCloseable {
     primaryLink.start();
     loop.addWork(timeline.fanout()::turn);
     parley.start();
+    signOn.ifPresent(SingleSignOn::start);
     loop.every(
         CALLS_MS,
         () -> {
@@ -397,7 +408,11 @@ public final class Frontend implements AutoCloseable {
 
   /** Returns what an operator should mend, although the host serves; empty if there is nothing. */
   private String warning(Tls tls, long nowMs) {
-    return Stream.of(tls.warning(nowMs), pushSender.problem(), limits.warning())
+    return Stream.of(
+            tls.warning(nowMs),
+            pushSender.problem(),
+            signOn.map(SingleSignOn::problem).orElse(""),
+            limits.warning())
         .filter(line -> !line.isEmpty())
         .collect(Collectors.joining("; "));
   }

@@ -392,6 +392,10 @@ public final class FakeStore implements AutoCloseable {
     pump();
   }
 
+  public synchronized long timeMs() {
+    return timeMs;
+  }
+
   /**
    * Frontends that start from now on find the same log with another identity, as after a restore.
    */

@@ -1,6 +1,7 @@
 package parley.frontend.fake;
 
 import com.google.common.collect.Maps;
+import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -48,12 +49,22 @@ public final class MemoryNetwork implements TestNetwork {
   private final Map<InetSocketAddress, String> storeNames = new HashMap<>();
   private final Map<Frontend, Endpoints> frontends = new HashMap<>();
   private final FakePushService pushService;
+  private final HTTPRequestSender provider;
 
   public MemoryNetwork() {
     this(FakePushService.inMemory());
   }
 
   MemoryNetwork(FakePushService pushService) {
+    this(
+        pushService,
+        request -> {
+          throw new IOException("this network has no OpenID provider");
+        });
+  }
+
+  MemoryNetwork(FakePushService pushService, HTTPRequestSender provider) {
+    this.provider = provider;
     this.pushService = pushService;
   }
 
@@ -98,7 +109,8 @@ public final class MemoryNetwork implements TestNetwork {
         new Environment(
             platform,
             channels(stores),
-            push -> new MemoryPushTransport(push, pushService, platform.timers()));
+            push -> new MemoryPushTransport(push, pushService, platform.timers()),
+            () -> provider);
     Frontend frontend =
         new Frontend(
             environment,

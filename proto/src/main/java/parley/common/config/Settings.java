@@ -42,6 +42,7 @@ import java.util.stream.Stream;
  * @param pushLocal push.local: push services that need no public address, each like {@code
  *     https://ntfy.school.lan:443}
  * @param pushContact push.contact: the operator's e-mail address or URL for push services, or empty
+ * @param oidc oidc.*: single sign-on
  * @param nameBytesMax name.bytes.max: longest user name, in bytes of UTF-8
  * @param textBytesMax text.bytes.max: longest text of a post, in bytes of UTF-8
  * @param picturesDayMb pictures.day.mb: megabytes that a user's pictures of one day may take on a
@@ -100,6 +101,7 @@ public record Settings(
     boolean push,
     Set<String> pushLocal,
     String pushContact,
+    OidcSettings oidc,
     int nameBytesMax,
     int textBytesMax,
     int picturesDayMb,
@@ -193,6 +195,7 @@ public record Settings(
             keys.word("push", "yes", "no").equals("yes"),
             keys.services("push.local"),
             keys.text("push.contact"),
+            OidcSettings.read(keys, file),
             keys.number("name.bytes.max", 64, 1, 1_024),
             keys.number("text.bytes.max", 4_096, 1, 65_536),
             keys.number("pictures.day.mb", 100, 1, 1 << 20),
@@ -285,6 +288,7 @@ public record Settings(
               .formatted(file.path(), tlsCertificate, tlsKey));
     }
     refuseWrongHttps(file);
+    oidc.refuseContradictions(file);
     if (frontendMemoryMb != 0 && frontendMemoryMb < FRONTEND_MEMORY_MB_MIN) {
       throw file.wrong(
           "frontend.memory.mb",
@@ -366,7 +370,7 @@ public record Settings(
    * Reads settings, and remembers their keys. So a mistyped key in the file is refused, not
    * ignored.
    */
-  private static final class Keys {
+  static final class Keys {
     private final KeyValueFile file;
     private final Set<String> known = new TreeSet<>();
 

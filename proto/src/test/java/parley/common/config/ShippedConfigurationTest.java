@@ -21,7 +21,10 @@ class ShippedConfigurationTest {
     assertThat(ClusterConfig.load(ZK_CONF).settings()).isEqualTo(Settings.defaults());
     // Unknown keys are refused, so as many lines as settings means: every key is there.
     assertThat(KeyValueFile.read(ZK_CONF.resolve("parley.conf")).values())
-        .hasSize(Settings.class.getRecordComponents().length);
+        .hasSize(
+            Settings.class.getRecordComponents().length
+                - 1
+                + OidcSettings.class.getRecordComponents().length);
   }
 
   @ParameterizedTest
