@@ -11,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import parley.client.TestCluster;
 import parley.frontend.fake.Photos;
+import parley.log.Command;
+import parley.log.Identity;
 
 /** A password protects a name. Its owner types it once on each machine. */
 class AccountCommandTest extends ClusterCommandTest {
@@ -205,5 +207,23 @@ class AccountCommandTest extends ClusterCommandTest {
 
   private String cat() throws IOException {
     return Files.write(folder.resolve("cat.jpg"), Photos.jpeg(640, 480)).toString();
+  }
+
+  @Test
+  void linkedAccountIsAskedForNoPasswordUnlessAnOperatorUnlinksIt() throws IOException {
+    store.commit(
+        Command.CreateUser.linked(
+            "alice", Command.Profile.EMPTY, Identity.of("https://id.example.org", "1")));
+    run("account alice").assertSays(1, "alice uses single sign-on");
+    run("account alice --new-password").assertSays(1, "alice uses single sign-on");
+
+    String data = operate();
+    assertThat(lines("member alice --data " + data))
+        .singleElement()
+        .asString()
+        .contains("with single sign-on");
+    run("account alice --data " + data).assertSays(1, "--new-password");
+    assertThat(pipe(PASSWORD, "account alice --new-password --data " + data).out())
+        .isEqualTo("alice has a new password, and is signed in here\n");
   }
 }

@@ -14,12 +14,15 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.log.Command;
+import parley.log.Identity;
 import parley.log.More;
 import parley.log.PostingKind;
+import parley.log.RecordKind;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
 import parley.timelineservice.rpc.GroupLog;
+import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.Lists;
 import parley.timelineservice.state.TimelineReads.Selection;
@@ -137,6 +140,28 @@ class BackupFileTest {
     assertThat(unpacked()).doesNotContain("erased");
     try (TestReplica replica = restore(backup)) {
       GroupLog.assertIsIn(replica);
+    }
+  }
+
+  @Test
+  void restoreKeepsIdentitiesButNoRefreshToken() throws IOException {
+    Identity identity = Identity.of("https://id.example.org", "1");
+    BackupFile backup;
+    try (TestReplica replica = new TestReplica(source)) {
+      replica.commitProven(
+          Command.CreateUser.linked("ann", Command.Profile.EMPTY, identity),
+          RecordKind.REFRESH_TOKEN.put(
+              "ann", 0, ByteString.copyFromUtf8("refresh secret"), Command.RecordWrite.NEW));
+      backup = write(replica, 0, () -> {});
+      assertThat(replica.files()).contains("refresh secret");
+    }
+    assertThat(unpacked()).doesNotContain("refresh secret");
+    try (TestReplica replica = restore(backup)) {
+      SocialGraph graph = replica.reads.graph();
+      assertThat(graph.name(graph.linkedTo(identity))).isEqualTo("ann");
+      assertThat(graph.community().records().find("ann", RecordKind.REFRESH_TOKEN, 0))
+          .map(stored -> stored.put().content())
+          .contains(ByteString.EMPTY);
     }
   }
 }
