@@ -168,7 +168,7 @@ class ArchitectureTest {
           .that()
           .haveNameNotMatching(
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
-                  + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods"
+                  + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames"
                   + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()

@@ -12,6 +12,9 @@ public record Deed(String by, int rule, long timeMs) {
   /** For an entry that its user has sent. */
   public static final Deed NONE = new Deed("", 0, 0);
 
+  /** The sender of what a host does on behalf of the sign-on provider. The log stores this name. */
+  public static final String SIGN_ON = "(host, single sign-on)";
+
   /** Creates a deed that the primary has not received yet. */
   public Deed(String by, int rule) {
     this(by, rule, 0);

@@ -34,7 +34,12 @@ public enum RecordKind {
   /** The index up to which a group is read, as an Int64Value, by the group's id. */
   GROUP_READ(10, 2_000, 20, Readers.OWNER),
   /** A pinned post of a user or a group, by its index. It has no value. */
-  PIN(11, 5, 0, Readers.OWNER);
+  PIN(11, 5, 0, Readers.OWNER),
+  /**
+   * Each write under key 0 asks the primary's frontend to check the owner at the sign-on provider.
+   * It has no value.
+   */
+  SIGN_ON_CHECK(12, 1, 0, Readers.HOSTS);
 
   /** Who may read the records of a kind. */
   public enum Readers {

@@ -313,7 +313,9 @@ public final class Frontend implements AutoCloseable {
     signOn =
         Optional.of(settings.oidc())
             .filter(OidcSettings::isOn)
-            .map(oidc -> new SingleSignOn(loop, services, oidc, environment.provider().get()));
+            .map(
+                oidc ->
+                    new SingleSignOn(loop, services, replicas, oidc, environment.provider().get()));
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());
@@ -344,6 +346,7 @@ public final class Frontend implements AutoCloseable {
           clusterTime::nowMs,
           webSettings,
           parley::mayBeBlocked);
+      signOn.ifPresent(oidc -> oidc.addTo(web.router()));
     }
 
     replicas.start();

@@ -8,10 +8,11 @@ import parley.log.GroupRef;
 /**
  * Tells the log who sends the commands of a lane. Only this class makes deeds. Owned by the loop.
  *
- * @param host the id of this host
+ * @param host the name under which an operator acts, see {@link Deed#isHost}
  * @param rule the reason for deeds, see {@link Deed}
  */
-record CommandSender(AccessControl access, Principal principal, int host, int rule, Destination to)
+record CommandSender(
+    AccessControl access, Principal principal, String host, int rule, Destination to)
     implements CommandLane.Sender {
 
   /**
@@ -53,7 +54,7 @@ record CommandSender(AccessControl access, Principal principal, int host, int ru
       boolean isOwn = administrator.mayActAs(command.user()) && !Deed.isNeededFor(command);
       return isOwn ? Deed.NONE : new Deed(administrator.name(), rule);
     }
-    return new Deed(Deed.host(host), rule);
+    return new Deed(host, rule);
   }
 
   /** Names the caller. The state machine checks the caller's role or standing. */
@@ -61,8 +62,7 @@ record CommandSender(AccessControl access, Principal principal, int host, int ru
     if (!to.isDeed() || principal instanceof Principal.Anybody) {
       return Deed.NONE;
     }
-    return new Deed(
-        principal instanceof Principal.SignedIn user ? user.name() : Deed.host(host), rule);
+    return new Deed(principal instanceof Principal.SignedIn user ? user.name() : host, rule);
   }
 
   /** A picture belongs to its user, even if it is kept from a group's post. */

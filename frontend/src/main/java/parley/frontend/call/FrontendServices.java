@@ -22,7 +22,9 @@ import parley.frontend.replicas.ReplicaCallback;
 import parley.frontend.replicas.ReplicaReader;
 import parley.log.Command;
 import parley.log.CommunitySettings;
+import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.proto.v1.ErrorReason;
 
@@ -160,6 +162,12 @@ public record FrontendServices(
     return lane(host, sender(principal, 0, to), listener);
   }
 
+  /** Creates a lane with an operator's rights, whose deeds name {@link Deed#SIGN_ON}. */
+  public CommandLane signOnCommands(GroupRef group, OutcomeListener listener) {
+    Destination to = new Destination(group, !group.isNone());
+    return lane("", new CommandSender(access, Principal.OPERATOR, Deed.SIGN_ON, 0, to), listener);
+  }
+
   private CommandLane lane(String host, CommandSender sender, OutcomeListener listener) {
     Principal caller = sender.principal();
     var origin =
@@ -169,7 +177,7 @@ public record FrontendServices(
   }
 
   private CommandSender sender(Principal principal, int rule, Destination to) {
-    return new CommandSender(access, principal, thisHost.id(), rule, to);
+    return new CommandSender(access, principal, Deed.host(thisHost.id()), rule, to);
   }
 
   /**

@@ -86,6 +86,10 @@ final class Provider {
     validator = new TokenValidator(settings, discovery, clusterMs, problems);
   }
 
+  ProviderProblems problems() {
+    return problems;
+  }
+
   OidcSettings settings() {
     return settings;
   }

@@ -1,12 +1,18 @@
 package parley.frontend.oidc;
 
 import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
+import io.grpc.StatusRuntimeException;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.OidcSettings;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.Replicas;
+import parley.frontend.web.BlockingHandlers;
+import parley.frontend.web.Router;
 
 /**
  * Creates the parts of single sign-on and connects them. Exists only if a provider is configured.
@@ -18,6 +24,10 @@ public final class SingleSignOn {
   private final FrontendLoop loop;
   private final Provider provider;
   private final Executor probes;
+  private final HostSteps host;
+  private final RefreshTokens refreshTokens;
+  private final Entitlements entitlements;
+  private final LeaverChecks leavers;
 
   /**
    * @param sender must limit the duration and size of each response, and follow no redirect
@@ -25,21 +35,43 @@ public final class SingleSignOn {
   public SingleSignOn(
       FrontendLoop loop,
       FrontendServices services,
+      Replicas replicas,
       OidcSettings settings,
       HTTPRequestSender sender) {
     this.loop = loop;
     provider = new Provider(settings, sender, loop::nanoTime, services.time()::nowMs);
     probes = services.platform().newBlockingPool("oidc-probe", 1, 1);
+    host = new HostSteps(loop, services);
+    refreshTokens = new RefreshTokens(host, settings, provider.problems());
+    entitlements = new Entitlements(host, settings);
+    leavers =
+        new LeaverChecks(
+            host,
+            replicas,
+            new AccountCheck(host, provider, refreshTokens, entitlements),
+            settings.checkSeconds());
+  }
+
+  /** Adds the routes below {@code /oidc}. */
+  public void addTo(Router router) {
+    BlockingHandlers logouts =
+        new BlockingHandlers(host.services().platform(), "oidc-logout", 16, 1_000);
+    LogoutEndpoint logout = new LogoutEndpoint(host, provider);
+    router.add(
+        "POST /oidc/logout", request -> logouts.run(request, waiter -> logout.answer(request)));
   }
 
   /** Starts the timers. Call it before the loop starts. */
   public void start() {
     probeAfter(0);
+    leavers.start();
   }
 
-  /** Returns one line for {@code parley status}; empty if nothing is wrong. */
+  /** Returns one line for {@code parley status}; empty if nothing is wrong. Call it on the loop. */
   public String problem() {
-    return provider.problem();
+    return Stream.of(provider.problem(), leavers.problem(), entitlements.problem())
+        .filter(line -> !line.isEmpty())
+        .collect(Collectors.joining("; "));
   }
 
   private void probeAfter(int delayMs) {
@@ -49,7 +81,8 @@ public final class SingleSignOn {
   private void probe() {
     try {
       provider.probe();
-    } catch (ProviderException e) {
+      entitlements.probe();
+    } catch (ProviderException | StatusRuntimeException e) {
       LOG.debug("The provider's probe has failed: {}", e.getMessage());
     } finally {
       loop.execute(() -> probeAfter(PROBE_MS));

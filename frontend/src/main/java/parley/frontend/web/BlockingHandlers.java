@@ -54,7 +54,8 @@ public final class BlockingHandlers {
     }
   }
 
-  private BlockingHandlers(Platform platform, String name, int size, int queuedPerAddressMax) {
+  /** Creates a pool with at most {@code size} threads. */
+  public BlockingHandlers(Platform platform, String name, int size, int queuedPerAddressMax) {
     this.platform = platform;
     this.threads = platform.newBlockingPool(name, size, size);
     this.queue = new HandlerPool(size, queuedPerAddressMax, QUEUE_SHARES * queuedPerAddressMax);

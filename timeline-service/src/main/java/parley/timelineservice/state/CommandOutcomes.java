@@ -3,6 +3,7 @@ package parley.timelineservice.state;
 import java.util.List;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
@@ -368,6 +369,9 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
       return Outcome.INVALID_USER;
     }
     Community.Status before = community.status(set.name());
+    if (before.standing() == Standing.SUSPENDED && entry.deed().by().equals(Deed.SIGN_ON)) {
+      return Outcome.INVALID_USER; // A claim never lifts a suspension.
+    }
     boolean isSame =
         before.standing() == set.standing()
             && (set.standing() != Standing.SUSPENDED || before.rule() == entry.deed().rule());

@@ -1,0 +1,111 @@
+package parley.frontend.oidc;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.frontend.replicas.PrivateAccount;
+import parley.log.Command;
+
+/**
+ * Asks the provider whether one person still has access, and ends it if not. Blocks as {@link
+ * HostSteps} do.
+ */
+record AccountCheck(
+    HostSteps host, Provider provider, RefreshTokens refreshTokens, Entitlements entitlements) {
+  /** The account needs no check before its regular one. */
+  static final long REGULAR = Long.MAX_VALUE;
+
+  private static final Logger LOG = LoggerFactory.getLogger(AccountCheck.class);
+  private static final long UNCHECKED_AGE_MS_MAX = TimeUnit.HOURS.toMillis(24);
+
+  /**
+   * Checks an account. Two checks of one account must not overlap, because a provider may accept a
+   * refresh token only once.
+   *
+   * @param isPrimary runs on the loop
+   * @return the cluster time at which the account needs another check, or {@link #REGULAR}
+   * @throws ProviderException if the provider has given no verdict. Nobody is signed out then
+   */
+  long run(String user, Supplier<Boolean> isPrimary) throws ProviderException {
+    host.sync();
+    PrivateAccount account = host.account(user);
+    Optional<RefreshTokens.Stored> stored = refreshTokens.read(user);
+    if (!account.isLinked() || !account.standing().isMember()) {
+      return REGULAR;
+    } else if (!host.onLoop(isPrimary)) {
+      return host.nowMs();
+    }
+    return stored.isPresent() ? refresh(account, stored.get()) : endOldTokens(user, account);
+  }
+
+  private long refresh(PrivateAccount account, RefreshTokens.Stored stored)
+      throws ProviderException {
+    Provider.Tokens tokens;
+    try {
+      tokens = provider.refresh(stored.token());
+    } catch (ProviderException e) {
+      if (e.kind() != ProviderException.Kind.INVALID_GRANT) {
+        throw e;
+      }
+      return maybeSignOut(
+              stored.user(), List.of(stored.token()), "the provider refuses the refresh token")
+          ? REGULAR
+          : host.nowMs();
+    }
+    refreshTokens.rotate(stored, tokens.refreshToken());
+    Person person = provider.describe(tokens, account.identity());
+    if (!person.isMember(provider.settings())
+        && !maybeSignOut(
+            stored.user(),
+            List.of(stored.token(), tokens.refreshToken()),
+            "the claims do not match oidc.members")) {
+      return host.nowMs();
+    }
+    entitlements.apply(stored.user(), person);
+    return REGULAR;
+  }
+
+  /**
+   * Ends a leaver's access, unless the account was unlinked or has signed in again meanwhile.
+   *
+   * @param judged the refresh tokens to which the provider's verdict applies
+   */
+  private boolean maybeSignOut(String user, List<String> judged, String reason) {
+    host.sync();
+    // A sign-in stores its refresh token first. So if the record is unchanged after this read, none
+    // of these tokens is from a newer sign-in.
+    PrivateAccount account = host.account(user);
+    Optional<RefreshTokens.Stored> stored =
+        refreshTokens.read(user).filter(present -> judged.contains(present.token()));
+    if (stored.isEmpty()) {
+      return false;
+    }
+    host.removeTokens(user, account.tokens().stream());
+    host.sync();
+    host.community()
+        .passwordLinksOf(user)
+        .forEach(link -> host.submit(new Command.RemoveLinks(link.index())));
+    // This comes last, so that the next check finishes the work after a crash.
+    refreshTokens.drop(stored.get());
+    LOG.info("Single sign-on has signed out '{}': {}", user, reason);
+    return true;
+  }
+
+  /** Returns when the next of the remaining tokens must end. */
+  private long endOldTokens(String user, PrivateAccount account) {
+    long nowMs = host.nowMs();
+    host.removeTokens(user, account.tokens().stream().filter(token -> endMs(token) <= nowMs));
+    return account.tokens().stream()
+        .mapToLong(AccountCheck::endMs)
+        .filter(ms -> ms > nowMs)
+        .min()
+        .orElse(REGULAR);
+  }
+
+  private static long endMs(Command.Token token) {
+    return token.createdMs() + UNCHECKED_AGE_MS_MAX;
+  }
+}

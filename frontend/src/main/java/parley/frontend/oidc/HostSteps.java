@@ -1,0 +1,192 @@
+package parley.frontend.oidc;
+
+import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.error.ApiError;
+import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.CommunityView;
+import parley.frontend.replicas.GroupView;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReaderQuestions;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.replicas.ReplicaReader;
+import parley.frontend.replicas.UserPage;
+import parley.frontend.replicas.UserRecord;
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.GroupRef;
+import parley.log.Identity;
+import parley.log.Outcome;
+import parley.log.RecordKind;
+import parley.proto.v1.ErrorReason;
+
+/**
+ * Reads and writes the log with the rights of a host, for work that has no calling user.
+ *
+ * <p>Each step runs on the loop while its caller blocks, so call it on a {@linkplain
+ * parley.frontend.loop.Platform#newBlockingPool blocking pool}. After 20 s without an answer it
+ * throws {@link io.grpc.StatusRuntimeException}; commands may still take effect. Reads are as of
+ * the newest applied index: call {@link #sync} first.
+ */
+record HostSteps(FrontendLoop loop, FrontendServices services) {
+  private static final int TIMEOUT_MS = 20_000;
+
+  /** Waits until this frontend has applied everything that was committed before. */
+  void sync() {
+    await(done -> services.access().whenCurrent(() -> !done.isDone(), () -> done.complete(true)));
+  }
+
+  /** Reads state that the loop owns. */
+  <T> T onLoop(Supplier<T> read) {
+    return await(result -> result.complete(read.get()));
+  }
+
+  long nowMs() {
+    return services.time().nowMs();
+  }
+
+  /** Returns {@link PrivateAccount#NOBODYS} for an unknown user. */
+  PrivateAccount account(String user) {
+    return ask(PrivateAccount.NOBODYS, then -> services.replicas().account(user, asOf(), then));
+  }
+
+  Optional<String> linkedUser(Identity identity) {
+    return Optional.ofNullable(
+        this.<String>ask(null, then -> services.replicas().linkedUser(identity, asOf(), then)));
+  }
+
+  /** Returns the linked accounts with a token of this session, or with any token if it is empty. */
+  List<String> signedOnUsers(ByteString session) {
+    List<String> users = new ArrayList<>();
+    UserPage page = UserPage.NONE;
+    do {
+      long from = page.next();
+      page =
+          ask(
+              UserPage.NONE,
+              then -> asHost().signedOnUsers(session, asOf(), from, ReplicaReader.NAMES_MAX, then));
+      users.addAll(page.names());
+    } while (page.more());
+    return users;
+  }
+
+  List<UserRecord> records(String user, RecordKind kind) {
+    return ask(List.of(), then -> asHost().records(user, List.of(kind), List.of(), asOf(), then));
+  }
+
+  CommunityView community() {
+    return await(
+        result ->
+            asHost()
+                .community(
+                    ByteString.EMPTY,
+                    asOf(),
+                    new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
+  }
+
+  /** Finds those of at most 1,000 groups that exist. */
+  List<GroupView> groups(List<String> names) {
+    return await(result -> asHost().groups(asOf()).find(names, List.of(), items(result)));
+  }
+
+  /** Does the same with a user's roles. Finds none if the user may not read. */
+  List<GroupView> groupsAs(String user, List<String> names) {
+    return await(
+        result ->
+            services
+                .replicas()
+                .as(Reader.of(user, () -> result.complete(List.of())))
+                .groups(asOf())
+                .find(names, List.of(), items(result)));
+  }
+
+  Optional<GroupView.Member> member(GroupRef group, String user) {
+    List<GroupView.Member> found =
+        await(result -> asHost().groups(asOf()).findMembers(group, List.of(user), items(result)));
+    return found.stream().findFirst();
+  }
+
+  /** Returns whether a command is within {@code batch.bytes.max}. */
+  boolean fits(Command command) {
+    return onLoop(() -> services.producer().excessBytes(Deed.NONE, GroupRef.NONE, command) == 0);
+  }
+
+  Outcome submit(Command command) {
+    return submit(GroupRef.NONE, command);
+  }
+
+  Outcome submit(GroupRef group, Command command) {
+    return await(result -> send(group, command, result));
+  }
+
+  /** Waits for the outcome without a timeout. */
+  Outcome submitUntilAnswered(Command command) {
+    CompletableFuture<Outcome> result = new CompletableFuture<>();
+    loop.execute(() -> send(GroupRef.NONE, command, result));
+    return services.platform().await(result);
+  }
+
+  /** Ends those of a user's tokens that still exist, with their streams and push subscriptions. */
+  void removeTokens(String user, Stream<Command.Token> tokens) {
+    tokens.forEach(token -> submit(new Command.RemoveToken(user, token.digest())));
+  }
+
+  private void send(GroupRef group, Command command, CompletableFuture<Outcome> result) {
+    services.signOnCommands(group, (sent, outcome, index) -> result.complete(outcome)).add(command);
+  }
+
+  private ReaderQuestions asHost() {
+    return services.replicas().as(Reader.HOST);
+  }
+
+  private long asOf() {
+    return services.timeline().appliedIndex();
+  }
+
+  private static <T> ReplicaCallback<GroupView.Page<T>> items(CompletableFuture<List<T>> result) {
+    return new ReplicaCallback<>(() -> !result.isDone(), page -> result.complete(page.items()));
+  }
+
+  private <T> T ask(T forUnknownUser, Consumer<ReplicaCallback<T>> question) {
+    return await(
+        result ->
+            question.accept(
+                new ReplicaCallback<>(
+                    () -> !result.isDone(),
+                    result::complete,
+                    () -> result.complete(forUnknownUser))));
+  }
+
+  private <T> T await(Consumer<CompletableFuture<T>> step) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    // Timers can't be cancelled, and this one must not keep the answer in memory.
+    AtomicReference<Future<T>> pending = new AtomicReference<>(result);
+    loop.execute(
+        () -> {
+          loop.after(
+              TIMEOUT_MS,
+              () -> Optional.ofNullable(pending.get()).ifPresent(late -> late.cancel(false)));
+          step.accept(result);
+        });
+    try {
+      return services.platform().await(result);
+    } catch (CancellationException timeout) {
+      throw new ApiError(
+              ErrorReason.HOSTS_UNAVAILABLE, "no primary has answered in time; try again")
+          .toGrpc();
+    } finally {
+      pending.set(null);
+    }
+  }
+}

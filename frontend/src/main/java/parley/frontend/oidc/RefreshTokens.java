@@ -1,0 +1,93 @@
+package parley.frontend.oidc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import parley.common.config.OidcSettings;
+import parley.frontend.replicas.UserRecord;
+import parley.log.Command;
+import parley.log.RecordKind;
+import parley.proto.records.StoredRefreshToken;
+
+/** Keeps the newest refresh token of each linked account. Methods block as {@link HostSteps} do. */
+record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems problems) {
+  private static final RecordKind KIND = RecordKind.REFRESH_TOKEN;
+
+  /** The log never shrinks, so a token that stays valid is replaced only at this age. */
+  private static final long REUSE_MS = TimeUnit.DAYS.toMillis(7);
+
+  /** A usable token, with the index of its record. */
+  record Stored(String user, String token, long storedMs, long index) {
+    @Override
+    public String toString() {
+      return "the refresh token of " + user;
+    }
+  }
+
+  /**
+   * Returns nothing if no token was issued, a restore has erased it, or it is from another issuer.
+   */
+  Optional<Stored> read(String user) {
+    return host.records(user, KIND).stream().findFirst().flatMap(found -> decode(user, found));
+  }
+
+  private Optional<Stored> decode(String user, UserRecord found) {
+    try {
+      return Optional.of(StoredRefreshToken.parseFrom(found.value()))
+          .filter(
+              value -> value.getIssuer().equals(settings.issuer()) && !value.getToken().isBlank())
+          .map(value -> new Stored(user, value.getToken(), value.getStoredMs(), found.index()));
+    } catch (InvalidProtocolBufferException halfErased) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Stores the token of a sign-in, unless it is empty. Call it before the user gets a Parley token,
+   * which a concurrent check of the old refresh token could otherwise end.
+   */
+  void store(String user, String token) {
+    if (!token.isEmpty()) {
+      host.submit(write(user, token, Command.RecordWrite.ANY));
+    }
+  }
+
+  /**
+   * Stores the token that a refresh has returned, if that is necessary and no sign-in has stored
+   * another.
+   */
+  void rotate(Stored used, String token) {
+    boolean isNew = !token.isEmpty() && !token.equals(used.token);
+    if (isNew && (settings.refreshRotates() || host.nowMs() - used.storedMs >= REUSE_MS)) {
+      // After a timeout, the next check could read the used token, which the provider refuses.
+      host.submitUntilAnswered(write(used.user, token, used.index));
+    }
+  }
+
+  /** Deletes a token, unless it was replaced. */
+  void drop(Stored stored) {
+    host.submit(KIND.drop(stored.user, 0, stored.index));
+  }
+
+  private Command write(String user, String token, long replaces) {
+    ByteString value =
+        StoredRefreshToken.newBuilder()
+            .setIssuer(settings.issuer())
+            .setToken(token)
+            .setStoredMs(host.nowMs())
+            .build()
+            .toByteString();
+    if (value.size() <= KIND.valueBytesMax()) {
+      Command put = KIND.put(user, 0, value, replaces);
+      if (host.fits(put)) {
+        return put;
+      }
+    }
+    problems.report(
+        ProviderProblems.Topic.REFRESH_TOKEN,
+        "a refresh token of oidc.issuer needs %d bytes, more than %d or batch.bytes.max, so sign-ins end after 24 hours"
+            .formatted(value.size(), KIND.valueBytesMax()));
+    return KIND.drop(user, 0, replaces);
+  }
+}
