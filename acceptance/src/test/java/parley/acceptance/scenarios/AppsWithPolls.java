@@ -53,7 +53,7 @@ interface AppsWithPolls extends Apps {
       file = requests.post(own + '/documents', params={'name': 'Grüße.pdf'}, data=b'%PDF-1.7', headers=token).json()
       draft = {'text': 'The letter', 'requestId': '1', 'documents': [{'id': file['id'], 'name': file['name']}]}
       letter = parent.status(requests.post(own + '/posts', json=draft, headers=token).json()['index'])
-      link = '%s/documents/%d/0' % (elsewhere, letter.id)
+      link = '%s/documents/%d/0/file' % (elsewhere, letter.id)
       assert (letter.card.url, letter.card.title, letter.media_attachments) == (link, 'Grüße.pdf', []), letter
       assert 'href="%s"' % link in letter.content, letter
       requests.get(link).raise_for_status()
@@ -95,7 +95,7 @@ interface AppsWithPolls extends Apps {
       const { index } = await send('posts', 'application/json', JSON.stringify({ requestId: '1', documents: [{ id, name }] }));
       await teacher.v1.statuses.$select(index).update({ status: 'The letter' });
       const { card, content } = await parent.v1.statuses.$select(index).fetch();
-      assert.deepEqual([card.url, card.title], [`${elsewhere}/documents/${index}/0`, 'letter.pdf']);
+      assert.deepEqual([card.url, card.title], [`${elsewhere}/documents/${index}/0/file`, 'letter.pdf']);
       assert.ok(content.includes(`href="${card.url}"`), content);
       console.log('done');
       """;

@@ -154,7 +154,7 @@ interface AttachmentsOnThePage extends Operated {
       operate("PUT", "/v1/users/payer/standing", "{'standing': 'ADMINISTRATOR'}");
       try {
         bursar.usePhone();
-        String link = "/documents/" + sendWhileUploading(bursar, letter) + "/0";
+        String link = "/documents/" + sendWhileUploading(bursar, letter) + "/0/file";
         payer.usePhone();
         payer.run(
             "localStorage['parley.session'] = JSON.stringify({name: 'payer', token: 'expired'})");

@@ -69,8 +69,9 @@ record DocumentLinks(String origin, Post post) {
         null);
   }
 
+  /** Must not end in a number, which Ice Cubes would open as the id of a status. */
   private String url(int position) {
-    return origin + "/documents/" + post.getIndex() + "/" + position;
+    return origin + "/documents/" + post.getIndex() + "/" + position + "/file";
   }
 
   private static String size(Document document) {

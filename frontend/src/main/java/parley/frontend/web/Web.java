@@ -48,7 +48,7 @@ public final class Web implements AutoCloseable {
           "/notifications",
           "/messages",
           "/messages/{talk}",
-          "/documents/{index}/{position}",
+          "/documents/{index}/{position}/file",
           "/tags",
           "/tags/{name}",
           "/community",

@@ -362,7 +362,7 @@ class DocumentsTest {
     String message = message(document("a.pdf", PDF));
     assertThat(readers(message)).containsExactly("ann", "bob");
     assertThat(fields(send("bob", "GET /api/v1/statuses/" + message, ""), "card.url"))
-        .endsWith("/documents/" + message + "/0");
+        .endsWith("/documents/" + message + "/0/file");
     ok(send("bob", "DELETE /v1/users/bob/talks/" + message, ""));
     assertThat(readers(message)).containsExactly("ann");
     ok(send("ann", "DELETE /v1/users/ann/messages/" + message, ""));
@@ -400,7 +400,7 @@ class DocumentsTest {
       assertThat(fields(status, "content"))
           .containsSubsequence(url + 0, "&lt;b&gt;&amp;.pdf</a> (1 KB)", url + 1, "b.ods");
       assertThat(fields(status, "card.url", "card.title", "media_attachments", "text"))
-          .isEqualTo(url + "0 <b>&.pdf [] " + text);
+          .isEqualTo(url + "0/file <b>&.pdf [] " + text);
       assertThat(download("bob", post, 1).body()).isEqualTo(ZIP);
       assertThat(readers("" + store.index())).as("at the edit's own index").isEmpty();
     }

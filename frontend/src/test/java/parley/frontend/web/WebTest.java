@@ -49,7 +49,7 @@ class WebTest {
         "/@alice/17",
         "/tags/caf%C3%A9",
         "/notifications",
-        "/documents/17/0",
+        "/documents/17/0/file",
         "/messages",
         "/messages/17",
         "/messages/new?to=bob",

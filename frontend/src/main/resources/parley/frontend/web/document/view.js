@@ -1,4 +1,4 @@
-/** The view at /documents/INDEX/N, to which apps link. */
+/** The view at /documents/INDEX/N/file, to which apps link. */
 import { h } from '../dom.js';
 import { me } from '../session.js';
 import { fetchDocument, UNAVAILABLE } from './download.js';
