@@ -262,8 +262,7 @@ class ArchitectureTest {
   static final ArchRule onlySocketCodeChoosesTheRealPlatform =
       noClasses()
           .that()
-          .resideOutsideOfPackages(
-              "..frontend.app", "..frontend.https", "..frontend.push", "..frontend.loop")
+          .resideOutsideOfPackages("..frontend.app", "..frontend.https", "..frontend.loop")
           .should()
           .accessField(Platform.class, "SYSTEM")
           .because("all other code must run on the platform of a test");
@@ -300,7 +299,13 @@ class ArchitectureTest {
   @ArchTest
   static void untaggedTestsAreDeterministic(JavaClasses unused) {
     new Determinism()
-        .forbid("PushClient.<init>", "PublicServer.<init>", "HostView.<init>", "Platform.SYSTEM")
+        .forbid(
+            "PushClient.<init>",
+            "OutboundClient.<init>",
+            "NimbusSender.<init>",
+            "PublicServer.<init>",
+            "HostView.<init>",
+            "Platform.SYSTEM")
         .checkModuleOf(ArchitectureTest.class);
   }
 }

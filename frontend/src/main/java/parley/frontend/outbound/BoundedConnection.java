@@ -18,6 +18,7 @@ import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.Method;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParserFactory;
 import org.apache.hc.core5.http.impl.io.SocketHolder;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.io.Closer;
@@ -35,6 +36,13 @@ final class BoundedConnection extends DefaultBHttpClientConnection
   /** The limit for all headers of a response, and again for its chunk sizes and trailers. */
   private static final int HEAD_BYTES_MAX = 16_384;
 
+  /** Raises the library's limits, so that only the total counts. */
+  private static final Http1Config CONFIG =
+      Http1Config.custom()
+          .setMaxHeaderCount(HEAD_BYTES_MAX)
+          .setMaxLineLength(HEAD_BYTES_MAX)
+          .build();
+
   private final OutboundClient.Policy policy;
   private final ScheduledExecutorService timer;
 
@@ -51,7 +59,7 @@ final class BoundedConnection extends DefaultBHttpClientConnection
   static final class StaleException extends IOException {}
 
   BoundedConnection(OutboundClient.Policy policy, ScheduledExecutorService timer) {
-    super(Http1Config.DEFAULT);
+    super(CONFIG, null, null, null, null, null, new DefaultHttpResponseParserFactory(CONFIG));
     this.policy = policy;
     this.timer = timer;
   }

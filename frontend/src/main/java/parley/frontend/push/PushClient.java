@@ -2,25 +2,21 @@ package parley.frontend.push;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.io.IOException;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import parley.frontend.loop.Platform;
+import parley.frontend.outbound.Network;
+import parley.frontend.outbound.OutboundClient;
 
 /**
  * Sends messages to push services, on threads of its own. It follows no redirect, and gives each
@@ -29,35 +25,49 @@ import parley.frontend.loop.Platform;
  */
 public final class PushClient implements PushTransport {
   /** So many messages are under way at once. As many more may wait for a thread. */
-  public static final int AT_ONCE = 32;
+  public static final int AT_ONCE = OutboundClient.CONNECTIONS_MAX;
 
   /** An attempt ends after this time. */
   public static final int DEADLINE_MS = 10_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(PushClient.class);
   private static final long IDLE_MS = 20_000;
+  private static final int BODY_BYTES_MAX = 10_000;
+
+  /** A response body only serves the log, so a thread waits no longer for its next byte. */
+  private static final int BODY_PAUSE_MS_MAX = 1_000;
 
   private final PushSettings settings;
-  private final Dialer dialer;
-  private final int deadlineMs;
+  private final Network network;
   private final ThreadPoolExecutor threads;
-  private final ScheduledThreadPoolExecutor timer;
-  private final Set<ServiceConnection> busy = ConcurrentHashMap.newKeySet();
 
-  /** The last used one is first. Guarded by this. */
-  private final Deque<Idle> idle = new ArrayDeque<>();
+  /** Connects only to public addresses. */
+  private final OutboundClient guarded;
 
-  private record Idle(ServiceConnection connection, Future<?> end) {}
+  /** Connects to what the operator has named: {@code push.local}, or a proxy, which must filter. */
+  private final OutboundClient unguarded;
+
+  /** The name of an endpoint leads to an address that is not public. */
+  static final class NotPublicException extends UnknownHostException {
+    NotPublicException() {
+      super("its address is not public; name it in push.local if it is your own push service");
+    }
+  }
 
   /** Creates a client that uses the proxies and the trusted authorities of this Java. */
   public PushClient(PushSettings settings) {
-    this(settings, Dialer.OF_JAVA, DEADLINE_MS);
+    this(settings, Network.SYSTEM, DEADLINE_MS);
   }
 
-  PushClient(PushSettings settings, Dialer dialer, int deadlineMs) {
+  PushClient(PushSettings settings, Network network, int deadlineMs) {
     this.settings = settings;
-    this.dialer = dialer;
-    this.deadlineMs = deadlineMs;
+    this.network = network;
+    OutboundClient.Policy policy =
+        new OutboundClient.Policy(
+            deadlineMs, BODY_BYTES_MAX, BODY_PAUSE_MS_MAX, /* mayResend= */ true);
+    guarded =
+        new OutboundClient(
+            new Network(this::resolvePublic, network.proxies(), network.tls()), policy);
+    unguarded = new OutboundClient(network, policy);
     ThreadFactory named =
         new ThreadFactoryBuilder().setNameFormat("push-%d").setDaemon(true).build();
     threads =
@@ -69,10 +79,6 @@ public final class PushClient implements PushTransport {
             new ArrayBlockingQueue<>(AT_ONCE),
             named);
     threads.allowCoreThreadTimeOut(true);
-    timer = new ScheduledThreadPoolExecutor(1, named);
-    timer.setRemoveOnCancelPolicy(true);
-    timer.setKeepAliveTime(IDLE_MS, TimeUnit.MILLISECONDS);
-    timer.allowCoreThreadTimeOut(true);
   }
 
   /**
@@ -94,11 +100,10 @@ public final class PushClient implements PushTransport {
       return new Answer(Answer.Kind.UNSENT, "push.local does not name its push service");
     }
     try {
-      ServiceConnection.Response response = post(endpoint.get(), request.encode(endpoint.get()));
-      ServiceConnection.Head head = response.head();
-      return Answer.of(head.status(), head.header("retry-after"), request.nowMs())
+      OutboundClient.Response response = post(endpoint.get(), request.encode(endpoint.get()));
+      return Answer.of(response.status(), response.header("retry-after"), request.nowMs())
           .because(RefusalReason.of(response, endpoint.get()));
-    } catch (Dialer.NotPublicException e) {
+    } catch (NotPublicException e) {
       return new Answer(Answer.Kind.UNSENT, e.getMessage());
     } catch (IOException e) {
       return new Answer(Answer.Kind.SILENCE, e.toString());
@@ -107,79 +112,31 @@ public final class PushClient implements PushTransport {
     }
   }
 
-  private ServiceConnection.Response post(Endpoint endpoint, byte[] request) throws IOException {
-    long deadlineNanos = Platform.SYSTEM.nanoTime() + TimeUnit.MILLISECONDS.toNanos(deadlineMs);
-    Optional<ServiceConnection> kept = takeIdle(endpoint.origin());
-    if (kept.isPresent()) {
-      try {
-        return exchange(kept.get(), request, deadlineNanos);
-      } catch (SocketTimeoutException e) {
-        throw e;
-      } catch (IOException e) {
-        LOG.debug("{} may have closed an idle connection, so a new one is tried", endpoint, e);
-      }
+  OutboundClient.Response post(Endpoint endpoint, OutboundClient.Request request)
+      throws IOException {
+    if (endpoint.isLocal()) {
+      return unguarded.send(request, Proxy.NO_PROXY);
     }
-    return exchange(open(endpoint, deadlineNanos), request, deadlineNanos);
+    Proxy proxy = network.proxies().apply(URI.create(endpoint.origin()));
+    return proxy.type() == Proxy.Type.HTTP
+        ? unguarded.send(request, proxy)
+        : guarded.send(request, Proxy.NO_PROXY);
   }
 
-  private ServiceConnection open(Endpoint endpoint, long deadlineNanos) throws IOException {
-    Socket plain = dialer.connect(endpoint, deadlineNanos);
-    try {
-      return new ServiceConnection(endpoint.origin(), plain, dialer.secure(endpoint, plain));
-    } catch (IOException | RuntimeException e) {
-      plain.close();
-      throw e;
+  /** The client connects to these very addresses, so a name gains nothing by changing later. */
+  private List<InetAddress> resolvePublic(String name) throws UnknownHostException {
+    List<InetAddress> addresses = network.resolver().resolve(name);
+    if (!PublicAddresses.arePublic(addresses)) {
+      throw new NotPublicException();
     }
-  }
-
-  /** A timer ends the exchange. A limit for each read would let an answer drip in for hours. */
-  private ServiceConnection.Response exchange(
-      ServiceConnection connection, byte[] request, long deadlineNanos) throws IOException {
-    busy.add(connection);
-    try {
-      Future<?> end =
-          timer.schedule(
-              connection::close, deadlineNanos - Platform.SYSTEM.nanoTime(), TimeUnit.NANOSECONDS);
-      ServiceConnection.Response response = connection.exchange(request);
-      if (end.cancel(false) && connection.isOpen()) {
-        keepIdle(connection);
-      }
-      return response;
-    } catch (IOException | RuntimeException e) {
-      connection.close();
-      if (Platform.SYSTEM.nanoTime() - deadlineNanos >= 0) {
-        throw new SocketTimeoutException("no answer within %d ms".formatted(deadlineMs));
-      }
-      throw e;
-    } finally {
-      busy.remove(connection);
-    }
-  }
-
-  private synchronized Optional<ServiceConnection> takeIdle(String origin) {
-    idle.removeIf(one -> !one.connection().isOpen());
-    Optional<Idle> found =
-        idle.stream().filter(one -> one.connection().origin().equals(origin)).findFirst();
-    found.ifPresent(idle::remove);
-    return found.filter(one -> one.end().cancel(false)).map(Idle::connection);
-  }
-
-  private synchronized void keepIdle(ServiceConnection connection) {
-    idle.addFirst(
-        new Idle(connection, timer.schedule(connection::close, IDLE_MS, TimeUnit.MILLISECONDS)));
-    if (idle.size() > AT_ONCE) {
-      Idle oldest = idle.removeLast();
-      oldest.end().cancel(false);
-      oldest.connection().close();
-    }
+    return addresses;
   }
 
   /** Ends all connections. Do not send afterwards. */
   @Override
-  public synchronized void close() {
+  public void close() {
     threads.shutdownNow();
-    timer.shutdownNow();
-    busy.forEach(ServiceConnection::close);
-    idle.forEach(one -> one.connection().close());
+    guarded.close();
+    unguarded.close();
   }
 }

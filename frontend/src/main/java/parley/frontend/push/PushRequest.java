@@ -1,16 +1,16 @@
 package parley.frontend.push;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static parley.frontend.push.ClusterPushKey.base64;
 
-import com.google.common.primitives.Bytes;
+import java.net.URI;
 import java.security.GeneralSecurityException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import parley.frontend.outbound.OutboundClient;
 
 /**
  * One message for one phone.
@@ -34,20 +34,17 @@ public record PushRequest(
   private static final int TOPIC_BYTES = 24;
 
   /** Encrypts and signs the message, and returns the whole request of HTTP. */
-  byte[] encode(Endpoint endpoint) throws GeneralSecurityException {
-    List<String> lines = new ArrayList<>();
-    lines.add("POST " + endpoint.target() + " HTTP/1.1");
-    lines.add("Host: " + endpoint.service());
-    lines.add("User-Agent: Parley");
-    lines.add("Content-Type: application/octet-stream");
-    lines.add("TTL: " + TimeUnit.MILLISECONDS.toSeconds(KEPT_MS));
-    lines.add("Urgency: " + (message.isUrgent() ? "high" : "normal"));
+  OutboundClient.Request encode(Endpoint endpoint) throws GeneralSecurityException {
+    Map<String, String> headers = new LinkedHashMap<>();
+    headers.put("Content-Type", "application/octet-stream");
+    headers.put("TTL", Long.toString(TimeUnit.MILLISECONDS.toSeconds(KEPT_MS)));
+    headers.put("Urgency", message.isUrgent() ? "high" : "normal");
     if (!message.topic().isEmpty()) {
-      lines.add("Topic: " + hashedTopic());
+      headers.put("Topic", hashedTopic());
     }
-    byte[] body = seal(endpoint, lines);
-    lines.add("Content-Length: " + body.length);
-    return Bytes.concat((String.join("\r\n", lines) + "\r\n\r\n").getBytes(US_ASCII), body);
+    byte[] body = seal(endpoint, headers);
+    return new OutboundClient.Request(
+        "POST", URI.create(endpoint.origin() + endpoint.target()), headers, body);
   }
 
   /**
@@ -62,21 +59,23 @@ public record PushRequest(
   }
 
   /** Returns the body, and adds the headers that differ between the two encodings. */
-  private byte[] seal(Endpoint endpoint, List<String> lines) throws GeneralSecurityException {
+  private byte[] seal(Endpoint endpoint, Map<String, String> headers)
+      throws GeneralSecurityException {
     String proof = key.proof(endpoint, contact, nowMs);
     byte[] phone = subscription.p256dh().toByteArray();
     byte[] auth = subscription.auth().toByteArray();
     byte[] text = message.encode(subscription.origin(), accessToken);
     Encryption encryption = Encryption.draw();
     if (subscription.standard()) {
-      lines.add("Content-Encoding: aes128gcm");
-      lines.add("Authorization: vapid t=" + proof + ",k=" + key.publicText());
+      headers.put("Content-Encoding", "aes128gcm");
+      headers.put("Authorization", "vapid t=" + proof + ",k=" + key.publicText());
       return encryption.standard(phone, auth, text);
     }
-    lines.add("Content-Encoding: aesgcm");
-    lines.add("Encryption: salt=" + base64(encryption.salt()));
-    lines.add("Crypto-Key: dh=" + base64(encryption.point()) + ";p256ecdsa=" + key.publicText());
-    lines.add("Authorization: WebPush " + proof);
+    headers.put("Content-Encoding", "aesgcm");
+    headers.put("Encryption", "salt=" + base64(encryption.salt()));
+    headers.put(
+        "Crypto-Key", "dh=" + base64(encryption.point()) + ";p256ecdsa=" + key.publicText());
+    headers.put("Authorization", "WebPush " + proof);
     return encryption.older(phone, auth, text);
   }
 }

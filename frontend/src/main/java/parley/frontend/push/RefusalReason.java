@@ -6,6 +6,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.common.terminal.Printable;
+import parley.frontend.outbound.OutboundClient;
 
 /**
  * Turns a push service's error response into one short, printable line for the log. Services may
@@ -26,9 +27,10 @@ final class RefusalReason {
   private RefusalReason() {}
 
   /** Returns the reason; empty if the response has none. */
-  static String of(ServiceConnection.Response response, Endpoint endpoint) {
+  static String of(OutboundClient.Response response, Endpoint endpoint) {
+    String error = response.status() / 100 == 2 ? "" : response.body();
     // Microsoft's service gives its reason in a header.
-    String text = response.head().header("x-wns-error-description") + " " + response.error();
+    String text = response.header("x-wns-error-description") + " " + error;
     for (String secret : secrets(endpoint.target())) {
       text = text.replace(secret, OMITTED);
     }

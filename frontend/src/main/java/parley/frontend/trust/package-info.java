@@ -1,2 +1,2 @@
-/** The certificate authorities for outgoing connections, which ACME and push share. */
+/** The certificate authorities for outgoing connections, which ACME, push and sign-on share. */
 package parley.frontend.trust;

@@ -3,18 +3,14 @@ package parley.frontend.push;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.collect.Maps;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpRequest;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObjectAggregator;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequestDecoder;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import parley.frontend.fake.FakePhone;
 import parley.frontend.fake.FakePushService;
+import parley.frontend.outbound.OutboundClient;
 
 /** Hands encrypted notifications to a {@link FakePushService} without a socket. */
 public record MemoryPushTransport(
@@ -44,18 +40,12 @@ public record MemoryPushTransport(
     }
   }
 
-  private FakePhone.Reply deliver(byte[] bytes) {
-    EmbeddedChannel decoder =
-        new EmbeddedChannel(new HttpRequestDecoder(), new HttpObjectAggregator(bytes.length));
-    decoder.writeInbound(Unpooled.wrappedBuffer(bytes));
-    FullHttpRequest request = decoder.readInbound();
-    byte[] body = ByteBufUtil.getBytes(request.content());
-    request.release();
+  private FakePhone.Reply deliver(OutboundClient.Request request) {
     return service.take(
-        request.method().name(),
-        request.uri(),
-        Maps.toMap(request.headers().names(), request.headers()::getAll),
-        body);
+        request.method(),
+        request.uri().toString().substring(service.origin().length()),
+        Maps.transformValues(request.headers(), List::of),
+        request.body());
   }
 
   @Override

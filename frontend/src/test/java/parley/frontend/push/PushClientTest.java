@@ -16,9 +16,11 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.PemFiles;
+import parley.frontend.outbound.Network;
+import parley.frontend.outbound.OutboundClient;
 import parley.frontend.push.Answer.Kind;
 
 /**
@@ -54,19 +58,19 @@ class PushClientTest {
   private final ClusterPushKey key = new ClusterPushKey(ClusterPushKey.draw());
   private Proxy proxy = Proxy.NO_PROXY;
   private SSLSocketFactory trust = (SSLSocketFactory) SSLSocketFactory.getDefault();
-  private Dialer.Names names = name -> List.of(LOOPBACK);
+  private Network.Resolver names = name -> List.of(LOOPBACK);
 
   PushClientTest() throws IOException {
     server.setSoTimeout(PATIENT_MS);
   }
 
-  private Dialer dialer() {
-    return new Dialer(names, any -> proxy, () -> trust);
+  private Network network() {
+    return new Network(names, any -> proxy, () -> trust);
   }
 
   private PushClient client(int deadlineMs) {
     Set<String> local = Set.of("http://" + own, "https://" + own, "https://" + named);
-    return new PushClient(new PushSettings(true, local, Optional.empty()), dialer(), deadlineMs);
+    return new PushClient(new PushSettings(true, local, Optional.empty()), network(), deadlineMs);
   }
 
   private CompletableFuture<Answer> send(PushClient client, String endpoint) {
@@ -156,6 +160,9 @@ class PushClientTest {
     assertThat(answered("HTTP/1.1 201 x\r\n" + "a: b\r\n".repeat(3_000)).why())
         .contains("too many headers");
     assertThat(answered("220 mail ready\r\n").why()).contains("no HTTP");
+    assertThat(answered("HTTP/1.1 100 x\r\n\r\n".repeat(1_000)).why()).contains("too many headers");
+    assertThat(answered("HTTP/1.1 101 x\r\nUpgrade: TLS/1.2\r\n\r\n").why()).contains("no HTTP");
+    assertThat(answered("/secret", "POST /secret HTTP/1.1\r\n").why()).doesNotContain("secret");
   }
 
   @ParameterizedTest
@@ -275,9 +282,9 @@ class PushClientTest {
     private Handshake() {}
 
     public static void main(String[] arguments) throws IOException {
-      int port = Integer.parseInt(arguments[0]);
-      Endpoint endpoint = new Endpoint(true, "127.0.0.1", port, "/", true);
-      ((SSLSocket) Dialer.OF_JAVA.secure(endpoint, new Socket(LOOPBACK, port))).startHandshake();
+      try (PushClient client = new PushClient(new PushSettings(true, Set.of(), Optional.empty()))) {
+        post(client, new Endpoint(true, "127.0.0.1", Integer.parseInt(arguments[0]), "/", true));
+      }
     }
   }
 
@@ -292,7 +299,11 @@ class PushClientTest {
           SSLSocket socket = (SSLSocket) shown.getSocketFactory().createSocket(plain, null, true)) {
         socket.startHandshake();
         answer(socket, CREATED);
-        return answer.get();
+        assertThat(answer.get().kind()).isEqualTo(Kind.ACCEPTED);
+        CompletableFuture<Answer> onTheSameConnection = send(client, "https://" + service + "/");
+        // Otherwise closing this end would wait for the client's idle timeout.
+        answer(socket, "HTTP/1.1 204 x\r\nConnection: close\r\n\r\n");
+        return onTheSameConnection.get();
       } catch (IOException refused) {
         assertThat(answer.get().kind()).as("%s", refused).isEqualTo(Kind.SILENCE);
         return answer.get();
@@ -300,19 +311,68 @@ class PushClientTest {
     }
   }
 
-  @Test
-  void nameThatLeadsToALoopbackAddressIsNotConnected() {
-    Endpoint endpoint = new Endpoint(true, "push.example.net", server.getLocalPort(), "/", false);
-    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENT_MS);
+  /** If the guard fails, the request reaches only this test's own port. */
+  @ParameterizedTest
+  @ValueSource(strings = {"push.example.net", "127.0.0.1"})
+  void nameThatLeadsToALoopbackAddressIsNotConnected(String host) {
+    Endpoint endpoint = new Endpoint(true, host, server.getLocalPort(), "/", false);
 
-    assertThatThrownBy(() -> dialer().connect(endpoint, deadlineNanos))
-        .isInstanceOf(Dialer.NotPublicException.class);
+    try (PushClient client = client(PATIENT_MS)) {
+      assertThatThrownBy(() -> post(client, endpoint))
+          .isInstanceOf(PushClient.NotPublicException.class);
+    }
+  }
+
+  private static void post(PushClient client, Endpoint endpoint) throws IOException {
+    client.post(
+        endpoint,
+        new OutboundClient.Request("POST", URI.create(endpoint.origin()), Map.of(), new byte[1]));
+  }
+
+  @Test
+  void refusalOfTheProxyDoesNotEndTheSubscription() throws Exception {
+    proxy =
+        new Proxy(
+            Proxy.Type.HTTP,
+            InetSocketAddress.createUnresolved("proxy.test", server.getLocalPort()));
+    names =
+        name -> {
+          assertThat(name).isEqualTo("proxy.test");
+          return List.of(LOOPBACK);
+        };
+    try (PushClient client = client(PATIENT_MS)) {
+      CompletableFuture<Answer> answer = send(client, "https://push.example.net/a");
+      try (Socket socket = server.accept()) {
+        answer(socket, "HTTP/1.1 404 x\r\nContent-Length: 0\r\n\r\n");
+        assertThat(answer.get().kind()).isEqualTo(Kind.SILENCE);
+        assertThat(answer.get().why()).contains("proxy", "404");
+      }
+    }
+  }
+
+  @Test
+  void messageIsResentUnchangedIfAReusedConnectionEndsWithoutAResponse() throws Exception {
+    String target = "//a/../b:%2f+?c=%2B&&d";
+    try (PushClient client = client(PATIENT_MS)) {
+      CompletableFuture<Answer> first = send(client, "http://" + own + target);
+      CompletableFuture<Answer> second;
+      try (Socket socket = server.accept()) {
+        answer(socket, CREATED);
+        first.get();
+        second = send(client, "http://" + own + target);
+        answer(socket, "");
+      }
+      try (Socket socket = server.accept()) {
+        assertThat(answer(socket, CREATED)).isEqualTo("POST " + target + " HTTP/1.1");
+        assertThat(second.get().kind()).isEqualTo(Kind.ACCEPTED);
+      }
+    }
   }
 
   @Test
   void serviceThatPushLocalNoLongerNamesIsNotCalled() throws Exception {
     try (PushClient client =
-        new PushClient(new PushSettings(true, Set.of(), Optional.empty()), dialer(), 300)) {
+        new PushClient(new PushSettings(true, Set.of(), Optional.empty()), network(), 300)) {
       assertThat(send(client, "http://" + own + "/").get().kind()).isEqualTo(Kind.UNSENT);
     }
   }
