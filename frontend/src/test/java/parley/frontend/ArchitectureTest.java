@@ -169,7 +169,7 @@ class ArchitectureTest {
           .haveNameNotMatching(
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps"
-                  + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames"
+                  + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods"
                   + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")

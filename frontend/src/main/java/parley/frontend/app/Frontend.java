@@ -266,7 +266,8 @@ public final class Frontend implements AutoCloseable {
             new ThisHost(
                 host,
                 settings.publicPage(stores.get(host).getHostString()).orElse(""),
-                secrecyWarnings(settings, tls)),
+                secrecyWarnings(settings, tls),
+                settings.oidc().providerName()),
             replicas::isFull,
             replicas::logFormat,
             replicas.time(),
@@ -328,11 +329,13 @@ public final class Frontend implements AutoCloseable {
               settings.webProxies(),
               settings.nameBytesMax(),
               settings.textBytesMax());
+      List<ServerServiceDefinition> inProcess = new ArrayList<>(definitions);
+      inProcess.add(parley.linkedAccounts());
       web =
           new Web(
               platform,
               connections,
-              definitions,
+              inProcess,
               new TreeSet<>(pages.values()),
               pictures,
               webSettings,
@@ -346,7 +349,7 @@ public final class Frontend implements AutoCloseable {
           clusterTime::nowMs,
           webSettings,
           parley::mayBeBlocked);
-      signOn.ifPresent(oidc -> oidc.addTo(web.router()));
+      signOn.ifPresent(oidc -> oidc.addTo(web.router(), webSettings));
     }
 
     replicas.start();

@@ -8,5 +8,6 @@ import java.util.List;
  * @param page the public address of the page, with which links begin, such as {@code
  *     https://talk.example.org}; empty if there is no page
  * @param warnings what this host lacks to keep a closed community secret, in sentences for people
+ * @param signOnProvider the name of the single sign-on provider; empty if there is none
  */
-public record ThisHost(int id, String page, List<String> warnings) {}
+public record ThisHost(int id, String page, List<String> warnings, String signOnProvider) {}

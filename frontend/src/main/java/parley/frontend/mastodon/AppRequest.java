@@ -156,7 +156,7 @@ record AppRequest(
     return http.value(name).map(value -> checked(name, value));
   }
 
-  private static String checked(String name, String value) {
+  static String checked(String name, String value) {
     if (value.indexOf('\0') >= 0) {
       throw AppErrors.impossible(
           "the field %s has the character U+0000, which can't be stored".formatted(name));

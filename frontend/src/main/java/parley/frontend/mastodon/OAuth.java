@@ -3,7 +3,6 @@ package parley.frontend.mastodon;
 import com.google.gson.JsonObject;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.UserHandle;
 import parley.frontend.web.Response;
+import parley.proto.v1.Community;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SignInRequest;
 import parley.proto.v1.SignOutRequest;
@@ -38,7 +38,6 @@ import parley.proto.v1.User;
  * No host stores anything for this. An app may use a code twice, which gives it nothing new.
  */
 final class OAuth {
-  private static final long CODE_MS = TimeUnit.MINUTES.toMillis(10);
 
   /** The scopes of all tokens. */
   private static final List<String> SCOPES = List.of("read", "write", "follow", "push");
@@ -121,78 +120,37 @@ final class OAuth {
   }
 
   private static String scope(AppRequest request) {
-    String asked = request.value("scope") + " " + String.join(" ", request.all("scopes"));
+    return scope(request.value("scope") + " " + String.join(" ", request.all("scopes")));
+  }
+
+  static String scope(String asked) {
     return asked.isBlank() ? "read" : asked.strip().replaceAll("\\s+", " ");
   }
 
   /** Shows the page where users sign in. */
   Response ask(AppRequest request) {
     return SignInPage.showingErrors(
-        request, title -> SignInPage.form(request, title, app(request), ""));
+        request,
+        community -> SignInPage.form(request, community, AppAuthorization.of(request.http()), ""));
   }
 
   /** Handles the filled-in page. */
   Response grant(AppRequest request) {
-    return SignInPage.showingErrors(request, title -> grant(request, title));
+    return SignInPage.showingErrors(request, community -> grant(request, community));
   }
 
-  private Response grant(AppRequest request, String title) {
-    App app = app(request);
-    SignInRequest credentials = credentials(request, app.name());
+  private Response grant(AppRequest request, Community community) {
+    AppAuthorization app = AppAuthorization.of(request.http());
+    SignInRequest credentials = credentials(request, app.appName());
     String token;
     try {
       token = signIn(request, credentials);
     } catch (StatusRuntimeException e) {
       return SignInPage.form(
-              request, title, app, AppErrors.sentence(e.getStatus().getDescription()))
+              request, community, app, AppErrors.sentence(e.getStatus().getDescription()))
           .withStatus(403);
     }
-    return handOver(request, title, app, token);
-  }
-
-  /**
-   * Checks the parameters of an app. It may only send users to addresses that it has registered.
-   */
-  private static App app(AppRequest request) {
-    App app = App.of(request.value("client_id"));
-    String redirect = request.value("redirect_uri");
-    if (!app.redirects().contains(redirect)) {
-      throw AppErrors.impossible(
-          "%s may not send its users to '%s'".formatted(app.name(), redirect));
-    }
-    if (!request.value("response_type").equals("code")) {
-      throw AppErrors.impossible("the only response_type is code");
-    }
-    if (!request.value("code_challenge").isEmpty()
-        && !request.value("code_challenge_method").equals("S256")) {
-      throw AppErrors.impossible("the only code_challenge_method is S256");
-    }
-    return app;
-  }
-
-  private Response handOver(AppRequest request, String title, App app, String token) {
-    String code =
-        app.seal(
-            String.join(
-                "\n",
-                Long.toString(clusterMs.getAsLong() + CODE_MS),
-                request.value("redirect_uri"),
-                request.value("code_challenge"),
-                scope(request),
-                token));
-    String redirect = request.value("redirect_uri");
-    if (redirect.equals(App.BY_HAND)) {
-      return SignInPage.code(title, app, code);
-    }
-    String state = request.value("state");
-    return Response.redirect(
-        redirect
-            + (redirect.contains("?") ? "&" : "?")
-            + "code="
-            + code
-            + (state.isEmpty()
-                ? ""
-                : "&state=" + URLEncoder.encode(state, StandardCharsets.UTF_8)));
+    return app.handOver(community, token, clusterMs.getAsLong());
   }
 
   /** The app that requests a token. It identifies itself in the form, or in a header instead. */

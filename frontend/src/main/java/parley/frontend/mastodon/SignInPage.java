@@ -1,23 +1,14 @@
 package parley.frontend.mastodon;
 
 import io.grpc.StatusRuntimeException;
-import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import parley.frontend.web.Response;
+import parley.proto.v1.Community;
 
-/** Renders the pages on which a user signs in for an app. Their title is the community's name. */
-final class SignInPage {
-  /** The page gets these parameters, and sends them again with name and password. */
-  private static final List<String> HANDED_ON =
-      List.of(
-          "client_id",
-          "redirect_uri",
-          "response_type",
-          "scope",
-          "state",
-          "code_challenge",
-          "code_challenge_method");
+/** Renders the sign-in pages outside the web UI. Their title is the community's name. */
+public final class SignInPage {
 
   private static final String PAGE =
       """
@@ -28,16 +19,22 @@ final class SignInPage {
         <title>Sign in to %s</title>
         <meta name="viewport" content="width=device-width, initial-scale=1">
         <meta name="color-scheme" content="light dark">
-        <link rel="stylesheet" href="/style.css">
+        <link rel="stylesheet" href="/style.css">%s
       </head>
       <body><main>%s</main></body>
       </html>
       """;
 
+  private static final String CONSENT =
+      """
+      <p><b><bdi translate="no">%s</bdi></b> wants to access your account: it can read your timeline, post and follow people as you. %s</p>
+      """;
+  private static final String SIGN_ON =
+      """
+      <p><a class="button primary" href="%s">Sign in with <bdi translate="no">%s</bdi></a></p>
+      """;
   private static final String FORM =
       """
-      <h1>Sign in to <bdi translate="no">%s</bdi></h1>
-      <p><b><bdi translate="no">%s</bdi></b> wants to access your account: it can read your timeline, post and follow people as you. %s</p>
       <form method="post" action="/oauth/authorize" class="narrow">
         %s
         <label class="field"><span>Username</span>
@@ -55,45 +52,64 @@ final class SignInPage {
   private SignInPage() {}
 
   /** Shows the code to a user who must copy it to the app. */
-  static Response code(String title, App app, String code) {
+  static Response code(Community community, App app, String code) {
     return page(
-        title,
+        community,
+        "",
         "<h1>Almost done</h1><p>Copy this code to %s:</p><p class=\"text\"><code translate=\"no\">%s</code></p>"
             .formatted(Html.escape(app.name()), code));
   }
 
-  /**
-   * Shows errors as a page, because people read them.
-   *
-   * @param answer takes the name of the community
-   */
-  static Response showingErrors(AppRequest request, Function<String, Response> answer) {
-    String title = InstanceEndpoints.title(request.community());
+  /** Shows errors as a page, because people read them. */
+  static Response showingErrors(AppRequest request, Function<Community, Response> answer) {
+    Community community = request.community();
     try {
-      return answer.apply(title);
+      return answer.apply(community);
     } catch (StatusRuntimeException e) {
-      String why = Html.escape(AppErrors.sentence(e.getStatus().getDescription()));
-      return page(title, PROBLEM.formatted(why)).withStatus(400);
+
+      return page(community, "", PROBLEM.formatted(Html.escape(reason(e)))).withStatus(400);
     }
   }
 
-  static Response form(AppRequest request, String title, App app, String problem) {
+  /** Returns an error as a sentence in plain text. */
+  public static String reason(StatusRuntimeException error) {
+    return AppErrors.sentence(
+        Objects.requireNonNullElse(error.getStatus().getDescription(), "try again"));
+  }
+
+  static Response form(
+      AppRequest request, Community community, AppAuthorization app, String problem) {
     String hidden =
-        HANDED_ON.stream()
+        app.parameters().entrySet().stream()
             .map(
-                name ->
+                each ->
                     "<input type=\"hidden\" name=\"%s\" value=\"%s\">"
-                        .formatted(name, Html.escape(request.value(name))))
+                        .formatted(each.getKey(), Html.escape(each.getValue())))
             .collect(Collectors.joining());
+    String provider = community.getSignOnProvider();
+    String signOn =
+        provider.isEmpty()
+            ? ""
+            : SIGN_ON.formatted(Html.escape(app.signOnAddress()), Html.escape(provider));
     return page(
-        title,
-        FORM.formatted(
-            Html.escape(title),
-            Html.escape(app.name()),
-            Html.escape(destination(request.value("redirect_uri"))),
-            hidden,
-            Html.escape(request.value("username")),
-            Html.escape(problem)));
+        community,
+        "",
+        heading(community)
+            + consent(app)
+            + signOn
+            + FORM.formatted(hidden, Html.escape(request.value("username")), Html.escape(problem)));
+  }
+
+  /** Returns the heading of a form as HTML. */
+  public static String heading(Community community) {
+    return "<h1>Sign in to <bdi translate=\"no\">%s</bdi></h1>\n"
+        .formatted(Html.escape(InstanceEndpoints.title(community)));
+  }
+
+  /** Returns HTML that tells a user which app gets access, and to what. */
+  public static String consent(AppAuthorization app) {
+    return CONSENT.formatted(
+        Html.escape(app.appName()), Html.escape(destination(app.parameters().get("redirect_uri"))));
   }
 
   /**
@@ -105,9 +121,11 @@ final class SignInPage {
         : "You will return to %s.".formatted(redirect.replaceFirst("(^[^:]+:(//[^/?]*)?).*", "$1"));
   }
 
-  private static Response page(String title, String content) {
+  /** Creates a page that is never cached or framed. Both texts are HTML. */
+  public static Response page(Community community, String head, String content) {
     // Do not limit form-action. Browsers would apply it to the redirect to the app, too.
-    return Response.html(PAGE.formatted(Html.escape(title), content))
+    return Response.html(
+            PAGE.formatted(Html.escape(InstanceEndpoints.title(community)), head, content))
         .with(
             "content-security-policy",
             "default-src 'none'; style-src 'self'; base-uri 'none'; frame-ancestors 'none'")

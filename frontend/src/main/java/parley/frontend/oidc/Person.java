@@ -1,10 +1,14 @@
 package parley.frontend.oidc;
 
+import com.google.common.base.Ascii;
 import com.google.protobuf.ByteString;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import parley.common.UserHandle;
 import parley.common.config.OidcSettings;
 import parley.common.config.OidcSettings.ClaimRule;
 import parley.log.Identity;
@@ -16,6 +20,8 @@ import parley.log.Identity;
  * @param claims from the ID token, or else from UserInfo
  */
 record Person(Identity identity, ByteString session, Map<String, Object> claims) {
+  /** At four bytes each, these fit into a profile. */
+  private static final int DISPLAY_NAME_CHARS_MAX = 50;
 
   /** A missing claim matches nothing. */
   boolean matches(ClaimRule rule) {
@@ -32,7 +38,28 @@ record Person(Identity identity, ByteString session, Map<String, Object> claims)
     return find(claim).isPresent();
   }
 
-  Optional<String> text(String claim) {
+  /** Returns a valid username or an empty text. Entra ID and Google supply an e-mail address. */
+  String suggestedName(int lengthMax) {
+    String wanted = UserHandle.name(text("preferred_username").or(() -> text("email")).orElse(""));
+    return Ascii.truncate(
+        Normalizer.normalize(wanted, Normalizer.Form.NFD).replaceAll("[^\\w.-]", ""),
+        lengthMax,
+        "");
+  }
+
+  /** Returns the part of the person's name that a profile accepts. */
+  String displayName() {
+    return text("name")
+        .orElse("")
+        .replaceAll("[\\p{Cc}\\p{Cs}]", " ")
+        .codePoints()
+        .limit(DISPLAY_NAME_CHARS_MAX)
+        .mapToObj(Character::toString)
+        .collect(Collectors.joining())
+        .strip();
+  }
+
+  private Optional<String> text(String claim) {
     return find(claim).filter(String.class::isInstance).map(String.class::cast);
   }
 

@@ -3,6 +3,7 @@ package parley.frontend.oidc;
 import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -13,6 +14,7 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.Replicas;
 import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Router;
+import parley.frontend.web.WebSettings;
 
 /**
  * Creates the parts of single sign-on and connects them. Exists only if a provider is configured.
@@ -53,7 +55,18 @@ public final class SingleSignOn {
   }
 
   /** Adds the routes below {@code /oidc}. */
-  public void addTo(Router router) {
+  public void addTo(Router router, WebSettings web) {
+    // These pools are separate, so that a slow provider delays no other request.
+    BlockingHandlers signIns =
+        new BlockingHandlers(host.services().platform(), "oidc-sign-in", 16, 1_000);
+    var parts = new SignInFlow.Parts(provider, refreshTokens, entitlements, web, host::nowMs);
+    Function<SignInFlow.Step, Router.Handler> handler =
+        step ->
+            request ->
+                signIns.run(request, waiter -> new SignInFlow(parts, request, waiter).run(step));
+    router.add("GET /oidc/start", handler.apply(SignInFlow::start));
+    router.add("GET /oidc/callback", handler.apply(SignInFlow::callback));
+    router.add("POST /oidc/finish", handler.apply(SignInFlow::finish));
     BlockingHandlers logouts =
         new BlockingHandlers(host.services().platform(), "oidc-logout", 16, 1_000);
     LogoutEndpoint logout = new LogoutEndpoint(host, provider);

@@ -1,6 +1,7 @@
 package parley.frontend.v1;
 
 import io.grpc.ServerServiceDefinition;
+import io.grpc.ServiceDescriptor;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import parley.frontend.call.ServiceBuilder;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.push.PushSettings;
+import parley.frontend.v1.accounts.LinkedAccountMethods;
 import parley.frontend.v1.accounts.Passwords;
 import parley.frontend.v1.accounts.SignInMethods;
 import parley.frontend.v1.accounts.SignUpMethod;
@@ -65,6 +67,7 @@ import parley.frontend.v1.timelines.SearchMethods;
 import parley.frontend.v1.timelines.TagMethods;
 import parley.frontend.v1.timelines.TimelineMethods;
 import parley.frontend.v1.timelines.UserListMethods;
+import parley.proto.signon.LinkedAccountsGrpc;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.User;
 
@@ -228,9 +231,21 @@ public final class ParleyService implements AutoCloseable {
 
   /** Returns the service for the server. */
   public ServerServiceDefinition definition() {
-    ServiceBuilder builder = new ServiceBuilder(ParleyGrpc.getServiceDescriptor(), loop, services);
+    return define(ParleyGrpc.getServiceDescriptor(), FEATURES);
+  }
+
+  /** Returns the service behind single sign-on. It trusts its callers, so no port may serve it. */
+  public ServerServiceDefinition linkedAccounts() {
+    return define(
+        LinkedAccountsGrpc.getServiceDescriptor(),
+        List.of(
+            new Feature<>(LinkedAccountMethods.CALLS, s -> new LinkedAccountMethods(s.passwords))));
+  }
+
+  private ServerServiceDefinition define(ServiceDescriptor service, List<Feature<?>> features) {
+    ServiceBuilder builder = new ServiceBuilder(service, loop, services);
     Rpc.Server server = new Rpc.Server(builder, userNames, readings, handlers);
-    FEATURES.forEach(feature -> feature.bind(server, this));
+    features.forEach(feature -> feature.bind(server, this));
     return builder.build();
   }
 

@@ -210,7 +210,7 @@ public final class Request {
   }
 
   /** Returns whether nobody on the network can read what the client sends. */
-  boolean isSecret() {
+  public boolean isSecret() {
     return client.isSecret();
   }
 

@@ -67,9 +67,9 @@ public final class Web implements AutoCloseable {
       "link, retry-after, x-ratelimit-limit, x-ratelimit-remaining, x-ratelimit-reset,"
           + " www-authenticate, date, content-disposition";
 
-  /** These paths are for programs. They get JSON, even if they accept HTML. */
+  /** These paths have their own errors, which the page must not replace. */
   private static final Pattern INTERFACES =
-      Pattern.compile("/(?:v1|api|oauth|\\.well-known)/.*", Pattern.DOTALL);
+      Pattern.compile("/(?:v1|api|oauth|oidc|\\.well-known)/.*", Pattern.DOTALL);
 
   private final Connections connections;
   private final InProcessServer services;
@@ -116,8 +116,8 @@ public final class Web implements AutoCloseable {
             "no-store",
             "referrer-policy",
             "no-referrer",
-            // Pages of other origins may call this one. They gain nothing, because there are no
-            // cookies.
+            // Pages of other origins may call this one. They gain nothing, because no API
+            // accepts cookies.
             "access-control-allow-origin",
             "*",
             "access-control-expose-headers",

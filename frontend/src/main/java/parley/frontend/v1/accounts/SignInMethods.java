@@ -59,7 +59,7 @@ public record SignInMethods(Passwords passwords) {
               .allow(Audience.ANYBODY));
 
   /** The same text for every refusal, so that it does not reveal which users exist. */
-  private static final ApiError WRONG =
+  static final ApiError WRONG =
       new ApiError(ErrorReason.WRONG_NAME_OR_PASSWORD, "wrong name or password");
 
   private static final ApiError NO_PASSWORD =
@@ -120,7 +120,7 @@ public record SignInMethods(Passwords passwords) {
     return response.build();
   }
 
-  private static void refuseSuspended(Call call, PrivateAccount account) {
+  static void refuseSuspended(Call call, PrivateAccount account) {
     if (account.standing() == Standing.SUSPENDED) {
       throw ApiError.of(Refusals.suspended(call.services().settings(), account.rule()));
     }

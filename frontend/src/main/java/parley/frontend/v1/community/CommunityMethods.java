@@ -18,6 +18,7 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.CommunitySettings;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.proto.v1.Community;
@@ -83,6 +84,10 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
             .setContact(settings.contact())
             .addAllAdministrators(view.administrators())
             .setPushKey(pushKeys.shown(view))
+            .setSignOnProvider(
+                services.knows(EntryCodec.SIGN_ON_FORMAT)
+                    ? services.thisHost().signOnProvider()
+                    : "")
             .setInvitationMistyped(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
             .setWaiting(view.waiting())

@@ -1,0 +1,250 @@
+package parley.frontend.oidc;
+
+import com.google.protobuf.ByteString;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.frontend.mastodon.AppAuthorization;
+import parley.frontend.mastodon.SignInPage;
+import parley.frontend.oidc.Provider.Tokens;
+import parley.frontend.oidc.SignOnPages.Failure;
+import parley.frontend.web.BlockingHandlers;
+import parley.frontend.web.Request;
+import parley.frontend.web.Response;
+import parley.frontend.web.WebSettings;
+import parley.proto.signon.Attempt;
+import parley.proto.signon.FindRequest;
+import parley.proto.signon.IssueTokenRequest;
+import parley.proto.signon.JoinRequest;
+import parley.proto.signon.LinkedAccountsGrpc;
+import parley.proto.v1.Community;
+import parley.proto.v1.GetCommunityRequest;
+import parley.proto.v1.ParleyGrpc;
+
+/**
+ * Answers one request of the authorization code flow, on a thread that may block. Any host can
+ * answer any step.
+ *
+ * <ol>
+ *   <li>{@link #start} sets a cookie, and sends the browser to the provider.
+ *   <li>{@link #callback} redeems the code. A known person is now signed in to the web UI.
+ *   <li>{@link #finish} takes the form on which a person chooses a name, or admits an app.
+ * </ol>
+ */
+final class SignInFlow {
+  private static final Logger LOG = LoggerFactory.getLogger(SignInFlow.class);
+  private static final String WEB_DEVICE = "Web browser (single sign-on)";
+
+  /** What all requests share. */
+  record Parts(
+      Provider provider,
+      RefreshTokens refreshTokens,
+      Entitlements entitlements,
+      WebSettings web,
+      LongSupplier clusterMs) {}
+
+  interface Step {
+    Response answer(SignInFlow flow) throws ProviderException;
+  }
+
+  private final Parts parts;
+  private final Provider provider;
+  private final BrowserState browser;
+  private final Request request;
+  private final BlockingHandlers.Waiter waiter;
+  private Community community = Community.getDefaultInstance();
+  private Optional<AppAuthorization> app = Optional.empty();
+
+  SignInFlow(Parts parts, Request request, BlockingHandlers.Waiter waiter) {
+    this.parts = parts;
+    this.provider = parts.provider;
+    this.browser = new BrowserState(provider.settings());
+    this.request = request;
+    this.waiter = waiter;
+  }
+
+  /** Runs a step, and shows its errors as a page. */
+  Response run(Step step) {
+    try {
+      community =
+          call(ParleyGrpc.getGetCommunityMethod(), GetCommunityRequest.getDefaultInstance());
+      if (!request.isSecret() && !parts.web.takesPlaintext()) {
+        return pages().failure(Failure.INSECURE);
+      }
+      return community.getSignOnProvider().isEmpty()
+          ? pages().failure(Failure.NOT_YET)
+          : step.answer(this);
+    } catch (ProviderException e) {
+      // Any visitor can cause this. ProviderProblems warns of what operators must know.
+      LOG.debug("A sign-in has failed: {}", e.getMessage());
+      return pages()
+          .failure(
+              switch (e.kind()) {
+                case INVALID_GRANT -> Failure.EXPIRED;
+                case INVALID_TOKEN -> Failure.INVALID;
+                case INVALID_CLIENT, OUTAGE -> Failure.UNAVAILABLE;
+              });
+    } catch (StatusRuntimeException e) {
+      return pages().failure(status(e), SignInPage.reason(e));
+    }
+  }
+
+  Response start() throws ProviderException {
+    app = request.value("client_id").map(id -> AppAuthorization.of(request));
+    URI callback;
+    try {
+      callback = new URI(request.origin()).parseServerAuthority().resolve("/oidc/callback");
+    } catch (URISyntaxException e) {
+      return pages().failure(Failure.BAD_ADDRESS);
+    }
+    State state = new State();
+    Nonce nonce = new Nonce();
+    CodeVerifier verifier = new CodeVerifier();
+    String cookie =
+        browser.cookie(
+            request,
+            Attempt.newBuilder()
+                .setState(state.getValue())
+                .setNonce(nonce.getValue())
+                .setVerifier(verifier.getValue())
+                .setRedirectUri(callback.toString())
+                .setExpiresMs(parts.clusterMs.getAsLong() + BrowserState.LIFETIME.toMillis())
+                .putAllApp(app.map(AppAuthorization::parameters).orElse(Map.of()))
+                .build());
+    if (cookie.length() > BrowserState.COOKIE_BYTES_MAX) {
+      return pages().failure(Failure.TOO_LONG);
+    }
+    return Response.redirect(
+            provider.authorizationUri(callback, state, nonce, verifier).toASCIIString())
+        .with("set-cookie", cookie);
+  }
+
+  Response callback() throws ProviderException {
+    Attempt attempt = resume().orElse(null);
+    if (attempt == null || !attempt.getState().equals(value("state"))) {
+      return pages().failure(Failure.EXPIRED);
+    } else if (!request.values("iss").stream().allMatch(provider.settings().issuer()::equals)) {
+      return pages().failure(Failure.INVALID);
+    } else if (value("code").isBlank()) {
+      return pages().denial(value("error"));
+    }
+    Tokens tokens =
+        provider.redeem(
+            value("code"),
+            URI.create(attempt.getRedirectUri()),
+            new CodeVerifier(attempt.getVerifier()));
+    Person person = provider.identify(tokens, new Nonce(attempt.getNonce()));
+    if (!person.isMember(provider.settings())) {
+      return pages().failure(Failure.NOT_MEMBER);
+    }
+    String user =
+        call(
+                LinkedAccountsGrpc.getFindMethod(),
+                FindRequest.newBuilder().setIdentity(person.identity().sha256()).build())
+            .getUsername();
+    if (user.isEmpty()) {
+      return pages()
+          .askForName(
+              browser.ticket(attempt, tokens),
+              withNames(person, tokens).suggestedName(parts.web.nameBytesMax()),
+              "");
+    }
+    // Anybody can register an app, and the provider may have shown nothing.
+    return app.isPresent()
+        ? pages().askForConsent(browser.ticket(attempt, tokens), user)
+        : signIn(user, person, tokens);
+  }
+
+  Response finish() throws ProviderException {
+    Attempt attempt = resume().orElse(null);
+    Tokens tokens = attempt == null ? null : browser.tokens(attempt, value("ticket")).orElse(null);
+    if (tokens == null) {
+      return pages().failure(Failure.EXPIRED);
+    }
+    Person person = provider.identify(tokens, new Nonce(attempt.getNonce()));
+    if (!person.isMember(provider.settings())) {
+      return pages().failure(Failure.NOT_MEMBER);
+    }
+    JoinRequest join =
+        JoinRequest.newBuilder()
+            .setIdentity(person.identity().sha256())
+            .setUsername(value("username"))
+            .setPassword(value("password"))
+            .setDisplayName(
+                value("username").isEmpty() ? "" : withNames(person, tokens).displayName())
+            .build();
+    String user;
+    try {
+      user = call(LinkedAccountsGrpc.getJoinMethod(), join).getUsername();
+    } catch (StatusRuntimeException e) {
+      return pages()
+          .askForName(browser.ticket(attempt, tokens), value("username"), SignInPage.reason(e))
+          .withStatus(status(e));
+    }
+    return signIn(user, person, tokens);
+  }
+
+  /** Reads the cookie. Even an expired one tells for which app to try again. */
+  private Optional<Attempt> resume() {
+    Optional<Attempt> attempt = browser.attempt(request);
+    app =
+        attempt.map(Attempt::getAppMap).filter(sent -> !sent.isEmpty()).map(AppAuthorization::new);
+    return attempt.filter(it -> parts.clusterMs.getAsLong() < it.getExpiresMs());
+  }
+
+  private Person withNames(Person person, Tokens tokens) {
+    try {
+      return provider.withNames(person, tokens);
+    } catch (ProviderException e) {
+      LOG.debug("A sign-in continues without the person's names: {}", e.getMessage());
+      return person;
+    }
+  }
+
+  private Response signIn(String user, Person person, Tokens tokens) {
+    // The token comes last, so it never has rights that the claims no longer grant.
+    parts.refreshTokens.store(user, tokens.refreshToken());
+    parts.entitlements.apply(user, person);
+    // Apps have offline access, which outlasts the session at the provider.
+    String token =
+        call(
+                LinkedAccountsGrpc.getIssueTokenMethod(),
+                IssueTokenRequest.newBuilder()
+                    .setIdentity(person.identity().sha256())
+                    .setUsername(user)
+                    .setDevice(app.map(AppAuthorization::appName).orElse(WEB_DEVICE))
+                    .setSession(app.isPresent() ? ByteString.EMPTY : person.session())
+                    .build())
+            .getToken();
+    return app.map(it -> it.handOver(community, token, parts.clusterMs.getAsLong()))
+        .orElseGet(() -> pages().signedIn(user, token))
+        .with("set-cookie", BrowserState.expiredCookie(request));
+  }
+
+  /** Avoids status 401, which would ask for HTTP authentication. */
+  private static int status(StatusRuntimeException error) {
+    int status = Response.refusal(error).status();
+    return status == 401 ? 403 : status;
+  }
+
+  private SignOnPages pages() {
+    return new SignOnPages(community, app);
+  }
+
+  private String value(String name) {
+    return request.value(name).orElse("");
+  }
+
+  private <Q, R> R call(MethodDescriptor<Q, R> method, Q question) {
+    return waiter.await(() -> request.call(method, question));
+  }
+}
