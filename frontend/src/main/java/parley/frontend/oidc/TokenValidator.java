@@ -50,6 +50,9 @@ record TokenValidator(
               null);
       validator.setMaxClockSkew(ANY_SKEW_S);
       validator.validate(token, nonce);
+      if (claims.getSubject().isBlank()) {
+        throw new BadJOSEException("its sub is empty");
+      }
       String party = claims.getStringClaim("azp");
       if (party != null && !party.equals(settings.clientId())) {
         throw new BadJOSEException("it was issued to the client " + party);

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -181,6 +182,39 @@ class ClusterConfigTest {
   }
 
   @Test
+  void signOnRulesAreParsedAndItsSecretIsHidden() throws Exception {
+    parleyConf(
+        """
+        oidc.issuer=https://id.example/
+        oidc.client.id=parley
+        oidc.client.secret=hush
+        oidc.members=groups=all staff, pupils
+        oidc.groups=roles=urn:5b:Class5b,teachers:class5b
+        """);
+    Settings settings = ClusterConfig.load(folder).settings();
+    assertThat(settings.oidc().members())
+        .contains(new OidcSettings.ClaimRule("groups", Set.of("all staff", "pupils")));
+    assertThat(settings.oidc().groups())
+        .isEqualTo(
+            Map.of("class5b", new OidcSettings.ClaimRule("roles", Set.of("urn:5b", "teachers"))));
+    assertThat(settings.toString()).doesNotContain("hush");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "http://id.example, is not an issuer",
+    "http://localhost:9000, is not an issuer",
+    "http://127.0.0.1.example, is not an issuer",
+    "id example, is not an issuer",
+    "https://id.example/.well-known/openid-configuration, is not an issuer",
+    "https://accounts.google.com, would admit anybody"
+  })
+  void anUnsafeIssuerIsRefused(String issuer, String message) throws IOException {
+    parleyConf("oidc.client.id=a\noidc.client.secret=b\noidc.issuer=" + issuer + "\n");
+    assertRefusedInOneLine("oidc.issuer=" + issuer + " " + message);
+  }
+
+  @Test
   void aSecretIsNeverShown() throws Exception {
     parleyConf("https.account.id=a\nhttps.account.secret=tooShort\n");
     assertRefusedInOneLine(
@@ -207,6 +241,9 @@ class ClusterConfigTest {
           web.plaintext=true        | parley.conf: web.plaintext=true is not possible; write no or yes.
           push.local=ntfy.lan       | parley.conf: push.local=ntfy.lan names 'ntfy.lan', which is no host with a port
           push.local=ntfy.lan:80800 | parley.conf: push.local=ntfy.lan:80800 names 'ntfy.lan:80800', which is no host with a port
+          oidc.client.id=a          | parley.conf: single sign-on also needs oidc.issuer and oidc.client.secret;
+          oidc.members=staff        | parley.conf: oidc.members=staff needs a claim and its values
+          oidc.groups=groups=5b     | parley.conf: oidc.groups=groups=5b names no group for '5b'
           tls.key=own.pem           | parley.conf: tls.certificate= and tls.key=own.pem belong together
           https.port=443            | parley.conf: https.port=443 needs a certificate; give https.name
           https.name=https://a.net/ | parley.conf: https.name=https://a.net/ is no domain name
