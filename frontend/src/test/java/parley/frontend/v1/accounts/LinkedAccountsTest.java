@@ -14,6 +14,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeProvider;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Photos;
@@ -162,5 +163,21 @@ class LinkedAccountsTest {
     store.setFormat(EntryCodec.POLL_FORMAT);
     cluster.operator(2).call(ParleyGrpc.getSetPasswordMethod(), NEW_PASSWORD);
     assertThat(((Command.SetPassword) store.command(store.index())).byOperator()).isFalse();
+  }
+
+  private static String provider(ParleyClient client) {
+    return client.call(ParleyGrpc.getGetCommunityMethod(), "").getSignOnProvider();
+  }
+
+  @Test
+  void strangersLearnTheProviderOnceAllHostsKnowTheFormat() {
+    assertThat(provider(anybody)).isEmpty();
+    try (FakeCluster configured = new FakeProvider().cluster()) {
+      configured.store().setFormat(EntryCodec.POLL_FORMAT);
+      configured.store().setCommunity(true, CommunitySettings.Joiners.INVITED);
+      assertThat(provider(configured.parleyClient(1))).isEmpty();
+      configured.store().setFormat(EntryCodec.SIGN_ON_FORMAT);
+      assertThat(provider(configured.parleyClient(2))).isEqualTo("id.example");
+    }
   }
 }
