@@ -119,17 +119,20 @@ final class CheckQueue {
     failed.clear();
   }
 
-  /** Returns a line for the status, or nothing. It names no user, because strangers can read it. */
-  String problem(long nowMs) {
+  /**
+   * Returns a line for the status, or nothing. It names no user, because strangers can read it.
+   *
+   * @param shown what the status says already. A cause in it is not repeated
+   */
+  String problem(long nowMs, String shown) {
     return failed.values().stream()
         .min(Comparator.comparingLong(Failure::sinceMs))
         .or(() -> backlog(nowMs))
         .map(
             oldest ->
-                "leavers have not been checked at oidc.issuer since %s: %s"
-                    .formatted(
-                        Instant.ofEpochMilli(oldest.sinceMs).truncatedTo(ChronoUnit.SECONDS),
-                        oldest.cause))
+                "leavers have not been checked at oidc.issuer since "
+                    + Instant.ofEpochMilli(oldest.sinceMs).truncatedTo(ChronoUnit.SECONDS)
+                    + (shown.contains(oldest.cause) ? "" : ": " + oldest.cause))
         .orElse("");
   }
 

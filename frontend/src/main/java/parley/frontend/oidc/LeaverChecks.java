@@ -63,7 +63,8 @@ final class LeaverChecks implements NoticeListener {
 
   /** Returns a line for the status, or nothing. */
   String problem() {
-    return queue.problem(host.nowMs());
+
+    return queue.problem(host.nowMs(), check.provider().problem());
   }
 
   private void tick() {

@@ -1,0 +1,160 @@
+package parley.frontend.oidc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import parley.frontend.fake.Simulation;
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
+import parley.log.Standing;
+import parley.proto.v1.ParleyGrpc;
+
+class EntitlementsTest extends SignOnFixture {
+  private static final String ADMINISTRATORS = "oidc.administrators=groups=admins";
+  private static final String GROUPS = "oidc.groups=groups=altos:choir,tenors:choir";
+
+  @Test
+  void claimPromotesAndDemotesOnlyLinkedAccounts() throws Exception {
+    startWithHead(ADMINISTRATORS);
+    String ann = join("ann", "admins");
+    join("bob");
+    assertThat(administrators()).containsExactly("head", "ann");
+    setGroups("ann");
+    setGroups("bob", "admins");
+    pass(HOUR);
+    assertThat(administrators()).containsExactly("head", "bob");
+    assertThat(works(ann)).isTrue();
+    assertThat(cluster.operator(2).call(ParleyGrpc.getListDeedsMethod(), "").getDeeds(0).getBy())
+        .isEqualTo(Deed.SIGN_ON);
+  }
+
+  @Test
+  void withoutTheSettingAdministratorsStay() throws Exception {
+    start(GROUPS);
+    join("ann");
+    store.setStanding("ann", Standing.ADMINISTRATOR);
+    pass(HOUR);
+    assertThat(administrators()).containsExactly("ann");
+  }
+
+  @Test
+  void claimDoesNotLiftAConcurrentSuspension() throws Exception {
+    start(ADMINISTRATORS);
+    join("ann");
+    setGroups("ann", "admins");
+    provider.setIssuesRefreshTokens(false);
+    store.holdCommits();
+    pass(HOUR);
+    assertThat(store.waiting()).isOne();
+    long suspension = store.setStanding("ann", Standing.SUSPENDED);
+    store.release();
+    pass(HOUR);
+    assertThat(store.index()).isEqualTo(suspension);
+  }
+
+  @Test
+  void claimRemovesOnlyTheMembersThatItAdded() throws Exception {
+    startWithHead(GROUPS);
+    GroupRef choir = store.createGroup("Choir", "head");
+    String ann = join("ann", "altos");
+    join("bob");
+    join("cy");
+    cluster.operator(2).call(ParleyGrpc.getSetGroupMemberMethod(), "group: 'choir' member: 'bob'");
+    assertThat(members()).containsExactly("head", "ann", "bob");
+    var watch = client(ann).watch("ann", "");
+    Simulation.settle();
+    store.commitIn(choir, Deed.NONE, new Command.Post("head", "before", 0, 0, false));
+
+    setGroups("ann");
+    setGroups("cy", "tenors");
+    pass(HOUR);
+
+    assertThat(members()).containsExactly("head", "bob", "cy");
+    store.commitIn(choir, Deed.NONE, new Command.Post("head", "after", 0, 0, false));
+    Simulation.settle();
+    assertThat(watch.texts()).containsExactly("before");
+    assertThat(works(ann)).isTrue();
+  }
+
+  @Test
+  void unchangedClaimsSendNoCommand() throws Exception {
+    provider.setRotates(false);
+    startWithHead(GROUPS, ADMINISTRATORS, "oidc.refresh.rotates=no");
+    GroupRef choir = store.createGroup("choir", "head");
+    join("ann", "altos", "admins");
+    join("bob");
+    store.commitIn(choir, Deed.NONE, new Command.SetMembership("head", "ann", GroupRole.MANAGER));
+    int submits = store.calls("Submit");
+    pass(HOUR);
+    assertThat(provider.refreshed()).hasSize(2);
+    assertThat(store.calls("Submit")).isEqualTo(submits);
+  }
+
+  @Test
+  void lastManagerStaysUntilThereIsAnother() throws Exception {
+    startWithHead(GROUPS);
+    GroupRef choir = store.createGroup("choir", "head");
+    join("ann", "altos");
+    store.commitIn(choir, Deed.NONE, new Command.SetMembership("head", "ann", GroupRole.MANAGER));
+    store.commitIn(choir, Deed.NONE, new Command.SetMembership("ann", "head", GroupRole.MEMBER));
+    setGroups("ann");
+    pass(HOUR);
+    assertThat(members()).contains("ann");
+    store.commitIn(choir, Deed.NONE, new Command.SetMembership("ann", "head", GroupRole.MANAGER));
+    pass(HOUR);
+    assertThat(members()).containsExactly("head");
+  }
+
+  @Test
+  void personWhoIsNoLongerAMemberLosesAllEntitlements() throws Exception {
+    startWithHead(GROUPS, ADMINISTRATORS, "oidc.members=groups=staff");
+    store.createGroup("choir", "head");
+    join("ann", "staff", "altos", "admins");
+    setGroups("ann", "altos", "admins");
+    pass(HOUR);
+    assertThat(administrators()).containsExactly("head");
+    assertThat(members()).containsExactly("head");
+  }
+
+  @Test
+  void groupThatAMemberCreatedDoesNotCount() throws Exception {
+    start(GROUPS);
+    store.signUp("early");
+    store.createGroup("choir", "early");
+    join("ann", "altos");
+    assertThat(members()).containsExactly("early");
+    assertThat(problem(2)).contains("oidc.groups", "no administrator").doesNotContain("choir");
+  }
+
+  @Test
+  void statusReportsAMissingGroupUntilItExists() {
+    startWithHead(GROUPS);
+    assertThat(problem(2)).contains("oidc.groups");
+    store.createGroup("choir", "head");
+    Simulation.advance(MINUTE);
+    assertThat(problem(2)).isEmpty();
+  }
+
+  private void startWithHead(String... settings) {
+    start(settings);
+    store.signUp("head");
+    store.setStanding("head", Standing.ADMINISTRATOR);
+  }
+
+  private List<String> administrators() {
+    return cluster.operator(2).call(ParleyGrpc.getGetCommunityMethod(), "").getAdministratorsList();
+  }
+
+  private Stream<String> members() {
+    return cluster
+        .operator(2)
+        .call(ParleyGrpc.getListGroupMembersMethod(), "group: 'choir'")
+        .getMembersList()
+        .stream()
+        .map(member -> member.getUser().getName());
+  }
+}

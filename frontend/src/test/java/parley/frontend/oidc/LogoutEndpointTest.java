@@ -1,0 +1,145 @@
+package parley.frontend.oidc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Lists;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.Browser;
+import parley.frontend.fake.Simulation;
+import parley.log.CommunitySettings;
+
+class LogoutEndpointTest extends SignOnFixture {
+  private String page;
+  private String session;
+  private String otherPage;
+  private String app;
+  private String bob;
+
+  @BeforeEach
+  void signInEverywhere() throws Exception {
+    start();
+    page = join("ann");
+    session = provider.lastSession();
+    otherPage = signIn("ann");
+    app = store.signIn("ann");
+    bob = join("bob");
+    store.setCommunity(true, CommunitySettings.Joiners.INVITED);
+    assertWorking(page, otherPage, app, bob);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void sessionLogoutEndsOnlyThatPageAndChecksTheAccount(boolean hasSubject) throws Exception {
+    var watch = client(page).watch("ann", "");
+    logOut(2, hasSubject ? Map.of("sid", session, "sub", "ann") : Map.of("sid", session));
+    assertThat(works(page)).isFalse();
+    Simulation.settle();
+    assertThat(watch.hasEnded()).isTrue();
+    assertThat(provider.refreshed()).containsExactly("ann");
+    assertWorking(otherPage, app, bob);
+  }
+
+  @Test
+  void sessionLogoutOfADisabledPersonEndsTheAppsToo() throws Exception {
+    provider.disable("ann");
+    logOut(2, Map.of("sid", session));
+    Simulation.settle();
+    assertWorking(bob);
+  }
+
+  @Test
+  void logoutWithoutASessionEndsAllTokens() throws Exception {
+    logOut(2, Map.of("sub", "ann"));
+    assertWorking(bob);
+  }
+
+  @Test
+  void logoutsDuringACheckDoNotReuseItsRefreshToken() throws Exception {
+    var response = delayNextResponse();
+    for (int host = 1; host <= 3; host++) {
+      logOut(host, Map.of("sid", session, "sub", "ann"));
+      Simulation.settle();
+    }
+    response.complete(null);
+    Simulation.settle();
+    assertThat(provider.refreshed()).containsExactly("ann", "ann");
+    assertWorking(otherPage, app, bob);
+  }
+
+  @Test
+  void unknownPersonOrSessionChangesNothing() throws Exception {
+    long index = store.index();
+    logOut(2, Map.of("sub", "nobody"));
+    logOut(2, Map.of("sid", "unknown"));
+    assertThat(store.index()).isEqualTo(index);
+  }
+
+  @Test
+  void invalidTokensAreRefused() throws Exception {
+    String valid = provider.logoutToken(Map.of("sub", "ann"));
+    String nameless = provider.logoutToken(Map.of());
+    List<String> tokens =
+        Lists.newArrayList(
+            "",
+            "nonsense",
+            nameless,
+            valid.substring(0, valid.lastIndexOf('.'))
+                + nameless.substring(nameless.lastIndexOf('.')));
+    Map.of(
+            "iss",
+            "https://other.example",
+            "aud",
+            "other",
+            "nonce",
+            "n",
+            "events",
+            Map.of(),
+            "exp",
+            1_400_000_000)
+        .forEach(
+            (claim, value) -> tokens.add(provider.logoutToken(Map.of("sub", "ann", claim, value))));
+    for (String token : tokens) {
+      HttpResponse<String> response = send(2, token);
+      assertThat(response.statusCode()).as(token).isEqualTo(400);
+      assertThat(Browser.fields(response, "error")).isEqualTo("invalid_request");
+    }
+    assertWorking(page, otherPage, app, bob);
+  }
+
+  @Test
+  void logoutIsNotConfirmedWithoutKeysOrACommit() throws Exception {
+    String token = provider.logoutToken(Map.of("sub", "ann"));
+    provider.setDown(true);
+    assertThat(send(3, token).statusCode()).isEqualTo(503);
+    store.holdCommits();
+    assertThat(send(2, token).statusCode()).isEqualTo(503);
+  }
+
+  private void assertWorking(String... tokens) throws Exception {
+    for (String token : List.of(page, otherPage, app, bob)) {
+      assertThat(works(token)).isEqualTo(List.of(tokens).contains(token));
+    }
+  }
+
+  private void logOut(int host, Map<String, Object> claims) throws Exception {
+    HttpResponse<String> response = send(host, provider.logoutToken(claims));
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    assertThat(response.headers().firstValue("cache-control")).contains("no-store");
+  }
+
+  private HttpResponse<String> send(int host, String token) throws Exception {
+    return cluster
+        .browser(host)
+        .send(
+            "POST /oidc/logout",
+            "logout_token=" + token,
+            "content-type",
+            "application/x-www-form-urlencoded");
+  }
+}
