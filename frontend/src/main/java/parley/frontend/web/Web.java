@@ -49,6 +49,7 @@ public final class Web implements AutoCloseable {
           "/messages",
           "/messages/{talk}",
           "/documents/{index}/{position}/file",
+          "/documents/{index}/{position}",
           "/tags",
           "/tags/{name}",
           "/community",

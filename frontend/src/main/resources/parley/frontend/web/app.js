@@ -43,7 +43,7 @@ let madeFor;
 /** The path of a link, also in capitals or with more after the code. The host finds the code in the group. */
 const LINK = /^\/invite\/+([^/]+)/i;
 
-const DOCUMENT = /^\/documents\/(\d+)\/(\d+)\/file$/;
+const DOCUMENT = /^\/documents\/(\d+)\/(\d+)(?:\/file)?$/;
 
 /** Returns whether this address is a way in. Its view goes on by itself after the sign-in. */
 const isEntrance = url => /^\/(login|signup)$/.test(url.pathname) || LINK.test(url.pathname);

@@ -216,6 +216,8 @@ class GateTest {
       200 200 200 200 200 GET /groups/{group}
       200 200 200 200 200 GET /lists
       200 200 200 200 200 GET /lists/{id}
+      200 200 200 200 200 GET /documents/{index}/{position}/file
+      200 200 200 200 200 GET /documents/{index}/{position}
       200 200 200 200 200 GET /tags
       200 200 200 200 200 GET /notifications
       200 200 200 200 200 GET /messages
