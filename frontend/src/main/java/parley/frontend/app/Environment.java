@@ -13,7 +13,8 @@ import parley.frontend.replicas.ReplicaChannels;
  *
  * @param replicas the channels to the timeline services; the frontend closes them
  * @param push creates the transport to push services; the frontend closes it
- * @param provider creates the transport to the OpenID provider, if one is configured
+ * @param provider creates the transport to the OpenID provider, if one is configured; the frontend
+ *     closes it if it is {@link AutoCloseable}
  */
 public record Environment(
     Platform platform,

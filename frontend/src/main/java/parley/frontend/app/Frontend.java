@@ -501,6 +501,7 @@ public final class Frontend implements AutoCloseable {
     closePorts();
     parley.close();
     pushSender.close();
+    signOn.ifPresent(SingleSignOn::close);
 
     channels.close();
   }

@@ -88,10 +88,22 @@ record AccountCheck(
     host.community()
         .passwordLinksOf(user)
         .forEach(link -> host.submit(new Command.RemoveLinks(link.index())));
-    // This comes last, so that the next check finishes the work after a crash.
+    // This follows the removals, so that the next check finishes the work after a crash.
     refreshTokens.drop(stored.get());
+    endLateTokens(user);
     LOG.info("Single sign-on has signed out '{}': {}", user, reason);
     return true;
+  }
+
+  /**
+   * Ends the tokens of sign-ins that had stored the refused refresh token, and have finished since.
+   */
+  private void endLateTokens(String user) {
+    host.sync();
+    PrivateAccount account = host.account(user);
+    if (account.isLinked() && refreshTokens.read(user).isEmpty()) {
+      host.removeTokens(user, account.tokens().stream());
+    }
   }
 
   /** Returns when the next of the remaining tokens must end. */

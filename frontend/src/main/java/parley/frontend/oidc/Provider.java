@@ -106,7 +106,8 @@ final class Provider {
       // Providers authenticate the client before they refuse the token.
       HTTPResponse response =
           send(new RefreshTokenGrant(new RefreshToken("parley-settings-check")));
-      if (response.getStatusCode() == HTTPResponse.SC_BAD_REQUEST) {
+      if (response.getStatusCode() == HTTPResponse.SC_BAD_REQUEST
+          || response.getStatusCode() == HTTPResponse.SC_UNAUTHORIZED) {
         wasSecretAccepted = true;
         problems.clear(Topic.CLIENT);
       }
@@ -286,9 +287,11 @@ final class Provider {
               .build()
               .toHTTPRequest()
               .send(sender);
+      String error = ErrorObject.parse(response).getCode();
       // Keycloak answers a wrong secret with status 401 and unauthorized_client.
       if (response.getStatusCode() == HTTPResponse.SC_UNAUTHORIZED
-          || OAuth2Error.INVALID_CLIENT_CODE.equals(ErrorObject.parse(response).getCode())) {
+              && !OAuth2Error.INVALID_GRANT_CODE.equals(error)
+          || OAuth2Error.INVALID_CLIENT_CODE.equals(error)) {
         throw new ProviderException(
             Kind.INVALID_CLIENT,
             problems.report(

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import parley.common.config.OidcSettings;
 import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
+import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.proto.records.StoredRefreshToken;
 
@@ -46,11 +47,15 @@ record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems pro
   /**
    * Stores the token of a sign-in, unless it is empty. Call it before the user gets a Parley token,
    * which a concurrent check of the old refresh token could otherwise end.
+   *
+   * @return whether the token was stored
    */
-  void store(String user, String token) {
-    if (!token.isEmpty()) {
-      host.submit(write(user, token, Command.RecordWrite.ANY));
+  boolean store(String user, String token) {
+    if (token.isEmpty()) {
+      return false;
     }
+    Command write = write(user, token, Command.RecordWrite.ANY);
+    return host.submit(write) == Outcome.DONE && write instanceof Command.Put;
   }
 
   /**

@@ -146,11 +146,7 @@ final class SignInFlow {
     if (!person.isMember(provider.settings())) {
       return pages().failure(Failure.NOT_MEMBER);
     }
-    String user =
-        call(
-                LinkedAccountsGrpc.getFindMethod(),
-                FindRequest.newBuilder().setIdentity(person.identity().sha256()).build())
-            .getUsername();
+    String user = linkedUser(person);
     if (user.isEmpty()) {
       return pages()
           .askForName(
@@ -174,6 +170,12 @@ final class SignInFlow {
     if (!person.isMember(provider.settings())) {
       return pages().failure(Failure.NOT_MEMBER);
     }
+    String known = linkedUser(person);
+    if (!known.isEmpty()
+        && !tokens.refreshToken().isEmpty()
+        && parts.refreshTokens.read(known).isEmpty()) {
+      return confirmAndSignIn(known, person, tokens);
+    }
     JoinRequest join =
         JoinRequest.newBuilder()
             .setIdentity(person.identity().sha256())
@@ -191,6 +193,31 @@ final class SignInFlow {
           .withStatus(status(e));
     }
     return signIn(user, person, tokens);
+  }
+
+  /**
+   * Asks the provider again, because a check may have signed the person out since the ticket was
+   * issued.
+   */
+  private Response confirmAndSignIn(String user, Person earlier, Tokens ticket)
+      throws ProviderException {
+    Tokens fresh = provider.refresh(ticket.refreshToken());
+    Person person =
+        new Person(
+            earlier.identity(),
+            earlier.session(),
+            provider.describe(fresh, earlier.identity()).claims());
+    return person.isMember(provider.settings())
+        ? signIn(user, person, fresh.refreshToken().isEmpty() ? ticket : fresh)
+        : pages().failure(Failure.NOT_MEMBER);
+  }
+
+  /** Returns an empty name for a new person. */
+  private String linkedUser(Person person) {
+    return call(
+            LinkedAccountsGrpc.getFindMethod(),
+            FindRequest.newBuilder().setIdentity(person.identity().sha256()).build())
+        .getUsername();
   }
 
   /** Reads the cookie. Even an expired one tells for which app to try again. */
@@ -212,7 +239,7 @@ final class SignInFlow {
 
   private Response signIn(String user, Person person, Tokens tokens) {
     // The token comes last, so it never has rights that the claims no longer grant.
-    parts.refreshTokens.store(user, tokens.refreshToken());
+    boolean isStored = parts.refreshTokens.store(user, tokens.refreshToken());
     parts.entitlements.apply(user, person);
     // Apps have offline access, which outlasts the session at the provider.
     String token =
@@ -225,6 +252,10 @@ final class SignInFlow {
                     .setSession(app.isPresent() ? ByteString.EMPTY : person.session())
                     .build())
             .getToken();
+    if (isStored && parts.refreshTokens.read(user).isEmpty()) {
+      // A check has just signed the person out, and may have missed this token.
+      return pages().failure(Failure.EXPIRED);
+    }
     return app.map(it -> it.handOver(community, token, parts.clusterMs.getAsLong()))
         .orElseGet(() -> pages().signedIn(user, token))
         .with("set-cookie", BrowserState.expiredCookie(request));

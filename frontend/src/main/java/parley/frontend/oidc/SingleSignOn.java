@@ -19,11 +19,12 @@ import parley.frontend.web.WebSettings;
 /**
  * Creates the parts of single sign-on and connects them. Exists only if a provider is configured.
  */
-public final class SingleSignOn {
+public final class SingleSignOn implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SingleSignOn.class);
   private static final int PROBE_MS = 60_000;
 
   private final FrontendLoop loop;
+  private final HTTPRequestSender sender;
   private final Provider provider;
   private final Executor probes;
   private final HostSteps host;
@@ -41,6 +42,7 @@ public final class SingleSignOn {
       OidcSettings settings,
       HTTPRequestSender sender) {
     this.loop = loop;
+    this.sender = sender;
     provider = new Provider(settings, sender, loop::nanoTime, services.time()::nowMs);
     probes = services.platform().newBlockingPool("oidc-probe", 1, 1);
     host = new HostSteps(loop, services);
@@ -85,6 +87,18 @@ public final class SingleSignOn {
     return Stream.of(provider.problem(), leavers.problem(), entitlements.problem())
         .filter(line -> !line.isEmpty())
         .collect(Collectors.joining("; "));
+  }
+
+  /** Closes the connections to the provider, if the sender has any. */
+  @Override
+  public void close() {
+    if (sender instanceof AutoCloseable connections) {
+      try {
+        connections.close();
+      } catch (Exception e) {
+        LOG.warn("The connections to the sign-on provider can't be closed", e);
+      }
+    }
   }
 
   private void probeAfter(int delayMs) {

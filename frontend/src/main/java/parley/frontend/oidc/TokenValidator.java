@@ -53,6 +53,10 @@ record TokenValidator(
       if (claims.getSubject().isBlank()) {
         throw new BadJOSEException("its sub is empty");
       }
+      // Nimbus rounds a large number, which would give several people one identity.
+      if (token.getPayload().toJSONObject().get("sub") instanceof Double) {
+        throw new BadJOSEException("its sub is not a string");
+      }
       String party = claims.getStringClaim("azp");
       if (party != null && !party.equals(settings.clientId())) {
         throw new BadJOSEException("it was issued to the client " + party);

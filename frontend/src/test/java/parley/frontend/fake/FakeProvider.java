@@ -44,7 +44,7 @@ import parley.common.config.OidcSettings;
  * An OpenID provider for simulated clusters. It checks secret, redirect URI and PKCE, and rotates
  * refresh tokens.
  */
-public final class FakeProvider implements HTTPRequestSender {
+public final class FakeProvider implements HTTPRequestSender, AutoCloseable {
   public static final String ISSUER = "https://id.example/realms/school";
   public static final String CLIENT_ID = "parley";
   public static final String SECRET = "the+secret/of~this=client";
@@ -72,6 +72,7 @@ public final class FakeProvider implements HTTPRequestSender {
   private boolean rotates = true;
   private boolean issuesRefreshTokens = true;
   private int serial;
+  private int closedTransports;
 
   public FakeProvider() {
     this(ISSUER);
@@ -319,5 +320,15 @@ public final class FakeProvider implements HTTPRequestSender {
     response.setHeader("Content-Type", "application/json");
     response.setBody(JSONObjectUtils.toJSONString(body));
     return response;
+  }
+
+  /** Only counts, because all frontends share this object. */
+  @Override
+  public void close() {
+    closedTransports++;
+  }
+
+  public int closedTransports() {
+    return closedTransports;
   }
 }

@@ -87,7 +87,7 @@ public final class Simulation implements AutoCloseable {
   }
 
   /** Runs no further than needed for the condition, as for a client that waits for its answer. */
-  static void stepUntil(BooleanSupplier condition) {
+  public static void stepUntil(BooleanSupplier condition) {
     long startNanos = platform().nanoTime();
     while (!condition.getAsBoolean()) {
       if (!platform.step()) {

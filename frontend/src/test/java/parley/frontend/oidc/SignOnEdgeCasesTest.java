@@ -1,0 +1,214 @@
+package parley.frontend.oidc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.Browser;
+import parley.frontend.fake.FakeProvider;
+import parley.frontend.fake.Simulation;
+import parley.log.Command;
+import parley.log.Identity;
+import parley.log.RecordKind;
+import parley.log.Standing;
+import parley.proto.v1.ParleyGrpc;
+
+/** Malformed requests, unusual providers, and sign-ins that overlap with leaving. */
+class SignOnEdgeCasesTest extends SignOnFixture {
+  private static final String FORM = "application/x-www-form-urlencoded";
+
+  private Visitor visitor(String subject) {
+    setGroups(subject, "staff");
+    return new Visitor(cluster, provider, subject);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void leaverCannotReturnWithAnOpenForm(boolean isDisabled) throws Exception {
+    start("oidc.members=groups=staff", "oidc.check.seconds=60");
+    Visitor open = visitor("ann").signOn();
+    String token = join("ann", "staff");
+    if (isDisabled) {
+      provider.disable("ann");
+    } else {
+      setGroups("ann", "alumni");
+    }
+    pass(MINUTE);
+    assertThat(works(token)).isFalse();
+
+    assertThat(open.submit("ann", "").page.statusCode()).isEqualTo(isDisabled ? 400 : 403);
+  }
+
+  @Test
+  void personWhoIsEnabledAgainCanUseAnOpenForm() throws Exception {
+    start("oidc.check.seconds=60");
+    Visitor open = visitor("ann").signOn();
+    String session = provider.lastSession();
+    join("ann");
+    provider.disable("ann");
+    pass(MINUTE);
+    setGroups("ann");
+
+    String token = open.submit("ann", "").token();
+    assertThat(((Command.AddToken) store.command(store.index())).token().session())
+        .isEqualTo(Identity.session(session));
+    pass(MINUTE);
+    assertThat(works(token)).isTrue();
+  }
+
+  @Test
+  void tokenThatIsIssuedDuringTheSignOutEndsToo() throws Exception {
+    start();
+    join("ann");
+    provider.disable("ann");
+    store.holdCommits();
+    pass(HOUR);
+    String late = store.signIn("ann");
+    store.release();
+    pass(MINUTE);
+
+    assertThat(works(late)).isFalse();
+  }
+
+  @Test
+  void signInFailsIfACheckHasAlreadyRefusedItsRefreshToken() throws Exception {
+    start();
+    Visitor ann = visitor("ann").signOn();
+    join("ann");
+    long before = store.index();
+    var page = ann.send(ann.ticket(), "ann", "");
+    Simulation.stepUntil(() -> store.index() > before);
+    store.commit(RecordKind.REFRESH_TOKEN.drop("ann", 0, before + 1));
+
+    assertThat(Simulation.finished(page).join().statusCode()).isEqualTo(400);
+  }
+
+  @Test
+  void invalidGrantWithStatus401SignsOut() throws Exception {
+    start();
+    String token = join("ann");
+    provider.override("token", request -> FakeProvider.json(401, Map.of("error", "invalid_grant")));
+    pass(HOUR);
+
+    assertThat(works(token)).isFalse();
+    assertThat(problem(1)).isEmpty();
+  }
+
+  @Test
+  void liftingASuspensionDoesNotReadmitALeaver() throws Exception {
+    start();
+    String token = join("ann");
+    store.setStanding("ann", Standing.SUSPENDED);
+    provider.disable("ann");
+    pass(HOUR);
+    store.setStanding("ann", Standing.MEMBER);
+    pass(MINUTE);
+
+    assertThat(works(token)).isFalse();
+  }
+
+  @Test
+  void numericSubjectsThatRoundToOneValueAreRefused() throws Exception {
+    start();
+    provider.setIdTokens(
+        claims -> {
+          claims.put("sub", new BigInteger("110000000000000000001"));
+          return provider.sign(claims);
+        });
+
+    assertThat(visitor("ann").signOn().page.statusCode()).isEqualTo(400);
+  }
+
+  @Test
+  void claimsOfAnyTypeAllowASignIn() throws Exception {
+    start("oidc.administrators=roles=admins");
+    int count = 0;
+    for (Object odd :
+        List.of(
+            "",
+            "@",
+            "\u202e\u2028\uffff",
+            1.5,
+            true,
+            List.of(List.of("admins")),
+            Map.of("admins", 1))) {
+      String user = "user" + "x".repeat(++count);
+      Visitor visitor = visitor(user);
+      provider.put(user, Map.of("name", odd, "preferred_username", odd, "sid", odd, "roles", odd));
+      assertThat(works(visitor.signOn().submit(user, "").token())).isTrue();
+    }
+    assertThat(
+            cluster
+                .operator(2)
+                .call(ParleyGrpc.getGetCommunityMethod(), "")
+                .getAdministratorsList())
+        .isEmpty();
+  }
+
+  @Test
+  void malformedRequestsAreClientErrors() throws Exception {
+    start();
+    Visitor ann = visitor("ann");
+    String callback = ann.leave("/oidc/start");
+    Browser browser = cluster.browser(1);
+    String nested =
+        Base64.getUrlEncoder()
+            .withoutPadding()
+            .encodeToString("{\"a\":".repeat(400).getBytes(StandardCharsets.UTF_8));
+    for (String odd :
+        List.of(
+            "",
+            "%00",
+            "%20",
+            "%0d%0a",
+            "%ff",
+            "%ed%a0%80",
+            "....",
+            "bnVsbA.e30.AA",
+            nested + ".e30.AA")) {
+      for (String path :
+          List.of(
+              "/oidc/start?client_id=" + odd,
+              callback.replaceFirst("code-\\d+", odd),
+              callback + "&iss=" + odd)) {
+        assertThat(ann.open(path).page.statusCode()).as(path).isBetween(400, 499);
+      }
+      for (String route : List.of("POST /oidc/finish", "POST /oidc/logout")) {
+        for (String type : List.of(FORM, "application/json", "multipart/form-data")) {
+          assertThat(
+                  browser
+                      .send(
+                          route,
+                          "ticket=" + odd + "&logout_token=" + odd,
+                          "content-type",
+                          type,
+                          "cookie",
+                          ann.cookie)
+                      .statusCode())
+              .as("%s %s %s", route, type, odd)
+              .isBetween(400, 499);
+        }
+      }
+    }
+    for (String host : List.of("", "[", "a:b", "a@b", "a#b", "?", "/", "a:99999999999", "%")) {
+      assertThat(browser.get("/oidc/start", "x-forwarded-host", host).statusCode())
+          .as(host)
+          .isLessThan(500);
+    }
+    assertThat(works(ann.signOn().submit("ann", "").token())).isTrue();
+  }
+
+  @Test
+  void frontendClosesItsTransport() {
+    start();
+    cluster.stop(2);
+
+    assertThat(provider.closedTransports()).isOne();
+  }
+}
