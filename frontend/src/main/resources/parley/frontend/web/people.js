@@ -1,11 +1,13 @@
 /** Shows people: avatar, display name, username, and a button to follow them. */
 import { community, isClosed } from './community.js';
-import { ask, h, say, soon } from './dom.js';
+import { ask, h, icon, say, soon } from './dom.js';
 import { Feed } from './feed.js';
+import { groupNamed } from './group/memberships.js';
+import { locale, rich, t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
 import { image } from './pictures.js';
 import { bus, me, tell } from './session.js';
-import { count, exactly } from './text.js';
+import { exactly } from './text.js';
 
 const known = new Map();
 const asked = new Map();
@@ -24,16 +26,36 @@ export function avatar(name, large) {
       'aria-hidden': 'true',
       translate: 'no',
     },
-    name[0].toUpperCase(),
+    h('span'),
   );
+  return keepCurrent(element, name, drawAvatar);
+}
+
+/** Skips emoji and punctuation, with which an avatar could look like a badge. @param {string} name */
+function initialOf(name) {
+  const [letter] = displayName(name).match(/(?!\p{DI})[\p{L}\p{Nd}]\p{M}{0,2}/u) ?? name;
+  return letter.toLocaleUpperCase(locale);
+}
+
+/**
+ * Draws an element now, and again whenever the page learns more about the person.
+ *
+ * @param {HTMLElement} element
+ * @param {string} name
+ * @param {(element: HTMLElement) => void} draw
+ */
+function keepCurrent(element, name, draw) {
+  element.dataset.person = name;
+  element.draw = () => draw(element);
   if (!known.has(name)) {
-    askFor(name);
+    askFor(name, element);
   }
-  drawAvatar(element);
+  draw(element);
   return element;
 }
 
 function drawAvatar(element) {
+  element.firstChild.textContent = initialOf(element.dataset.avatar);
   const { picture } = known.get(element.dataset.avatar) ?? {};
   const shown = element.querySelector('img');
   if (shown?.dataset.name !== picture?.name) {
@@ -46,13 +68,17 @@ function drawAvatar(element) {
 
 /** Stores display names and pictures of up to 5,000 people. */
 export function meet(users) {
-  for (const { name, displayName, picture } of users ?? []) {
-    const isNew = known.get(name)?.picture?.name !== picture?.name;
+  const outdated = new Set();
+  for (const { name, displayName = '', picture } of users ?? []) {
+    const before = known.get(name);
+    if (before?.picture?.name !== picture?.name || (before?.displayName ?? '') !== displayName) {
+      outdated.add(name);
+    }
     known.delete(name);
     known.set(name, { displayName, picture });
-    if (isNew) {
-      document.querySelectorAll(`[data-avatar="${CSS.escape(name)}"]`).forEach(drawAvatar);
-    }
+  }
+  if (outdated.size) {
+    document.querySelectorAll('[data-person]').forEach(shown => outdated.has(shown.dataset.person) && shown.draw());
   }
   for (const name of known.keys()) {
     if (known.size <= 5_000) {
@@ -71,16 +97,20 @@ export function introduce(names) {
   return Promise.race([loadAsked(), soon()]);
 }
 
-const nameOf = name => known.get(name)?.displayName || name;
+/**
+ * Returns a person's display name. Returns the username if there is none, or before {@link introduce} has loaded it.
+ *
+ * @param {string} name
+ * @returns {string}
+ */
+export const displayName = name => known.get(name)?.displayName || name;
 
 /** Creates a display name. It shows the username until the cluster has answered. */
-export function called(name) {
-  const element = h('bdi', { class: 'name' }, nameOf(name));
-  if (!known.has(name)) {
-    askFor(name, element);
-  }
-  return element;
-}
+export const called = name =>
+  keepCurrent(h('bdi', { class: 'name' }), name, element => element.replaceChildren(displayName(name)));
+
+/** @param {string} name */
+export const handle = name => h('bdi', { class: 'handle', dir: 'ltr' }, `@${name}`);
 
 /** Requests a person, together with all others that the page is about to show. */
 function askFor(name, ...elements) {
@@ -97,18 +127,61 @@ async function loadAsked() {
   const names = new URLSearchParams([...elements.keys()].map(name => ['names', name]));
   const { users } = await call('GET', `/v1/users:batchGet?${names}`).catch(() => ({}));
   meet(users);
-  for (const [name, shown] of elements) {
-    shown.forEach(element => element.replaceChildren(nameOf(name)));
-  }
+  [...elements.values()].flat().forEach(element => element.draw()); // they may not be in the page yet
 }
 
-/** Creates a link to a person's page. It has both names, because anyone can take any display name. */
-export function nameLink(name, displayName = called(name)) {
-  return h('a', { href: `/@${name}`, class: 'person-link' }, displayName, h('bdi', { class: 'handle' }, `@${name}`));
+/** @param {HTMLElement} element */
+function drawBadges(element) {
+  const { badges: name, badgesIn: group } = element.dataset;
+  const badge = (role, picture, label, title) => h('span', { 'data-badge': role, title }, icon(picture), label);
+  const shown = [
+    community.administrators?.includes(name) &&
+      badge('administrator', 'community', t('badge|Admin'), t('Administrator of this community')),
+    groupNamed(group).managers?.includes(name) &&
+      badge('manager', 'group', t('badge|Manager'), t('Manager of this group')),
+  ];
+  element.replaceChildren(...shown.filter(Boolean));
 }
 
-/** Creates a short link to a person. It has the username, which only one person can have. */
-export const userLink = name => h('a', { href: `/@${name}`, class: 'user' }, h('bdi', {}, name));
+/**
+ * Creates a person's badges. A display name cannot imitate them: they follow the username, and have a background.
+ *
+ * @param {string} name
+ * @param {string} [group] the group of the post. Anybody can create a group, so a manager has no badge elsewhere
+ */
+export function badges(name, group) {
+  const element = h('span', { 'data-badges': name, 'data-badges-in': group });
+  drawBadges(element);
+  return element;
+}
+
+/**
+ * Creates both names, because anyone can take any display name, and the {@link badges}.
+ *
+ * @param {string} name
+ * @param {string} [group]
+ */
+export const nameParts = (name, group) => [called(name), ' ', handle(name), badges(name, group)];
+
+/**
+ * Creates a link to a person's page, for a heading or a row.
+ *
+ * @param {string} name
+ * @param {{group?: string}} [post] the post that the link stands on
+ */
+export const nameLink = (name, { group } = {}) =>
+  h('a', { href: `/@${name}`, class: 'person-link' }, nameParts(name, group));
+
+/** Creates a name for a sentence: "Frau Weber @weber", or "ben" without a display name. @param {string} name */
+export const nameLabel = name =>
+  keepCurrent(h('bdi'), name, element =>
+    element.replaceChildren(
+      ...(displayName(name) === name ? [name] : [h('bdi', {}, displayName(name)), ' ', handle(name)]),
+    ),
+  );
+
+/** Creates a link to a person for a sentence, see {@link nameLabel}. */
+export const userLink = name => h('a', { href: `/@${name}`, class: 'user' }, nameLabel(name));
 
 /**
  * People whom the reader has followed or unfollowed since the page was loaded. Lists that were loaded earlier have the
@@ -121,17 +194,19 @@ function drawFollow(button) {
   const following = changed.get(name) ?? button.dataset.following === 'true';
   button.dataset.following = following;
   button.className = following ? 'follow' : 'follow primary';
-  button.textContent = following ? 'Following' : 'Follow';
-  button.setAttribute('aria-label', following ? `Following ${name}, unfollow` : `Follow ${name}`);
+  button.textContent = following ? t('button|Following') : t('Follow');
+  const values = { name: displayName(name) };
+  button.setAttribute('aria-label', following ? t('Following {name}, unfollow', values) : t('Follow {name}', values));
 }
 
-/** Updates the avatars and buttons in a part of the page. */
+/** Updates the names, avatars and buttons in a part of the page. */
 export function drawPeople(root) {
   root.querySelectorAll('[data-follow]').forEach(drawFollow);
   for (const box of root.querySelectorAll('.profile:has([data-following=false]) [name=notify]')) {
     box.checked = false;
   }
-  root.querySelectorAll('[data-avatar]').forEach(drawAvatar);
+  root.querySelectorAll('[data-person]').forEach(element => element.draw());
+  root.querySelectorAll('[data-badges]').forEach(drawBadges);
 }
 
 async function toggleFollow({ currentTarget: button }) {
@@ -143,7 +218,8 @@ async function toggleFollow({ currentTarget: button }) {
     changed.set(name, following);
     drawPeople(document);
     tell('home');
-    say([following ? 'You’re following ' : 'You unfollowed ', h('bdi', {}, name)]);
+    const user = nameLabel(name);
+    say(following ? rich('You’re following {user}', { user }) : rich('You unfollowed {user}', { user }));
   } catch (error) {
     say(error.message);
   } finally {
@@ -171,13 +247,13 @@ export function muteButton(user) {
     return null;
   }
   let muted = Boolean(user.mutedByViewer);
-  const label = () => (muted ? 'Unmute' : 'Mute');
+  const label = () => (muted ? t('Unmute') : t('Mute'));
   const button = h(
     'button',
     {
       class: 'link',
       'data-mute': user.name,
-      title: user.muteEndTime && `Muted until ${exactly(user.muteEndTime)}`,
+      title: user.muteEndTime && t('Muted until {time}', { time: exactly(user.muteEndTime) }),
       onclick: async () => {
         button.disabled = true;
         try {
@@ -186,8 +262,12 @@ export function muteButton(user) {
           button.textContent = label();
           button.removeAttribute('title');
           tell('home');
-          const them = h('bdi', {}, user.name);
-          say(muted ? ['You won’t see posts by ', them, ' any more. They won’t know.'] : ['You unmuted ', them]);
+          const values = { user: nameLabel(user.name) };
+          say(
+            muted
+              ? rich('You won’t see posts by {user} any more. They won’t know.', values)
+              : rich('You unmuted {user}', values),
+          );
         } catch (error) {
           say(error.message);
         } finally {
@@ -204,18 +284,19 @@ function askToBlock(name, block) {
   const effect = h(
     'p',
     {},
-    'You won’t see each other, and they can’t follow, answer or mention you. ',
+    t('You won’t see each other, and they can’t follow, answer or mention you.'),
+    ' ',
     community.administrators?.includes(name)
-      ? 'As an administrator, they can still read your posts.'
-      : !isClosed() && 'They can still read your posts without signing in.',
+      ? t('As an administrator, they can still read your posts.')
+      : !isClosed() && t('They can still read your posts without signing in.'),
   );
-  return ask(['Block ', h('bdi', {}, name), '?'], [effect], 'Block', block);
+  return ask(rich('Block {user}?', { user: nameLabel(name) }), [effect], t('verb|Block'), block);
 }
 
 /** Creates a button to block or unblock a person, and calls `done` after that. Returns null like {@link muteButton}. */
 export function blockButton(user, done = () => {}) {
   const { name } = user;
-  const label = () => (user.blockedByViewer ? 'Unblock' : 'Block');
+  const label = () => (user.blockedByViewer ? t('Unblock') : t('verb|Block'));
   const send = method => call(method, path`/v1/users/${me()}/blocked/${name}`);
   async function toggle() {
     const blocks = !user.blockedByViewer;
@@ -227,7 +308,8 @@ export function blockButton(user, done = () => {}) {
     user.blockedByViewer = blocks;
     changed.delete(name); // a block ends the follows
     button.textContent = label();
-    say([blocks ? 'You blocked ' : 'You unblocked ', h('bdi', {}, name)]);
+    const values = { user: nameLabel(name) };
+    say(blocks ? rich('You blocked {user}', values) : rich('You unblocked {user}', values));
     tell('outdated');
     done();
   }
@@ -235,6 +317,10 @@ export function blockButton(user, done = () => {}) {
   const button = h('button', { class: 'link', 'data-block': name, onclick }, label());
   return me() && name !== me() ? button : null;
 }
+
+/** @param {{followerCount?: number}} user */
+export const followerCount = user =>
+  t('{count, plural, one {# follower} other {# followers}}', { count: user.followerCount ?? 0 });
 
 /** Creates the row for one person in a list. */
 export function personRow(user) {
@@ -247,9 +333,9 @@ export function personRow(user) {
       'div',
       { class: 'who' },
       nameLink(user.name),
-      user.followsViewer && h('span', { class: 'tag' }, 'follows you'),
+      user.followsViewer && h('span', { class: 'tag' }, t('follows you')),
       user.about && h('p', { dir: 'auto' }, user.about),
-      h('small', {}, count(user.followerCount, 'follower')),
+      h('small', {}, followerCount(user)),
     ),
     user.blockedByViewer ? blockButton(user) : user.mutedByViewer ? muteButton(user) : followButton(user),
   );
@@ -280,6 +366,9 @@ export function peopleFeed(label, address, nothing, parameters, render = personR
   return feed;
 }
 
+for (const change of ['community', 'groups']) {
+  bus.addEventListener(change, () => document.querySelectorAll('[data-badges]').forEach(drawBadges));
+}
 bus.addEventListener('session', () => {
   // The next reader may not know these people, and has other follows.
   known.clear();

@@ -21,6 +21,7 @@ import { hear, me, tell, token } from '../session.js';
  * @property {string} [readIndex]
  * @property {number} [unreadCount]
  * @property {number} [requestCount]
+ * @property {string[]} [managers]
  */
 
 const REFRESH_MS = 60_000;
