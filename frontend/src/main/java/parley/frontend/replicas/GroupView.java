@@ -12,6 +12,7 @@ import parley.proto.store.Group;
  * @param createdByAdministrator false except for administrators and hosts
  * @param requests 0 except for managers, administrators and hosts
  * @param managers those whom a command notifies. Non-members must not learn them
+ * @param visibleManagers those whom the reader may see; empty for a non-member
  */
 public record GroupView(
     GroupRef ref,
@@ -25,6 +26,7 @@ public record GroupView(
     int members,
     int requests,
     List<String> managers,
+    List<String> visibleManagers,
     Membership own) {
   /**
    * The reader's role and choices.
@@ -71,6 +73,7 @@ public record GroupView(
         group.getMembers(),
         group.getRequests(),
         group.getManagersList(),
+        group.getVisibleManagersList(),
         new Membership(
             GroupRole.of(group.getRoleValue()),
             group.getSince(),

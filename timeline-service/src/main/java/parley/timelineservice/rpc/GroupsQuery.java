@@ -32,6 +32,7 @@ import parley.timelineservice.state.Visibility;
 final class GroupsQuery {
   private static final int PAGE_MAX = 1_000;
   private static final int UNREAD_MAX = 100;
+  private static final int VISIBLE_MANAGERS_MAX = 50;
 
   /**
    * After reading so many posts, a request counts from the posting index alone, and so includes the
@@ -134,6 +135,12 @@ final class GroupsQuery {
           .setCreatedByAdministrator(group.origin().byAdministrator());
     }
     if (visibility.role(id).isMember() && own.role().isMember()) {
+      groups
+          .users(id, GroupRole.MANAGER, 0)
+          .filter(visibility::knows)
+          .limit(VISIBLE_MANAGERS_MAX)
+          .mapToObj(graph::name)
+          .forEach(reply::addVisibleManagers);
       Records records = graph.community().records();
       reply
           .setNotify(

@@ -232,6 +232,7 @@ public record GroupMethods(Pages pages) {
             .setManagersOnly(group.managersOnly())
             .setMemberCount(group.members())
             .setRequestCount(group.requests())
+            .addAllManagers(group.visibleManagers())
             .setRoleValue(own.role().ordinal())
             .setNotify(own.notifies())
             .setHideFromHome(own.hidesFromHome())

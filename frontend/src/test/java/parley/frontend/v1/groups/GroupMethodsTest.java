@@ -3,6 +3,7 @@ package parley.frontend.v1.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.v1.groups.Person.assertRefused;
 import static parley.proto.v1.ParleyGrpc.getAddInvitationsMethod;
+import static parley.proto.v1.ParleyGrpc.getBlockUserMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateGroupMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateUserMethod;
 import static parley.proto.v1.ParleyGrpc.getDeleteGroupMethod;
@@ -77,6 +78,18 @@ class GroupMethodsTest {
     assertRefused(
         ErrorReason.WRONG_USER,
         () -> otto.call(getCreateGroupMethod(), "user: 'mia' group: 'band'"));
+  }
+
+  @Test
+  void onlyMembersLearnTheManagersAndABlockHidesThem() {
+    assertThat(mia.call(getListGroupsMethod(), "mine: true").getGroups(0).getManagersList())
+        .containsExactly("tina");
+    assertThat(otto.call(getGetGroupMethod(), "group: 'class5b'").getManagersList()).isEmpty();
+    otto.call(getJoinGroupMethod(), "group: 'class5b'");
+    assertThat(otto.call(getListGroupsMethod(), "mine: true").getGroups(0).getManagersList())
+        .isEmpty();
+    tina.call(getBlockUserMethod(), "user: ME blocked: 'mia'");
+    assertThat(mia.call(getGetGroupMethod(), "group: 'class5b'").getManagersList()).isEmpty();
   }
 
   @Test
