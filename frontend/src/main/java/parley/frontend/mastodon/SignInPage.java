@@ -31,7 +31,9 @@ public final class SignInPage {
       """;
   private static final String SIGN_ON =
       """
-      <p><a class="button primary" href="%s">Sign in with <bdi translate="no">%s</bdi></a></p>
+      <div class="sign-on narrow">
+      <a class="button primary" href="%s">Sign in with <bdi translate="no">%s</bdi></a>
+      <p class="muted">or</p></div>
       """;
   private static final String FORM =
       """

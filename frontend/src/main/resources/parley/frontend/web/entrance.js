@@ -174,7 +174,7 @@ const orSignUp = () =>
     'p',
     { class: 'muted' },
     'New here? ',
-    community.joiners === 'INVITED'
+    community.joiners === 'INVITED' && !community.signOnProvider
       ? 'Ask an administrator for a link.'
       : h('a', { href: '/signup' }, community.joiners === 'APPROVED' ? 'Ask to join' : 'Sign up'),
   );
