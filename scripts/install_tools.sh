@@ -36,7 +36,7 @@ need_on_debian() {
   fi
 }
 
-if [[ $target == test || $target == operations ]]; then
+if [[ $target == test || $target == system || $target == operations ]]; then
   need node nodejs
   need npm npm
 fi

@@ -432,6 +432,7 @@ final class Reader implements AutoCloseable {
     driver.executeCdpCommand("Page.bringToFront", Map.of());
     driver.executeCdpCommand(
         "Storage.clearDataForOrigin", Map.of("origin", "*", "storageTypes", "all"));
+    driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
     FREE.push(driver);
   }
 
