@@ -229,7 +229,7 @@ class SignOnIT implements Operated {
       logIn(lea, BUTTON, "lea");
       lea.await("#connection[data-state=live]");
       CompletableFuture<Long> stream = openStream(app);
-      mention("@lea @stan before", control, phone);
+      mention("@lea @stan before", List.of(control, phone));
       provider.awaitCheck("lea"); // the worst moment to leave
       assertThat(stream).isNotDone();
 
@@ -246,11 +246,11 @@ class SignOnIT implements Operated {
               + " ms%n",
           CHECK_S, appMs, msSince(startNanos));
 
-      mention("@lea @stan after", control);
+      mention("@lea @stan after", List.of(control));
       logIn(lea, BUTTON, "lea");
       lea.awaitShown("did not sign you in");
       lea.assertAccessible();
-      mention("@lea @stan later", control);
+      mention("@lea @stan later", List.of(control));
       assertThat(phone.attempts())
           .extracting(ring -> ring.text("body"))
           .containsOnly("@lea @stan before");
@@ -416,7 +416,7 @@ class SignOnIT implements Operated {
     return phone;
   }
 
-  private void mention(String text, FakePhone... notified) throws Exception {
+  private void mention(String text, List<FakePhone> notified) throws Exception {
     call(
         head,
         "POST",
