@@ -127,6 +127,11 @@ final class Messages {
     }
 
     @Override
+    public boolean isPinned() {
+      return message.getPinned();
+    }
+
+    @Override
     public List<Picture> pictures() {
       return message.getPicturesList().stream().map(Messages::picture).toList();
     }

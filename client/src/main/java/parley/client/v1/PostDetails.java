@@ -161,6 +161,14 @@ public interface PostDetails {
     return 0;
   }
 
+  /**
+   * Returns whether the post is pinned in its group or to the viewer's own profile; false for posts
+   * from a {@link Subscription}.
+   */
+  default boolean isPinned() {
+    return false;
+  }
+
   /** Returns the titles of the viewer's filters that match the post, in any context. */
   default List<String> matchedFilters() {
     return List.of();

@@ -131,6 +131,6 @@ final class Entitlements {
     return unusable.isEmpty()
         ? ""
         : "oidc.groups names a group that no administrator has created: this host's frontend log"
-              + " has the name";
+            + " has the name";
   }
 }
