@@ -11,8 +11,9 @@
  * 3. Posts 900 and 901 arrive, and go above the gap. It now stands for posts 561 to 899.
  */
 import { h, say } from './dom.js';
+import { t } from './i18n/translate.js';
 import { call, query } from './net.js';
-import { count, moment } from './text.js';
+import { moment } from './text.js';
 
 const NEAR_PX = 1_500;
 const TOP_PX = 8;
@@ -58,7 +59,7 @@ export class Feed {
    * @param key returns a different value for each item
    * @param stillLoading stands in a gap after a page that was empty but not the last
    */
-  constructor({ label, load, render, nothing = 'Nothing here yet.', key = placeOf, stillLoading }) {
+  constructor({ label, load, render, nothing = t('Nothing here yet.'), key = placeOf, stillLoading }) {
     Object.assign(this, { load, render, nothing, key, stillLoading });
     this.#list = h('div', { class: 'list', role: 'feed', 'aria-label': label });
     this.element = h('div', { class: 'feed' }, h('div', { class: 'fresh' }, this.#button), this.#list);
@@ -81,7 +82,7 @@ export class Feed {
   // ------------------------------------------------------------ parts
 
   #gap(limits) {
-    return { ...limits, element: h('div', { class: 'gap' }, 'Loading…') };
+    return { ...limits, element: h('div', { class: 'gap' }, t('Loading…')) };
   }
 
   #block(items) {
@@ -305,7 +306,10 @@ export class Feed {
   }
 
   #drawButton(more = false) {
-    const text = `${count(this.#count, 'new post')}`.replace(' ', more ? '+ ' : ' ');
+    const count = this.#count;
+    const text = more
+      ? t('{count, plural, one {#+ new post} other {#+ new posts}}', { count })
+      : t('{count, plural, one {# new post} other {# new posts}}', { count });
     if (this.#button.hidden && this.#count && this.element.isConnected && !document.hidden) {
       say(text, true);
     }
@@ -404,7 +408,8 @@ export class Feed {
     const item = this.#line && part?.items.find(item => this.key(item) <= this.#line);
     const above = this.#parts[at - 1];
     if (item && part.drawn && (item !== part.items[0] || above?.items || above?.after >= this.#line)) {
-      this.#lineElement.textContent = `You left off here, ${moment(item.boost?.time ?? item.createTime ?? item.authorTime)}`;
+      const time = moment(item.boost?.time ?? item.createTime ?? item.authorTime);
+      this.#lineElement.textContent = t('You left off here, {time}', { time });
       part.drawn.get(this.key(item)).before(this.#lineElement);
     }
   }

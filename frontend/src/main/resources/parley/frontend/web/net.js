@@ -4,6 +4,8 @@
  * The page learns all hosts' addresses in good times, and stores them. So it needs no help when its own host does not
  * answer. Every call of the interface may be repeated, at any host.
  */
+import { explain } from './i18n/errors.js';
+import { t } from './i18n/translate.js';
 import { recall, remember } from './storage.js';
 import { hasEnded, me, tell, token } from './session.js';
 
@@ -52,14 +54,14 @@ function legacyReason(status, message) {
 }
 
 /**
- * The cluster has understood a call, but refuses it. The message is for people. Code branches on `reason`, an
+ * The cluster has understood a call, but refuses it. The message is translated. Code branches on `reason`, an
  * ErrorReason of parley.proto, whose values are in `metadata`.
  */
 export class Refused extends Error {
   constructor(status, { error, code, field, reason, metadata = {} } = {}) {
-    super(error || `Something went wrong (status ${status}).`);
+    super(explain(reason, metadata) ?? (error || t('Something went wrong (status {status}).', { status })));
     Object.assign(this, { status, code, field: field?.replace(/_(\w)/g, (_, letter) => letter.toUpperCase()) });
-    this.reason = reason ?? legacyReason(status, this.message);
+    this.reason = reason ?? legacyReason(status, error ?? '');
     this.metadata = metadata;
   }
 
@@ -212,7 +214,7 @@ export async function call(
     unsure = true;
     leave(base);
     if (Date.now() > end) {
-      throw new Error('Can’t reach Parley right now. Please try again.');
+      throw new Error(t('Can’t reach Parley right now. Please try again.'));
     }
     await pause(attempt);
   }
@@ -296,7 +298,7 @@ export async function upload(address, file, { progress, signal }) {
   }
   signal.throwIfAborted();
   leave(base);
-  throw Object.assign(new Error(`${hostName(base)} stopped responding during the upload.`), { isGone: true });
+  throw Object.assign(new Error(t('The server stopped responding during the upload.')), { isGone: true });
 }
 
 /** Returns how many hosts may have a file. */
@@ -330,7 +332,7 @@ export async function cluster() {
     if (host.webAddress && URL.canParse(address)) {
       const base = new URL(address).origin;
       if (!names.has(base) || host.id === answer.answeringHost) {
-        names.set(base, `host ${host.id}`);
+        names.set(base, t('host {id}', { id: host.id }));
       }
       if (location.protocol === 'http:' || base.startsWith('https:')) {
         learnt.push(base);
@@ -338,7 +340,7 @@ export async function cluster() {
     }
   }
   if (!names.has(bases[0]) && answer.answeringHost) {
-    names.set(bases[0], `host ${answer.answeringHost}`);
+    names.set(bases[0], t('host {id}', { id: answer.answeringHost }));
   }
   if (learnt.length) {
     learnt.sort(() => Math.random() - 0.5);

@@ -14,6 +14,7 @@
  * 3. The cluster has post 1 already, and returns it. Then tab B sends post 2.
  */
 import { say } from './dom.js';
+import { t } from './i18n/translate.js';
 import { call, isCut, path, query } from './net.js';
 import { isForeign, PRIVATE, privateKey } from './private.js';
 import { bus, me, tell } from './session.js';
@@ -105,7 +106,11 @@ function enqueue(entry) {
   });
   tell('outbox');
   if (isCut()) {
-    say(`No connection. Your ${isMessage(entry) ? 'message' : 'post'} will be sent later.`);
+    say(
+      isMessage(entry)
+        ? t('No connection. Your message will be sent later.')
+        : t('No connection. Your post will be sent later.'),
+    );
   }
   pump();
 }
@@ -124,7 +129,7 @@ function confirm(entry, post) {
   keep(entry, { state: 'safe', post: { ...post, state: 'safe' } });
   tell('posted', entry.post);
   tell('outbox');
-  say('Posted');
+  say(t('Posted'));
   setTimeout(() => discard(entry), SETTLED_MS); // other tabs learn of it meanwhile
 }
 
@@ -279,7 +284,7 @@ function end(entry) {
 function refuse(entry, { message }) {
   if (!entry.reaction) {
     keep(entry, { state: 'refused', problem: message });
-    say(`Not ${isMessage(entry) ? 'sent' : 'posted'}: ${message}`);
+    say(isMessage(entry) ? t('Not sent: {message}', { message }) : t('Not posted: {message}', { message }));
   } else if (isLast(entry)) {
     say(message);
     end(entry);

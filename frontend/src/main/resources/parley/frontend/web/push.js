@@ -10,13 +10,14 @@
  */
 import { community } from './community.js';
 import { choice, h } from './dom.js';
-import { call, path, unlessGone } from './net.js';
+import { language, t } from './i18n/translate.js';
+import { call, path, query, unlessGone } from './net.js';
 import { bus, me, tell, token } from './session.js';
 import { onElsewhere, recall, remember } from './storage.js';
 
 const ALERTS = ['mention', 'favourite', 'reblog', 'follow', 'status', 'admin.sign_up', 'admin.report'];
 const SUBSCRIBING_MS = 30_000;
-const BLOCKED = 'Your browser blocks notifications from this page. Allow them in its settings.';
+const BLOCKED = t('Your browser blocks notifications from this page. Allow them in its settings.');
 
 const isPossible = Boolean(navigator.serviceWorker && navigator.locks && window.PushManager && window.Notification);
 
@@ -27,16 +28,16 @@ const isWanted = () => Boolean(isPossible && token() && recall(wishName()) && No
 /** Returns why this device cannot ring, if it cannot. */
 function obstacle() {
   if (!token()) {
-    return 'Only accounts with a password can get notifications.';
+    return t('Only accounts with a password can get notifications.');
   } else if (!isSecureContext) {
-    return 'This connection isn’t encrypted, so it allows no notifications. Open this page with https:// or ask an administrator.';
+    return t('This connection isn’t encrypted, so it allows no notifications. Open this page with https:// or ask an administrator.');
   } else if (!community.pushKey) {
-    return 'This server sends no notifications at the moment. Ask an administrator.';
+    return t('This server sends no notifications at the moment. Ask an administrator.');
   } else if (!isPossible) {
     // Only Safari has `standalone`. On iPhones and iPads, it offers push only to pages on the home screen.
     return navigator.standalone === false
-      ? 'First tap Share, then Add to Home Screen. Open Parley from there, and come back to this switch.'
-      : 'This browser can’t get notifications. In a private window, try a normal one.';
+      ? t('First tap Share, then Add to Home Screen. Open Parley from there, and come back to this switch.')
+      : t('This browser can’t get notifications. In a private window, try a normal one.');
   }
 }
 
@@ -58,13 +59,31 @@ async function subscribe({ pushManager }) {
       late,
     ]);
   } catch (cause) {
-    throw new Error('Your browser can’t reach its push service. Check its settings, or try again later.', { cause });
+    throw new Error(t('Your browser can’t reach its push service. Check its settings, or try again later.'), { cause });
+  }
+}
+
+/** Tells the cluster this device's language. Without `always`, only a change counts, so devices do not take turns. */
+async function reportLanguage(always) {
+  const key = `pushLanguage.${me()}`;
+  if (always || language !== (recall(key) ?? 'en')) {
+    try {
+      await call('PATCH', path`/v1/users/${me()}/preferences`, { body: { deviceLocale: language }, optional: true });
+      remember(key, language);
+    } catch (error) {
+      // English notifications are better than none. The next visit tries again.
+      if (!error.outdated && error.status !== 412) {
+        throw error;
+      }
+    }
   }
 }
 
 /** Gives the cluster a new subscription, unless it has the browser's present one. */
 async function renew(ring) {
-  await navigator.serviceWorker.register('/worker.js');
+  const reminder = t('Open Parley, or this device will stay silent.');
+  await navigator.serviceWorker.register(`/worker.js${query({ reminder })}`);
+  await reportLanguage(ring);
   const registration = await navigator.serviceWorker.ready;
   const used = token();
   const present = await registration.pushManager.getSubscription();
@@ -111,7 +130,7 @@ async function turnOn() {
   if ((await Notification.requestPermission()) !== 'granted') {
     throw new Error(BLOCKED);
   } else if (!remember(wish, true)) {
-    throw new Error('Your browser stores nothing for this page. Allow that in its settings.');
+    throw new Error(t('Your browser stores nothing for this page. Allow that in its settings.'));
   }
   try {
     await align({ ring: true });
@@ -145,13 +164,13 @@ export function pushSettings() {
       onclick: event => section.ariaBusy && event.preventDefault(), // a disabled switch would lose the focus
       onchange: change,
     },
-    'Notify me on this device',
+    t('Notify me on this device'),
   );
   const input = label.firstChild;
   const section = h(
     'section',
     { class: 'push', 'data-push': true },
-    h('h2', {}, 'Notifications'),
+    h('h2', {}, t('Notifications')),
     label,
     about,
     status,
@@ -167,7 +186,7 @@ export function pushSettings() {
   async function change() {
     const on = input.checked;
     section.ariaBusy = 'true';
-    tellReader(on ? 'Turning on…' : 'Turning off…');
+    tellReader(on ? t('Turning on…') : t('Turning off…'));
     const problem = await (on ? turnOn() : turnOff()).catch(error => error.message);
     section.ariaBusy = null;
     section.draw(problem);
@@ -180,9 +199,9 @@ export function pushSettings() {
       input.disabled = Boolean(obstacle()) && !input.checked;
       about.textContent =
         obstacle() ??
-        'For messages, replies, mentions, likes, boosts, follows and announcements, also while this page is closed.';
+        t('For messages, replies, mentions, likes, boosts, follows and announcements, also while this page is closed.');
       const isOn = input.checked && !obstacle() && alignedFor === token();
-      tellReader(problem ?? (isBlocked ? BLOCKED : isOn ? 'On until you sign out here.' : ''), problem || isBlocked);
+      tellReader(problem ?? (isBlocked ? BLOCKED : isOn ? t('On until you sign out here.') : ''), problem || isBlocked);
     }
   };
   section.draw();

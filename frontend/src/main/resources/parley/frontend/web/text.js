@@ -1,5 +1,6 @@
 /** Measures texts, and shows times and numbers in a short form such as "5 min". */
 import { h } from './dom.js';
+import { locale, t } from './i18n/translate.js';
 
 /** Returns the length of a text as the cluster measures it, in UTF-8. */
 export const bytes = text => new TextEncoder().encode(text).length;
@@ -7,13 +8,16 @@ export const bytes = text => new TextEncoder().encode(text).length;
 /** Returns whether a text is invisible, because it has only blanks and characters without a shape. */
 export const isBlank = text => /^[\s\p{Cc}\p{Default_Ignorable_Code_Point}]*$/u.test(text);
 
-export const LANGUAGE = navigator.language.startsWith('en') ? navigator.language : 'en-GB';
-const format = options => new Intl.DateTimeFormat(LANGUAGE, options);
+export const LANGUAGE = locale;
+const format = options => new Intl.DateTimeFormat(locale, options);
 const toTheSecond = format({ dateStyle: 'full', timeStyle: 'medium' });
 const clock = format({ hour: 'numeric', minute: '2-digit' });
 const day = format({ day: 'numeric', month: 'short' });
 const dayAndYear = format({ day: 'numeric', month: 'short', year: 'numeric' });
 const weekday = format({ weekday: 'long' });
+const relative = new Intl.RelativeTimeFormat(locale, { numeric: 'auto' });
+const inMinutes = new Intl.NumberFormat(locale, { style: 'unit', unit: 'minute' });
+const inHours = new Intl.NumberFormat(locale, { style: 'unit', unit: 'hour' });
 
 /** Returns how many midnights ago a date was. */
 const daysAgo = date =>
@@ -27,35 +31,32 @@ function dateOf(date) {
 function ago(date) {
   const minutes = Math.floor((Date.now() - date) / 60_000);
   if (minutes < 1) {
-    return 'now';
+    return relative.format(0, 'second');
   }
   if (minutes < 60) {
-    return `${minutes} min`;
+    return inMinutes.format(minutes);
   }
-  return minutes < 12 * 60 || daysAgo(date) === 0
-    ? `${Math.floor(minutes / 60)} h`
-    : daysAgo(date) === 1
-      ? 'yesterday'
-      : dateOf(date);
+  return minutes < 12 * 60 || daysAgo(date) === 0 ? inHours.format(Math.floor(minutes / 60)) : dayOf(date);
 }
 
 /** Returns "today", "yesterday" or "12 Nov". */
 export function dayOf(time) {
   const date = new Date(time);
-  return ['today', 'yesterday'][Math.max(0, daysAgo(date))] ?? dateOf(date);
+  const days = Math.max(0, daysAgo(date));
+  return days < 2 ? relative.format(-days, 'day') : dateOf(date);
 }
+
+const withClock = (day, date) => t('{day}, {time}', { day, time: clock.format(date) });
 
 /** Returns a time for "you left off here": "18:02", "yesterday, 18:02", "Monday, 18:02" or "12 Nov, 18:02". */
 export function moment(time) {
   const date = new Date(time);
   const days = daysAgo(date);
-  const name =
-    days <= 0 ? '' : days === 1 ? 'yesterday, ' : days < 7 ? `${weekday.format(date)}, ` : `${dateOf(date)}, `;
-  return name + clock.format(date);
+  return days <= 0 ? clock.format(date) : withClock(days > 1 && days < 7 ? weekday.format(date) : dayOf(date), date);
 }
 
 /** Returns a time in the future: "12 Nov, 18:02". */
-export const until = time => `${dateOf(new Date(time))}, ${clock.format(new Date(time))}`;
+export const until = time => withClock(dateOf(new Date(time)), new Date(time));
 
 /** Returns "Saturday, 12 November 2026 at 18:02:31". */
 export const exactly = time => toTheSecond.format(new Date(time));
@@ -79,9 +80,9 @@ setInterval(() => {
  * @param {number} number
  * @param {Intl.NumberFormatOptions} [options]
  */
-export const formatNumber = (number, options) => number.toLocaleString(LANGUAGE, options);
+export const formatNumber = (number, options) => number.toLocaleString(locale, options);
 
-const short = new Intl.NumberFormat(LANGUAGE, { notation: 'compact' });
+const short = new Intl.NumberFormat(locale, { notation: 'compact' });
 
 /** Returns a short number: "950", "1.2K", and nothing for 0. */
 export const shortly = number => (Number(number) ? short.format(number) : '');
@@ -91,7 +92,7 @@ export const listed = parts => parts.flatMap((part, i) => [i ? (i === parts.leng
 
 /** Returns "1 post" or "1,200 posts". */
 export function count(number, one, many = `${one}s`) {
-  return `${Number(number ?? 0).toLocaleString(LANGUAGE)} ${Number(number) === 1 ? one : many}`;
+  return `${Number(number ?? 0).toLocaleString(locale)} ${Number(number) === 1 ? one : many}`;
 }
 
 /**

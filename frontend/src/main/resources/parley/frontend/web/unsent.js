@@ -2,6 +2,7 @@
 import { write } from './composer.js';
 import { h } from './dom.js';
 import { groupMark } from './group/labels.js';
+import { t } from './i18n/translate.js';
 import { isCut } from './net.js';
 import { discard, unsent } from './outbox.js';
 import { avatar, nameLink } from './people.js';
@@ -35,7 +36,7 @@ function unsentPost(entry) {
       h(
         'span',
         { class: 'tag' },
-        entry.state === 'refused' ? 'not posted' : isCut() ? 'waiting for connection' : 'sending',
+        entry.state === 'refused' ? t('not posted') : isCut() ? t('waiting for connection') : t('sending'),
       ),
     ),
     groupMark(entry.group),
@@ -46,9 +47,9 @@ function unsentPost(entry) {
         { class: 'problem' },
         entry.problem,
         ' ',
-        h('button', { class: 'link', onclick: rewrite }, 'Edit'),
+        h('button', { class: 'link', onclick: rewrite }, t('Edit')),
         ' ',
-        h('button', { class: 'link', onclick: () => discard(entry) }, 'Discard'),
+        h('button', { class: 'link', onclick: () => discard(entry) }, t('Discard')),
       ),
   );
 }

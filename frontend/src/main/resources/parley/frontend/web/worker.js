@@ -5,6 +5,9 @@
 
 const ICON = '/icon-192.png';
 
+/** The page translates the only text of this script. An older release registered it without one. */
+const REMINDER = new URL(location.href).searchParams.get('reminder') ?? 'Open Parley, or this device will stay silent.';
+
 /** These addresses have other pages than `app.js`, or files. */
 const OTHERS = /^\/(api|oauth|v1|media|avatars)(\/|$)/;
 
@@ -27,9 +30,10 @@ function read(data) {
   }
 }
 
-function show({ title, body, icon, url, notification_id: id }) {
+function show({ title, body, icon, url, notification_id: id, preferred_locale: lang }) {
   return registration.showNotification(title || 'Parley', {
     body,
+    lang,
     icon: icon || ICON,
     badge: '/icon-badge.png',
     tag: id ? String(id) : undefined, // a message that comes twice rings once
@@ -54,7 +58,7 @@ async function askForPage() {
   await tell('unsubscribed');
   const isSeen = (await windows()).some(client => client.visibilityState === 'visible');
   if (!isSeen && Notification.permission === 'granted') {
-    await show({ body: 'Open Parley, or this device will stay silent.', url: '/' });
+    await show({ body: REMINDER, url: '/' });
   }
 }
 

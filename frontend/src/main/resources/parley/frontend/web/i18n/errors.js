@@ -1,0 +1,236 @@
+/** Explains each ErrorReason of parley.proto to members. The host's own messages are English, and for programmers. */
+import { t } from './translate.js';
+
+/** @param {Record<string, string>} metadata */
+function suspension({ rule: number, rule_text: text, contact }) {
+  const rule = Number(number);
+  const why = text
+    ? t('Your account is suspended because of rule {rule}: “{text}”.', { rule, text })
+    : rule
+      ? t('Your account is suspended because of rule {rule}.', { rule })
+      : t('Your account is suspended.');
+  return contact ? `${why} ${t('If you have questions: {contact}', { contact })}` : why;
+}
+
+/**
+ * Returns the sentence for an error; undefined for a reason of a newer release, or none.
+ *
+ * @param {string | undefined} reason
+ * @param {Record<string, string>} metadata
+ */
+export function explain(reason, metadata) {
+  const { name, group, tag, character, seconds } = metadata;
+  const limit = Number(metadata.limit);
+  switch (reason) {
+    case 'ACCOUNT_SUSPENDED':
+      return suspension(metadata);
+    case 'USER_NOT_FOUND':
+      return name ? t('There’s no account named {name}.', { name }) : t('This account no longer exists.');
+    case 'INVALID_CHARACTER':
+      return character?.startsWith('U+')
+        ? t('This can’t contain line breaks or invisible characters.')
+        : t('A name can’t contain “{character}”. Use a–z, digits, dots, hyphens and underscores.', { character });
+    case 'INVALID_FIELD':
+    case 'INVALID_CHOICE':
+      return t('Something that you entered isn’t valid. Check it, and try again.');
+    case 'MALFORMED_REQUEST':
+    case 'INVALID_CURSOR':
+    case 'OUT_OF_SEQUENCE':
+    case 'GROUPS_HEADER_REQUIRED':
+    case 'METHOD_NOT_ALLOWED':
+      return t('That didn’t work. Reload the page, and try again.');
+    case 'UNKNOWN_FIELD':
+    case 'UNKNOWN_PATH':
+    case 'UPGRADE_PENDING':
+      return t('This isn’t available until the server’s update is complete. Try again later.');
+    case 'FIELD_EMPTY':
+      return t('This can’t be empty.');
+    case 'TOO_MANY_BYTES':
+      return t(
+        '{limit, plural, one {This is too long. The limit is # character, and some letters and emoji count more than once.} other {This is too long. The limit is # characters, and some letters and emoji count more than once.}}',
+        { limit },
+      );
+    case 'TOO_MANY_CHARACTERS':
+      return t(
+        '{limit, plural, one {This is too long. The limit is # character.} other {This is too long. The limit is # characters.}}',
+        { limit },
+      );
+    case 'TOO_MANY_ITEMS':
+      return t('That’s too many. The limit is {limit}.', { limit });
+    case 'NAME_RESERVED':
+      return t('The name {name} is reserved. Choose another one.', { name });
+    case 'PASSWORD_TOO_SHORT':
+      return t(
+        '{limit, plural, one {The password is too short. Use at least # character.} other {The password is too short. Use at least # characters.}}',
+        { limit },
+      );
+    case 'SELF_NOT_ALLOWED':
+      return t('You can’t do this with your own account.');
+    case 'REQUEST_TOO_LARGE':
+      return t('This is too much to send at once. Leave something out, and try again.');
+    case 'UNKNOWN_RULE':
+      return t('The rules have changed. Reload the page, and choose again.');
+    case 'INVALID_TAG':
+      return t('“{tag}” isn’t a hashtag. Use one word with at least one letter.', { tag });
+    case 'FILE_TOO_LARGE':
+    case 'DOCUMENT_TOO_LARGE':
+      return t('The file must be smaller than {limit} MB.', { limit });
+    case 'PICTURE_UNSUPPORTED':
+      return t('Parley can’t read this kind of picture. Save it as an ordinary JPEG, PNG or GIF, and try again.');
+    case 'PICTURE_DAMAGED':
+      return t('This picture is damaged or incomplete. Save it again, or choose another one.');
+    case 'PICTURE_TOO_LARGE':
+      return t('This picture is too large. Choose a smaller one.');
+    case 'PUSH_ENDPOINT_REFUSED':
+      return t('This server can’t send notifications to your browser. Try another browser, or ask an administrator.');
+    case 'GROUP_NAMED_IN_TEXT':
+      return t(
+        'The text names your group {group}, but people outside it could read it. Post it in the group, or leave out the @.',
+        { group },
+      );
+    case 'GROUP_POST_NOT_BOOSTABLE':
+      return t('Posts in groups can’t be boosted.');
+    case 'INVALID_POLL':
+      return t('Check the poll: it needs at least two options, which must be short and all different.');
+    case 'DOCUMENT_TYPE':
+      return t('This file can’t be attached. Save it in a common format, such as PDF, without a password.');
+    case 'INVALID_FILE_NAME':
+      return t('Give the file a shorter name, without slashes or invisible characters.');
+    case 'TIMED_OUT':
+      return t('The server didn’t answer in time. Check whether it worked before you try again.');
+    case 'POST_NOT_FOUND':
+    case 'POLL_NOT_FOUND':
+      return t('This post is no longer available.');
+    case 'TALK_NOT_FOUND':
+      return t('This conversation is no longer available.');
+    case 'MESSAGE_NOT_FOUND':
+      return t('This message is no longer available.');
+    case 'PICTURE_NOT_FOUND':
+      return t('This picture is no longer available.');
+    case 'DOCUMENT_NOT_FOUND':
+      return t('This document is no longer available.');
+    case 'TOKEN_NOT_FOUND':
+      return t('This device is already signed out.');
+    case 'GROUP_NOT_FOUND':
+      return t('This group doesn’t exist, or was deleted.');
+    case 'REPORT_NOT_FOUND':
+      return t('This report is already closed.');
+    case 'INVITATION_NOT_FOUND':
+      return t('This link has already expired or been withdrawn.');
+    case 'PUSH_NOT_FOUND':
+      return t('Notifications are off on this device.');
+    case 'RECIPIENT_UNREACHABLE':
+      return t('One of these people can’t get your messages.');
+    case 'LIST_NOT_FOUND':
+      return t('This list no longer exists.');
+    case 'FILTER_NOT_FOUND':
+      return t('This filter was changed or deleted. Reload the page.');
+    case 'NAME_TAKEN':
+    case 'NAME_TOO_SIMILAR':
+      return t('The name {name} is already taken.', { name });
+    case 'NAME_OF_DELETED_USER':
+      return t('The name {name} belonged to a deleted account, and can’t be used again.', { name });
+    case 'WRONG_USER':
+      return t('You are signed in with another account. Reload the page.');
+    case 'AWAITING_APPROVAL':
+      return t('An administrator will look at your request. You can read and post after that.');
+    case 'USER_INACTIVE':
+      return t('This account is suspended, or isn’t a member yet.');
+    case 'ADMINISTRATORS_ONLY':
+      return t('Only administrators can do this.');
+    case 'OPERATORS_ONLY':
+      return t('This can only be done on the server itself. Ask the person who runs it.');
+    case 'ONLY_CLEARING_ALLOWED':
+      return t('Administrators can remove parts of a profile, but can’t rewrite them.');
+    case 'ACCOUNT_NEEDS_PASSWORD':
+    case 'MESSAGES_NEED_PASSWORD':
+      return t('Your account needs a password for this. Ask an administrator.');
+    case 'INVITATION_REQUIRED':
+      return t('Only people with a link can join. Ask an administrator for one.');
+    case 'INVITATION_MISTYPED':
+      return t(
+        'This link isn’t valid. Check that it is complete and has no typos, or ask the person who sent it for a new one.',
+      );
+    case 'INVITATION_ENDED':
+      return t('This link no longer works. Ask the person who sent it for a new one.');
+    case 'INSECURE_CONNECTION':
+      return t('This connection isn’t encrypted, so it accepts no passwords. Ask an administrator.');
+    case 'ACCOUNT_USES_SIGN_ON':
+      return t('This account uses single sign-on, so it has no password. Ask an administrator if you need one.');
+    case 'NOT_GROUP_MEMBER':
+      return t('Only members of {group} can do this. Join the group first.', { group });
+    case 'NOT_GROUP_MANAGER':
+      return t('Only managers of {group} can do this.', { group });
+    case 'HOST_BUSY':
+    case 'RATE_LIMITED':
+      return t('The server is busy. Try again in a moment.');
+    case 'TOO_MANY_WRONG_PASSWORDS':
+      return t(
+        '{seconds, plural, one {Too many wrong passwords. Try again in # second.} other {Too many wrong passwords. Try again in # seconds.}}',
+        { seconds },
+      );
+    case 'TOO_MANY_WAITING_USERS':
+      return t('Many people are waiting already. Try again tomorrow.');
+    case 'TOO_MANY_INVITATIONS':
+      return t('Too many links would work at once. Withdraw some first.');
+    case 'TOO_MANY_REPORTS':
+      return t('Many of your reports are still open. Try again when administrators have looked at them.');
+    case 'TOO_MANY_TALKS':
+      return t('You have too many conversations. Leave some of them first.');
+    case 'UPLOAD_QUOTA_REACHED':
+      return t('You have reached the upload limit of {limit} MB in 24 hours. Try again later.', { limit });
+    case 'UPLOAD_TOO_SLOW':
+      return t('The upload took too long. Try again, or choose a smaller file.');
+    case 'DISK_FULL':
+    case 'MEMORY_FULL':
+      return t('The server has no room for this. Tell an administrator.');
+    case 'GROUP_LIMIT_REACHED':
+      return t('The group is full, or the account is in too many groups.');
+    case 'EDIT_CONFLICT':
+      return t('This post was edited in the meantime. Reload the page, and try again.');
+    case 'USER_BLOCKED':
+      return t('You have blocked {name}. Unblock this person first.', { name });
+    case 'USER_HAS_NO_PASSWORD':
+      return t('{name} needs a password first. Ask an administrator.', { name });
+    case 'NO_RECIPIENTS_LEFT':
+      return t('Nobody else in this conversation can get your messages any more.');
+    case 'LAST_GROUP_MANAGER':
+      return t('The group would have no manager. Make another member a manager first.');
+    case 'GROUP_STAYS_CLOSED':
+      return t('This group can’t be opened, because its posts were written for members only.');
+    case 'FOLLOWER_NOT_REMOVABLE':
+      return t('This follower can’t be removed. You can block them instead.');
+    case 'PICTURE_EXPIRED':
+      return t('This picture has expired. Remove it, and add it again.');
+    case 'PICTURE_ALREADY_POSTED':
+      return t('This picture is already posted. Edit the post to change its description.');
+    case 'PICTURE_ALREADY_SENT':
+      return t('This picture is already in a message. Delete the message, and send it again.');
+    case 'PUSH_DISABLED':
+      return t('This server sends no notifications at the moment. Ask an administrator.');
+    case 'MEMBER_NOT_FOLLOWED':
+    case 'FOLLOW_REQUIRED':
+      return t('Follow this person first.');
+    case 'LIMIT_REACHED':
+      return t('You have reached the limit of {limit}. Remove one first.', { limit });
+    case 'POLL_ENDED':
+      return t('This poll has ended.');
+    case 'ALREADY_VOTED':
+      return t('You have already voted, and a vote can’t be changed.');
+    case 'INVITATION_WITHDRAWN':
+      return t('Somebody has just withdrawn these links. Make new ones.');
+    case 'INTERNAL_ERROR':
+    case 'ERROR_REASON_UNSPECIFIED':
+      return t('Something went wrong on the server. If this happens again, tell an administrator.');
+    case 'HOSTS_UNAVAILABLE':
+      return t('Can’t reach Parley right now. Please try again.');
+    case 'SIGN_IN_REQUIRED':
+      return t('Sign in to do this.');
+    case 'SESSION_ENDED':
+      return t('You were signed out. Please sign in again.');
+    case 'WRONG_NAME_OR_PASSWORD':
+      return t('Wrong username or password.');
+    default:
+      return undefined;
+  }
+}
