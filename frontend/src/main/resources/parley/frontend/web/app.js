@@ -9,6 +9,7 @@ import { badge, drawCount, h, openDialog, soon } from './dom.js';
 import { drawEdits } from './edits.js';
 import { expired, inviteView, loginView, signupView, waitingView } from './entrance.js';
 import { followedTagsView } from './followed-tags/views.js';
+import { searchView } from './full-text/view.js';
 import { groupsView } from './group/directory.js';
 import { drawGroups } from './group/labels.js';
 import { groupsKnown } from './group/memberships.js';
@@ -23,7 +24,7 @@ import { bus, me, tell } from './session.js';
 import { recall } from './storage.js';
 import { messagesView } from './talks.js';
 import { threadView } from './thread.js';
-import { peopleView, publicView, reactorsView, searchView, tagView, userView } from './timelines.js';
+import { peopleView, publicView, reactorsView, tagView, userView } from './timelines.js';
 import { listsView, listView } from './user-lists/views.js';
 
 const KEPT_VIEWS = 8;

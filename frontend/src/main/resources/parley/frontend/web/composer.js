@@ -2,13 +2,15 @@
 import { Attachments } from './attachments.js';
 import { h, icon, openDialog, say } from './dom.js';
 import { Audience } from './group/audience.js';
+import { t } from './i18n/translate.js';
 import { nameCompletion } from './names.js';
 import { send } from './outbox.js';
+import { displayName } from './people.js';
 import { PollEditor } from './poll/editor.js';
 import { privateKey, rememberOwn } from './private.js';
 import { bus, me } from './session.js';
 import { keys, recall, remember } from './storage.js';
-import { bytes, count, isBlank } from './text.js';
+import { bytes, isBlank } from './text.js';
 
 const LIMIT_BYTES = Number(document.documentElement.dataset.textBytesMax);
 const NEAR_BYTES = 200;
@@ -77,6 +79,7 @@ function attachmentsOf(stored) {
  * @param beginning a text that is not worth sending
  * @param poll a {@link PollEditor}, if the post can get a poll
  * @param mayBeEmpty whether the post has content that the form does not show
+ * @param enterSends whether Enter sends the text, and Shift+Enter makes a new line
  * @param notes elements above the buttons
  * @param buttons further buttons
  * @param footer an element below the buttons that describes the field
@@ -85,11 +88,11 @@ function attachmentsOf(stored) {
  */
 export function postForm(options) {
   const { label, placeholder, action, verb, beginning = '', attachments, onchange, submit } = options;
-  const { notes, buttons, footer, poll, mayBeEmpty } = options;
+  const { notes, buttons, footer, poll, mayBeEmpty, enterSends } = options;
   const left = h('output', {
     'aria-live': 'off',
     id: `left-${++forms}`,
-    title: 'Accented letters, other alphabets and emoji count as 2 to 4 characters each',
+    title: t('Accented letters, other alphabets and emoji count as 2 to 4 characters each'),
   });
   const button = h('button', { class: 'primary', 'data-action': action }, verb);
   footer?.setAttribute('id', `footer-${forms}`);
@@ -106,9 +109,10 @@ export function postForm(options) {
     hidden: true,
     dir: 'auto',
     autocomplete: 'off',
-    'aria-label': 'Content warning',
-    placeholder: 'What is it about? People see this first.',
+    'aria-label': t('Content warning'),
+    placeholder: t('What is it about? People see this first.'),
   });
+  const suggestions = nameCompletion(text);
   let isWaiting = false; // the reader has sent the post, and its pictures are still being uploaded
   let isSending = false;
   const tool = (action, name, label, title, onclick) =>
@@ -117,15 +121,15 @@ export function postForm(options) {
       { type: 'button', class: 'quiet', 'data-action': action, 'aria-label': label, title, onclick },
       icon(name),
     );
-  const attach = tool('attach', 'picture', 'Add pictures', 'Add pictures, or drop or paste them', () =>
+  const attach = tool('attach', 'picture', t('Add pictures'), t('Add pictures, or drop or paste them'), () =>
     attachments.choose(),
   );
   const attachDocument =
     attachments.takesDocuments &&
-    tool('attach-document', 'document', 'Add documents', 'Add PDF or office documents', () =>
+    tool('attach-document', 'document', t('Add documents'), t('Add PDF or office documents'), () =>
       attachments.documentUploads.choose(),
     );
-  const warn = tool('warn', 'warning', 'Content warning', 'Hide the post behind a content warning', () => {
+  const warn = tool('warn', 'warning', t('Content warning'), t('Hide the post behind a content warning'), () => {
     fill({ text: text.value, warning: warning.hidden ? '' : undefined });
     (warning.hidden ? text : warning).focus();
     onchange();
@@ -133,6 +137,7 @@ export function postForm(options) {
 
   /** Shows a text. Shows the field for a content warning unless the warning is undefined. */
   function fill(post) {
+    suggestions.close();
     text.value = post.text;
     warning.value = post.warning ?? '';
     warning.hidden = post.warning === undefined;
@@ -157,22 +162,23 @@ export function postForm(options) {
   function draw() {
     const room = LIMIT_BYTES - bytes(text.value) - bytes(warning.value);
     const problem = text.value.includes('\0')
-      ? 'Posts can’t contain NUL characters'
+      ? t('Posts can’t contain NUL characters')
       : room < 0
-        ? `${count(-room, 'character')} too long`
+        ? t('{count, plural, one {# character too long} other {# characters too long}}', { count: -room })
         : attachments.hasFailed
-          ? 'A file wasn’t uploaded'
+          ? t('A file wasn’t uploaded')
           : '';
     if (problem && !left.classList.contains('over')) {
       say(problem, true);
     }
     left.classList.toggle('over', Boolean(problem));
-    left.textContent = problem || `${count(room, 'character')} left`;
+    left.textContent =
+      problem || t('{count, plural, one {# character left} other {# characters left}}', { count: room });
     left.hidden = !problem && (room > NEAR_BYTES || !text.value);
     const isEmpty = isBlank(text.value) || text.value.trim() === beginning.trim();
     const isComplete = (poll?.validate(!isEmpty) ?? true) && (!isEmpty || attachments.count || mayBeEmpty);
     button.disabled = Boolean(problem) || !isComplete || isWaiting || isSending;
-    button.textContent = isWaiting ? 'Uploading…' : isSending ? 'Saving…' : verb;
+    button.textContent = isWaiting ? t('Uploading…') : isSending ? t('Saving…') : verb;
     text.readOnly = warning.readOnly = attach.disabled = warn.disabled = attachments.element.inert = isSending;
   }
 
@@ -201,7 +207,8 @@ export function postForm(options) {
         draw();
       },
       onkeydown: event => {
-        if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
+        const isPlain = event.target === text && !event.shiftKey && !event.altKey && !event.defaultPrevented;
+        if (event.key === 'Enter' && (event.ctrlKey || event.metaKey || (enterSends && isPlain))) {
           event.preventDefault();
           form.requestSubmit();
         }
@@ -227,7 +234,7 @@ export function postForm(options) {
     notes,
     h('div', { class: 'buttons' }, attach, attachDocument, poll?.button, warn, left, buttons, button),
     footer,
-    nameCompletion(text), // below the buttons, which must not move when it closes
+    suggestions,
   );
   form.attach = files => isSending || attachments.add(files);
   return Object.assign(form, { fill, written, isSending: () => isSending });
@@ -242,7 +249,7 @@ export function postForm(options) {
  */
 export function composer({ answered, group = answered?.group, done = () => {} } = {}) {
   const beginning = answered && answered.author !== me() ? `@${answered.author} ` : '';
-  const label = answered ? `Reply to ${answered.author}` : 'Write a post';
+  const label = answered ? t('Reply to {name}', { name: displayName(answered.author) }) : t('Write a post');
   const stored = draftKeys(answered, group);
   const attachments = attachmentsOf(stored);
   const audience = new Audience(group, Boolean(answered));
@@ -277,9 +284,9 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
 
   const form = postForm({
     label,
-    placeholder: answered ? label : group ? 'Write to the group' : 'What’s happening?',
+    placeholder: answered ? label : group ? t('Write to the group') : t('What’s happening?'),
     action: answered ? 'answer' : 'post',
-    verb: answered ? 'Reply' : 'Post',
+    verb: answered ? t('verb|Reply') : t('verb|Post'),
     beginning,
     attachments,
     poll,
@@ -318,7 +325,7 @@ export function write(post) {
     return here;
   }
   const form = composer({ answered, group, done: () => dialog.close() });
-  const { dialog, closed } = openDialog(answered ? 'Reply' : 'New post', form);
+  const { dialog, closed } = openDialog(answered ? t('verb|Reply') : t('New post'), form);
   form.elements.text.focus();
   closed.then(() => here?.refresh());
   return form;

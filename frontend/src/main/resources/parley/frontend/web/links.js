@@ -19,15 +19,19 @@ const ADDRESS_END =
   String.raw`|(?<=[A-Za-z0-9])[${UNSPACED}]`;
 const ADDRESS = String.raw`[Hh][Tt]{2}[Pp][Ss]?:\/\/(?=[\p{L}\p{N}\[])(?:(?!${ADDRESS_END})[^])+`;
 const NAME = String.raw`${NAME_START}(?<name>[\w.\-]+)(?![.\-]|:\/\/|${MORE_WORD})(?:@(?<host>[\w.\-]*\w(?::\d+)?)(?!${MORE_WORD})|(?<=[.\-])|(?!@[\p{L}\p{N}]))`;
-const TAG = String.raw`(?<!(?![\uFE00-\uFE0F\u20E3])[\p{L}\p{M}\p{N}_&\/#\uFF03])[#\uFF03](?=[\p{N}_]*\p{L})[${TAG_LETTER}${TAG_JOINER}]*[${TAG_LETTER}](?![${TAG_LETTER}]|:\/\/)`;
+const TAG_START = String.raw`(?<!(?![\uFE00-\uFE0F\u20E3])[\p{L}\p{M}\p{N}_&\/#\uFF03])[#\uFF03]`;
+const TAG = String.raw`${TAG_START}(?=[\p{N}_]*\p{L})[${TAG_LETTER}${TAG_JOINER}]*[${TAG_LETTER}](?![${TAG_LETTER}]|:\/\/)`;
 
 const PUNCTUATION = /(?![/#%&*@\\])[\p{Po}\p{Pi}\p{Pf}]/u;
 const EMPHASIS = /(?<![\w@\uFF20])_/;
 const USUAL_NAME = /^\w+(?:[.-]\w+)*$/;
 const BRACKETS = { ')': '(', ']': '[', '}': '{' };
 
-/** Matches the beginning of a name that ends where the text ends. */
-export const BEGUN_NAME = new RegExp(String.raw`${NAME_START}([\w.\-]+)$`, 'u');
+/** Matches the beginning of a username, or up to two words of a display name, at the end of a text. */
+export const BEGUN_NAME = new RegExp(String.raw`${NAME_START}([${TAG_LETTER}.'’\-]+(?: [${TAG_LETTER}\-]+)?)$`, 'u');
+
+/** Matches the beginning of a hashtag at the end of a text. */
+export const BEGUN_TAG = new RegExp(String.raw`${TAG_START}(?=[\p{N}_]*\p{L})([${TAG_LETTER}${TAG_JOINER}]+)$`, 'u');
 
 /**
  * Returns the links of a text, in order: `start`, `text`, and `user` if the link is a name. `userOf` returns the user

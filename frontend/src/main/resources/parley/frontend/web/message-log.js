@@ -3,6 +3,7 @@
  * each new message. For all others, nothing moves.
  */
 import { h } from './dom.js';
+import { t } from './i18n/translate.js';
 import { messageElement } from './message.js';
 import { me } from './session.js';
 
@@ -24,14 +25,14 @@ export class MessageLog {
   #older;
   #isLoading = false;
   #load;
-  #gap = h('div', { class: 'gap', hidden: true }, 'Loading…');
+  #gap = h('div', { class: 'gap', hidden: true }, t('Loading…'));
   /** Older messages stand outside the log, because a screen reader says all that is added there. */
   #earlier = h('div');
-  #log = h('div', { role: 'log', 'aria-label': 'Messages', 'aria-relevant': 'additions' });
+  #log = h('div', { role: 'log', 'aria-label': t('Messages'), 'aria-relevant': 'additions' });
   #observer = new IntersectionObserver(entries => entries.at(-1).isIntersecting && this.#loadOlder(), {
     rootMargin: `${NEAR_PX}px 0px`,
   });
-  line = h('div', { class: 'line', 'data-line': true }, 'New');
+  line = h('div', { class: 'line', 'data-line': true }, t('New'));
   element = h('div', {}, this.#gap, this.#earlier, this.#log);
 
   /** @param load promises an answer of ListMessages for some parameters */

@@ -1,27 +1,27 @@
 /** Shows one message, the messages that the cluster does not have yet, and the people of a talk. */
 import { h, icon, say, sure } from './dom.js';
+import { list, rich, t } from './i18n/translate.js';
 import { report } from './moderation.js';
 import { call, isCut, path, query, unlessGone } from './net.js';
 import { discard, unsentMessages } from './outbox.js';
-import { avatar, nameLink } from './people.js';
+import { avatar, displayName, nameLabel, nameLink } from './people.js';
 import { contentOf } from './post.js';
 import { me, tell } from './session.js';
-import { count, exactly, listed, moment } from './text.js';
+import { exactly, moment } from './text.js';
 
 const FACES_MAX = 3;
 
-export const them = name => h('bdi', {}, name);
-
-/** Returns names in the order of the alphabet. */
-export const inOrder = people => people.toSorted((a, b) => a.localeCompare(b));
+/** Sorts usernames by their display names. */
+export const inOrder = people => people.toSorted((a, b) => displayName(a).localeCompare(displayName(b)));
 
 /** Returns the words for people whom a block hides. */
-export const hiddenWords = number => `${count(number, 'person', 'people')} whom you don’t see`;
+const hiddenWords = count =>
+  t('{count, plural, one {# person whom you don’t see} other {# people whom you don’t see}}', { count });
 
 /** Returns the others of a talk. `create` makes the element for a name. */
-export function othersOf({ people, hiddenPeople }, create = them) {
+export function othersOf({ people, hiddenPeople }, create = nameLabel) {
   const all = [...inOrder(people).map(create), ...(hiddenPeople ? [hiddenWords(hiddenPeople)] : [])];
-  return all.length ? listed(all) : ['Only you'];
+  return all.length ? list(all) : [t('Only you')];
 }
 
 /** Creates the faces of a talk. Together they take the room of one. */
@@ -34,13 +34,19 @@ export function facesOf({ people }) {
 export const addressTo = people => `/messages/new${query({ to: people.join() })}`;
 
 async function remove(message) {
-  if (!(await sure('Delete this message?', 'This deletes the message for everyone. It can’t be undone.', 'Delete'))) {
+  if (
+    !(await sure(
+      t('Delete this message?'),
+      t('This deletes the message for everyone. It can’t be undone.'),
+      t('Delete'),
+    ))
+  ) {
     return;
   }
   try {
     await unlessGone(call('DELETE', path`/v1/users/${message.author}/messages/${message.index}`));
     tell('message', { kind: 'DELETED', talk: message.talk, index: message.index });
-    say('Message deleted');
+    say(t('Message deleted'));
   } catch (error) {
     say(error.message);
   }
@@ -51,7 +57,8 @@ const bubbleOf = (message, ...before) =>
   h('div', { class: 'bubble' }, before, contentOf(Object.assign(message, { mentions: [] })));
 
 function referenceOf({ replyTo, replyToAuthor: author }) {
-  const words = [icon('reply'), h('span', {}, author ? ['about a post by ', them(author)] : 'about a deleted post')];
+  const about = author ? rich('about a post by {user}', { user: nameLabel(author) }) : t('about a deleted post');
+  const words = [icon('reply'), h('span', {}, about)];
   return (
     Number(replyTo) > 0 &&
     h(author ? 'a' : 'span', { class: 'answered', href: author && `/@${author}/${replyTo}` }, words)
@@ -63,17 +70,18 @@ export function messageElement(message) {
   const { kind, index, author, createTime } = message;
   const time = createTime && h('time', { datetime: createTime, title: exactly(createTime) }, moment(createTime));
   if (kind === 'LEFT') {
-    return h('p', { class: 'happened' }, them(author), ' left the conversation', time && [' · ', time]);
+    const words = rich('{user} left the conversation', { user: nameLabel(author) });
+    return h('p', { class: 'happened' }, words, time && [' · ', time]);
   }
   const isOwn = author === me();
   const [action, label, onclick] = isOwn
-    ? ['remove', 'Delete message', () => remove(message)]
-    : ['report', 'Report message', () => report(author, message, 'message')];
+    ? ['remove', t('Delete message'), () => remove(message)]
+    : ['report', t('Report message'), () => report(author, message, 'message')];
   return h(
     'article',
     { class: isOwn ? 'message own' : 'message', 'data-message': index, tabindex: '-1' },
     !isOwn && avatar(author),
-    h('header', {}, isOwn ? h('span', { class: 'unseen' }, 'You') : nameLink(author), time),
+    h('header', {}, isOwn ? h('span', { class: 'unseen' }, t('You')) : nameLink(author), time),
     bubbleOf(message, referenceOf(message)),
     h(
       'button',
@@ -108,7 +116,7 @@ export function unsentMessageList(belongs, edit) {
 
 function unsentElement(entry, edit) {
   const { state, talk, people, problem } = entry;
-  const to = h('span', { class: 'to' }, 'To ', listed(people.map(them)));
+  const to = h('span', { class: 'to' }, rich('To {people}', { people: list(people.map(nameLabel)) }));
   const rewrite = () => {
     edit(entry);
     discard(entry);
@@ -120,7 +128,11 @@ function unsentElement(entry, edit) {
       'header',
       {},
       edit ? !talk && to : h('a', { href: talk ? `/messages/${talk}` : addressTo([]) }, to),
-      h('span', { class: 'tag' }, state === 'refused' ? 'not sent' : isCut() ? 'waiting for connection' : 'sending'),
+      h(
+        'span',
+        { class: 'tag' },
+        state === 'refused' ? t('not sent') : isCut() ? t('waiting for connection') : t('sending'),
+      ),
     ),
     bubbleOf({ ...entry }),
     state === 'refused' &&
@@ -128,8 +140,8 @@ function unsentElement(entry, edit) {
         'footer',
         {},
         h('span', { class: 'problem' }, problem),
-        edit && h('button', { class: 'link', onclick: rewrite }, 'Edit'),
-        h('button', { class: 'link', onclick: () => discard(entry) }, 'Discard'),
+        edit && h('button', { class: 'link', onclick: rewrite }, t('Edit')),
+        h('button', { class: 'link', onclick: () => discard(entry) }, t('Discard')),
       ),
   );
 }

@@ -1,118 +1,154 @@
-/** Completes @names while the reader writes: first with people on the page, then with all others. */
+/** Completes @names and #hashtags while the reader writes: first from the page, then from the cluster. */
+import { begunAlone, begunInList, begunInText } from './completion/begun.js';
+import { placeAt } from './completion/caret.js';
+import { PEOPLE, TAGS } from './completion/matches.js';
 import { h, say } from './dom.js';
-import { BEGUN_NAME } from './links.js';
-import { call, query } from './net.js';
-import { avatar, metNames } from './people.js';
-import { me } from './session.js';
-import { count } from './text.js';
+import { t } from './i18n/translate.js';
+import { avatar, nameParts } from './people.js';
 
-const SHOWN_MAX = 5;
+const SHOWN_MAX = 6;
 const PAUSE_MS = 150;
 
 let lists = 0;
 
+const placeOpenList = () => document.querySelector('.names:not([hidden])')?.place();
+addEventListener('scroll', placeOpenList, { capture: true, passive: true });
+window.visualViewport?.addEventListener('resize', placeOpenList);
+
 /**
- * Returns the list of names for a text field, to put below it. Arrow keys, Enter and Tab choose a name. Escape closes
- * the list.
+ * Returns the list of suggestions for a text field. Put it anywhere in the form: it opens at the caret. Arrow keys, Enter
+ * and Tab choose one. Escape closes the list.
  *
- * @param plain whether the field has only names, which need no @
+ * @param {HTMLTextAreaElement | HTMLInputElement} text
+ * @param {object} [options]
+ * @param {boolean} [options.plain] whether the field has only names, which need no @
+ * @param {(name: string) => void} [options.pick] takes the chosen name from a field that has one name at a time
+ * @param {() => string[]} [options.without] returns the names to leave out
  */
-export function nameCompletion(text, { plain = false } = {}) {
-  const pattern = plain ? /([\w.-]+)$/ : BEGUN_NAME;
+export function nameCompletion(text, { plain = false, pick, without = () => [] } = {}) {
   const list = h('ul', {
     class: 'names',
     role: 'listbox',
-    'aria-label': 'People',
+    popover: 'manual', // a post or a dialog would clip it
+    'aria-label': t('Suggestions'),
     id: `names-${++lists}`,
     hidden: true,
+    onpointerdown: event => event.preventDefault(), // the text keeps the focus
   });
+  const read = pick ? begunAlone : plain ? begunInList : begunInText;
+  let begun; // null after the list was closed, so that a late answer does not open it again
+  let end;
+  let shown = [];
   let chosen = 0;
   let asking;
 
-  const begun = () =>
-    text.selectionStart === text.selectionEnd && text.value.slice(0, text.selectionStart).match(pattern)?.[1];
-
-  function show(names) {
-    const shown = names.slice(0, SHOWN_MAX);
-    if (shown.length && list.hidden) {
-      say(`${count(shown.length, 'name')}, use the arrow keys`, true);
-    }
-    list.replaceChildren(
-      ...shown.map((name, i) =>
-        h(
+  function option(value, i) {
+    const attributes = { role: 'option', id: `${list.id}-${i}`, onclick: () => take(value) };
+    return begun.isTag
+      ? h('li', { ...attributes, 'data-tag': value }, h('bdi', {}, `#${value}`))
+      : h(
           'li',
-          {
-            role: 'option',
-            id: `${list.id}-${i}`,
-            'data-name': name,
-            onpointerdown: event => event.preventDefault(), // the text keeps the focus
-            onclick: () => take(name),
-          },
-          avatar(name),
-          h('bdi', {}, `@${name}`),
-        ),
-      ),
-    );
-    list.hidden = !shown.length;
-    list.scrollIntoView({ block: 'nearest' });
-    choose(0);
+          { ...attributes, 'data-name': value },
+          avatar(value),
+          h('span', { class: 'person-link' }, nameParts(value)),
+        );
+  }
+
+  function show(values) {
+    const kept = chosen > 0 && shown[chosen];
+    const isComplete = !pick && values.length === 1 && values[0] === begun.typed;
+    const taken = without();
+    shown = isComplete ? [] : values.filter(value => !taken.includes(value)).slice(0, SHOWN_MAX);
+    const count = shown.length;
+    list.replaceChildren(...shown.map(option));
+    if (count && list.hidden) {
+      say(
+        t('{count, plural, one {# suggestion, use the arrow keys} other {# suggestions, use the arrow keys}}', {
+          count,
+        }),
+        true,
+      );
+    }
+    list.hidden = !count;
+    if (count) {
+      list.togglePopover(true);
+      list.place();
+    }
+    choose(Math.max(0, shown.indexOf(kept)));
+  }
+
+  function close() {
+    clearTimeout(asking);
+    begun = null;
+    show([]);
   }
 
   function choose(i) {
-    chosen = (i + list.children.length) % (list.children.length || 1);
+    chosen = (i + shown.length) % (shown.length || 1);
     [...list.children].forEach((option, i) => option.setAttribute('aria-selected', i === chosen));
     if (list.hidden) {
       text.removeAttribute('aria-activedescendant');
     } else {
       text.setAttribute('aria-activedescendant', list.children[chosen].id);
+      list.children[chosen].scrollIntoView({ block: 'nearest' });
     }
   }
 
-  function take(name) {
-    const end = text.selectionStart;
-    const start = end - (begun() ? begun().length + (plain ? 0 : 1) : 0); // the cursor may have moved away
-    text.setRangeText(plain ? `${name}, ` : `@${name} `, start, end, 'end');
+  function take(value) {
+    if (pick) {
+      pick(value);
+    } else {
+      const completed = plain ? `${value}, ` : `${begun.isTag ? '#' : '@'}${value} `;
+      text.setRangeText(completed, begun.start, text.value[end] === ' ' ? end + 1 : end, 'end');
+    }
     text.dispatchEvent(new Event('input', { bubbles: true }));
   }
 
-  async function update() {
-    clearTimeout(asking);
-    const start = begun();
-    if (!start) {
-      return show([]);
+  function update() {
+    end = text.selectionStart;
+    const asked = read(pick ? text.value : text.value.slice(0, end));
+    if (!asked || document.activeElement !== text) {
+      return close();
     }
-    const fits = name => name.toLowerCase().startsWith(start.toLowerCase()) && name !== me();
-    const met = metNames().filter(fits);
-    show(met.includes(start) ? [] : met);
+    const source = asked.isTag ? TAGS : PEOPLE;
+    begun = asked;
+    chosen = 0;
+    show(source.known(asked.typed));
+    clearTimeout(asking);
     asking = setTimeout(async () => {
-      const { users = [] } = await call(
-        'GET',
-        '/v1/users' + query({ query: start, pageSize: 100, viewer: me() }),
-      ).catch(() => ({}));
-      if (begun() === start && document.activeElement === text) {
-        const followed = users.filter(user => user.followedByViewer);
-        const all = [...new Set([...met, ...[...followed, ...users].map(user => user.name).filter(fits)])];
-        show(all.includes(start) ? [] : all);
+      const found = await source.search(asked.typed).catch(() => source.known(asked.typed));
+      closeIfMoved();
+      if (begun === asked) {
+        show(found);
       }
     }, PAUSE_MS);
+  }
+
+  function closeIfMoved() {
+    if (begun && (text.selectionStart !== end || text.selectionEnd !== end || !list.isConnected)) {
+      close();
+    }
   }
 
   const KEYS = {
     ArrowDown: () => choose(chosen + 1),
     ArrowUp: () => choose(chosen - 1),
-    Enter: () => take(list.children[chosen].dataset.name),
-    Tab: () => take(list.children[chosen].dataset.name),
-    Escape: () => show([]),
+    Enter: () => take(shown[chosen]),
+    Tab: () => take(shown[chosen]),
+    Escape: close,
   };
   text.setAttribute('aria-autocomplete', 'list');
   text.setAttribute('aria-controls', list.id);
   text.addEventListener('input', update);
-  text.addEventListener('blur', () => show([]));
+  text.addEventListener('blur', close);
+  text.addEventListener('keyup', closeIfMoved);
+  text.addEventListener('click', closeIfMoved);
   text.addEventListener('keydown', event => {
+    closeIfMoved();
     if (!list.hidden && Object.hasOwn(KEYS, event.key) && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
       event.preventDefault();
       KEYS[event.key]();
     }
   });
-  return list;
+  return Object.assign(list, { close, place: () => placeAt(list, text, begun.start) });
 }

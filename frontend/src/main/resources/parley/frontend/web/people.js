@@ -130,12 +130,15 @@ async function loadAsked() {
   [...elements.values()].flat().forEach(element => element.draw()); // they may not be in the page yet
 }
 
+/** @param {string} name @returns {boolean} */
+export const isAdministrator = name => community.administrators?.includes(name) ?? false;
+
 /** @param {HTMLElement} element */
 function drawBadges(element) {
   const { badges: name, badgesIn: group } = element.dataset;
   const badge = (role, picture, label, title) => h('span', { 'data-badge': role, title }, icon(picture), label);
   const shown = [
-    community.administrators?.includes(name) &&
+    isAdministrator(name) &&
       badge('administrator', 'community', t('badge|Admin'), t('Administrator of this community')),
     groupNamed(group).managers?.includes(name) &&
       badge('manager', 'group', t('badge|Manager'), t('Manager of this group')),
@@ -286,7 +289,7 @@ function askToBlock(name, block) {
     {},
     t('You won’t see each other, and they can’t follow, answer or mention you.'),
     ' ',
-    community.administrators?.includes(name)
+    isAdministrator(name)
       ? t('As an administrator, they can still read your posts.')
       : !isClosed() && t('They can still read your posts without signing in.'),
   );

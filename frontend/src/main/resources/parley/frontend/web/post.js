@@ -185,7 +185,7 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
     h(
       'header',
       {},
-      nameLink(post.author),
+      nameLink(post.author, post),
       post.state === 'safe' && h('span', { class: 'tag safe' }, 'posted'),
       post.unlisted && h('span', { class: 'tag', title: 'Not in public timelines and searches' }, 'unlisted'),
       edited,

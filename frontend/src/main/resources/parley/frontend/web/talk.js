@@ -1,28 +1,32 @@
 /** Shows one talk: its people, its messages with the oldest on top, and the form below them. */
 import { ask, h, icon, say } from './dom.js';
-import { facesOf, hiddenWords, othersOf, them, unsentMessageList } from './message.js';
+import { rich, t } from './i18n/translate.js';
+import { facesOf, othersOf, unsentMessageList } from './message.js';
 import { dropDraft, messageForm } from './message-form.js';
 import { isAtEnd, MessageLog, toEnd } from './message-log.js';
 import { reportSomeoneButton } from './moderation.js';
 import { call, inTurn, path, query, unlessGone } from './net.js';
 import { discard, unsentMessages } from './outbox.js';
-import { introduce, userLink } from './people.js';
+import { introduce, nameLink, userLink } from './people.js';
 import { hear, me, tell } from './session.js';
-import { count } from './text.js';
 
 const PAGE = 50;
 
 async function load(talk, parameters, patience) {
   const address = path`/v1/users/${me()}/talks/${talk}` + query({ pageSize: PAGE, ...parameters });
   const page = await call('GET', address, { patience });
-  await introduce(page.messages.map(message => message.author));
+  await introduce([...page.talk.people, ...page.messages.map(message => message.author)]);
   return page;
 }
 
 /** Asks whether the reader wants to leave a talk, and leaves it. */
 async function leave(talk) {
-  const effect = h('p', {}, 'You won’t see it any more, not even what you wrote. The others will see that you left.');
-  const hasLeft = await ask('Leave this conversation?', [effect], 'Leave', () =>
+  const effect = h(
+    'p',
+    {},
+    t('You won’t see it any more, not even what you wrote. The others will see that you left.'),
+  );
+  const hasLeft = await ask(t('Leave this conversation?'), [effect], t('Leave'), () =>
     unlessGone(call('DELETE', path`/v1/users/${me()}/talks/${talk}`)),
   );
   if (hasLeft) {
@@ -33,18 +37,24 @@ async function leave(talk) {
 /** Creates the lines about people who are missing. */
 function remarksOn({ id, people, hiddenPeople }, deleted) {
   const remark = (...words) => h('p', { class: 'happened' }, ...words);
-  const offer = h('button', { class: 'link', onclick: () => leave(id) }, 'Leave');
+  const offer = h('button', { class: 'link', onclick: () => leave(id) }, t('Leave'));
   return [
-    ...[...deleted].map(name => remark(them(name), '’s account was deleted')),
+    ...[...deleted].map(name => remark(rich('{user}’s account was deleted', { user: name }))),
     hiddenPeople > 0 &&
       remark(
-        `This conversation has ${hiddenWords(hiddenPeople)}. `,
-        !people.length && 'You can’t write here. ',
+        t(
+          '{count, plural, one {This conversation has # person whom you don’t see.} other {This conversation has # people whom you don’t see.}}',
+          { count: hiddenPeople },
+        ),
+        ' ',
+        !people.length && [t('You can’t write here.'), ' '],
         offer,
         ' ',
         reportSomeoneButton(),
       ),
-    !people.length && !hiddenPeople && remark('Nobody else is here any more. You can read, but not write. ', offer),
+    !people.length &&
+      !hiddenPeople &&
+      remark(t('Nobody else is here any more. You can read, but not write.'), ' ', offer),
   ].filter(Boolean);
 }
 
@@ -92,13 +102,17 @@ export async function talkView(index, go) {
       {},
       h(
         'a',
-        { href: '/messages', class: 'back', 'aria-label': 'All messages', title: 'All messages' },
+        { href: '/messages', class: 'back', 'aria-label': t('All messages'), title: t('All messages') },
         icon('previous'),
       ),
       faces,
       heading,
-      h('button', { class: 'skip', onclick: write }, 'Skip to writing'),
-      h('button', { 'data-action': 'leave', 'aria-label': 'Leave conversation', onclick: () => leave(id) }, 'Leave'),
+      h('button', { class: 'skip', onclick: write }, t('Skip to writing')),
+      h(
+        'button',
+        { 'data-action': 'leave', 'aria-label': t('Leave conversation'), onclick: () => leave(id) },
+        t('Leave'),
+      ),
     ),
     h('div', { class: 'messages' }, log.element, remarks, unsent),
     footer,
@@ -111,7 +125,12 @@ export async function talkView(index, go) {
 
   function drawPeople(page) {
     if (!heading.hasChildNodes() || String(othersOf(talk, String)) !== String(othersOf(page.talk, String))) {
-      heading.replaceChildren(h('span', { class: 'unseen' }, 'Conversation: '), ...othersOf(page.talk, userLink));
+      heading.replaceChildren(
+        ...rich('<hidden>Conversation: </hidden>{people}', {
+          hidden: parts => h('span', { class: 'unseen' }, parts),
+          people: othersOf(page.talk, page.talk.people.length === 1 ? name => nameLink(name) : userLink),
+        }),
+      );
       faces.replaceChildren(facesOf(page.talk));
     }
     talk = page.talk;
@@ -143,7 +162,8 @@ export async function talkView(index, go) {
       return;
     }
     const number = isAtEnd() ? 0 : log.countUnread(readIndex);
-    fresh.textContent = `↓ ${count(number, 'new message')}`;
+    const words = t('{count, plural, one {# new message} other {# new messages}}', { count: number });
+    fresh.textContent = `↓ ${words}`;
     fresh.dataset.newPosts = number;
     fresh.hidden = !number;
     if (isAtEnd() && log.countUnread(readIndex)) {
@@ -171,7 +191,7 @@ export async function talkView(index, go) {
     element.replaceChildren();
     if (element.isConnected) {
       element.remove();
-      say('You left the conversation');
+      say(t('You left the conversation'));
       go('/messages', { replace: true });
     }
   }
@@ -233,7 +253,7 @@ export async function talkView(index, go) {
   log.drawLineBehind(readIndex);
   drawPeople(first);
   return {
-    title: 'Conversation', // browsers keep titles in their history, so it names nobody
+    title: t('Conversation'), // browsers keep titles in their history, so it names nobody
     element,
     keys: { r: write, '.': reveal },
     shown: () => {

@@ -1,9 +1,11 @@
 /** The list of the reader's talks, and the view for a new message. People read "conversation" for a talk. */
+import { Recipients } from './completion/recipients.js';
 import { h, icon, say } from './dom.js';
-import { addressTo, facesOf, othersOf, them, unsentMessageList } from './message.js';
-import { Addressees, messageForm, namesIn } from './message-form.js';
+import { rich, t } from './i18n/translate.js';
+import { addressTo, facesOf, othersOf, unsentMessageList } from './message.js';
+import { messageForm } from './message-form.js';
 import { call, inTurn, path, query } from './net.js';
-import { called, introduce } from './people.js';
+import { introduce, nameLabel, nameParts } from './people.js';
 import { hear, me, token } from './session.js';
 import { talkView } from './talk.js';
 import { timeOf } from './text.js';
@@ -20,19 +22,28 @@ export function messagesView({ part, to = '', go }) {
   return !part ? listView(go) : part === 'new' ? newView(namesIn(to), go) : talkView(part, go);
 }
 
+/** Returns the others whom a text such as "@bob, carol" names, each once. */
+function namesIn(text) {
+  const names = text.match(/[^\s,;@\uFF20]+/g) ?? [];
+  const byLetters = new Map(names.map(name => [name.toLowerCase(), name]));
+  byLetters.delete(me().toLowerCase());
+  return [...byLetters.values()];
+}
+
 function passwordView() {
   return {
-    title: 'Messages',
+    title: t('Messages'),
     element: h(
       'div',
       {},
-      h('h1', { tabindex: '-1' }, 'Messages'),
+      h('h1', { tabindex: '-1' }, t('Messages')),
       h(
         'p',
         { class: 'notice' },
-        'Messages need a password, because anybody can use the name ',
-        them(me()),
-        ' now. Ask an administrator for a link that sets one.',
+        rich(
+          'Messages need a password, because anybody can use the name {name} now. Ask an administrator for a link that sets one.',
+          { name: me() },
+        ),
       ),
     ),
   };
@@ -42,12 +53,14 @@ function passwordView() {
 
 function firstWords({ people, lastMessage: last }) {
   if (!last) {
-    return 'No messages';
+    return t('No messages');
   }
-  const who = last.author === me() ? 'You: ' : people.join() !== last.author && [them(last.author), ': '];
-  const files = last.documents?.[0]?.name ?? ['', 'Picture'][last.pictures.length] ?? 'Pictures';
-  const words = last.warning || last.text || files;
-  return [who || [], h('span', { dir: 'auto' }, words)].flat();
+  const files = last.documents?.[0]?.name ?? ['', t('Picture')][last.pictures.length] ?? t('Pictures');
+  const text = h('span', { dir: 'auto' }, last.warning || last.text || files);
+  if (last.author === me()) {
+    return rich('You: {text}', { text });
+  }
+  return people.join() === last.author ? text : rich('{user}: {text}', { user: nameLabel(last.author), text });
 }
 
 function talkRow(talk) {
@@ -62,9 +75,9 @@ function talkRow(talk) {
       'header',
       {},
       isPair
-        ? h('a', { href, class: 'person-link' }, called(people[0]), h('bdi', { class: 'handle' }, `@${people[0]}`))
+        ? h('a', { href, class: 'person-link' }, nameParts(people[0]))
         : h('a', { href, class: 'others' }, othersOf(talk)),
-      unread && h('span', { class: 'tag' }, 'New'),
+      unread && h('span', { class: 'tag' }, t('New')),
       lastMessage?.createTime && timeOf(lastMessage.createTime),
     ),
     h('p', {}, firstWords(talk)),
@@ -85,8 +98,8 @@ async function loadTalks(number) {
 }
 
 function listView(go) {
-  const list = h('div', { class: 'list' }, h('div', { class: 'gap' }, 'Loading…'));
-  const more = h('button', { 'data-action': 'more', hidden: true, onclick: showMore }, 'Show more');
+  const list = h('div', { class: 'list' }, h('div', { class: 'gap' }, t('Loading…')));
+  const more = h('button', { 'data-action': 'more', hidden: true, onclick: showMore }, t('Show more'));
   const unsent = unsentMessageList(() => true);
   let wanted = PAGE;
   let rows = new Map(); // by all that they show, so that a row stays in the page until its talk changes
@@ -110,7 +123,7 @@ function listView(go) {
     [...list.children].filter(row => !shown.includes(row)).forEach(row => row.remove());
     shown.forEach((row, i) => list.children[i] === row || list.insertBefore(row, list.children[i] ?? null));
     if (!shown.length) {
-      list.append(h('div', { class: 'nothing' }, 'No messages yet. Write to one person, or to a few.'));
+      list.append(h('div', { class: 'nothing' }, t('No messages yet. Write to one person, or to a few.')));
     }
     if (focused && !focused.contains(document.activeElement)) {
       shown.find(row => row.dataset.talk === focused.dataset.talk)?.focus({ preventScroll: true });
@@ -130,8 +143,13 @@ function listView(go) {
     h(
       'header',
       {},
-      h('h1', { tabindex: '-1' }, 'Messages'),
-      h('a', { class: 'button primary', href: addressTo([]), 'aria-keyshortcuts': 'm' }, icon('write'), 'New message'),
+      h('h1', { tabindex: '-1' }, t('Messages')),
+      h(
+        'a',
+        { class: 'button primary', href: addressTo([]), 'aria-keyshortcuts': 'm' },
+        icon('write'),
+        t('New message'),
+      ),
     ),
     unsent,
     list,
@@ -141,7 +159,7 @@ function listView(go) {
   const changed = () => (element.isConnected ? refresh() : (isStale = true));
   const ready = refresh();
   return {
-    title: 'Messages',
+    title: t('Messages'),
     element,
     ready,
     keys: { m: () => go(addressTo([])) },
@@ -174,23 +192,24 @@ async function talkWith(people) {
 async function newView(people, go) {
   const known = await talkWith(people);
   if (known) {
-    return { title: 'Messages', element: h('div'), shown: () => go(`/messages/${known.id}`, { replace: true }) };
+    return { title: t('Messages'), element: h('div'), shown: () => go(`/messages/${known.id}`, { replace: true }) };
   }
   const earlier = h('p', { class: 'muted', role: 'status' });
   let named;
-  const addressees = new Addressees(async names => {
+  const addressees = new Recipients(async names => {
     named = names;
     form.drawReaders({ people: names });
     earlier.replaceChildren();
     const talk = await talkWith(names);
     if (talk && named === names) {
-      earlier.append('This continues ', h('a', { href: `/messages/${talk.id}` }, 'your earlier conversation'), '.');
+      const link = parts => h('a', { href: `/messages/${talk.id}` }, parts);
+      earlier.append(...rich('This continues <link>your earlier conversation</link>.', { link }));
     }
   });
   const form = messageForm({
     talk: 'new',
-    destination: () => {
-      const people = addressees.accepted();
+    destination: async () => {
+      const people = await addressees.accepted();
       return people && { people };
     },
   });
@@ -203,23 +222,23 @@ async function newView(people, go) {
   );
   addressees.input.addEventListener('keydown', event => {
     if (event.key === 'Enter' && !event.defaultPrevented) {
-      event.preventDefault(); // otherwise it would be a new line in the text
+      event.preventDefault(); // otherwise the text would get this key
       form.elements.text.focus();
     }
   });
-  form.drawReaders({ people });
+  form.drawReaders({ people: [] });
   addressees.names = people;
   const element = h(
     'div',
     { class: 'new-talk' },
-    h('h1', { tabindex: '-1' }, 'New message'),
+    h('h1', { tabindex: '-1' }, t('New message')),
     addressees.element,
     form,
     earlier,
     unsent,
   );
   return {
-    title: 'New message',
+    title: t('New message'),
     element,
     shown: () => (people.length ? form.elements.text : addressees.input).focus(),
     end: hear({
@@ -229,7 +248,7 @@ async function newView(people, go) {
         if (element.isConnected && !form.elements.text.value) {
           go(`/messages/${talk}#write`, { replace: true });
         } else {
-          say('Message sent');
+          say(t('Message sent'));
         }
       },
     }),

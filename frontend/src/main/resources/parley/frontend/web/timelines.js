@@ -1,19 +1,33 @@
-/** The views that need no sign-in: all posts, posts of a person or with a tag, a search, and lists of people. */
+/** The views that need no sign-in: all posts, posts of a person or with a tag, and lists of people. */
+import { isClosed } from './community.js';
 import { h, icon } from './dom.js';
 import { Feed, placeOf } from './feed.js';
 import { tagHeading } from './followed-tags/views.js';
 import { highlight } from './full-text/highlight.js';
 import { parseQuery } from './full-text/query.js';
-import { searchTips } from './full-text/tips.js';
+import { rich, t } from './i18n/translate.js';
 import { addressTo } from './message.js';
 import { manageButton, report, standingTag } from './moderation.js';
 import { call, inTurn, path, query } from './net.js';
-import { avatar, blockButton, followButton, meet, muteButton, peopleFeed, personRow } from './people.js';
+import {
+  avatar,
+  badges,
+  blockButton,
+  displayName,
+  followButton,
+  followerCount,
+  handle,
+  meet,
+  muteButton,
+  nameLabel,
+  peopleFeed,
+  personRow,
+} from './people.js';
 import { relationshipControls } from './personal/controls.js';
 import { withPins } from './pin/list.js';
 import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post.js';
 import { hear, me, tell } from './session.js';
-import { count, dayOf } from './text.js';
+import { dayOf } from './text.js';
 import { listsButton } from './user-lists/dialogs.js';
 
 const POLL_MS = 10_000;
@@ -38,9 +52,7 @@ export function pollingFeed(address, label, nothing, more = {}, group = undefine
   const context = address === '/v1/posts' ? 'PUBLIC' : group || address.endsWith('/home') ? 'HOME' : 'ACCOUNT';
   const feed = new Feed({ label, load, nothing, render: post => postElement(post, { context }) });
   const posted = ({ detail }) =>
-    (detail.group
-      ? detail.group === group
-      : ['/v1/posts', path`/v1/users/${detail.author}/posts`].includes(address)) &&
+    (detail.group ? detail.group === group : ['/v1/posts', path`/v1/users/${detail.author}/posts`].includes(address)) &&
     !(more.withoutReplies && Number(detail.replyTo)) &&
     !(context === 'PUBLIC' && detail.unlisted) &&
     feed.add([detail]);
@@ -70,25 +82,28 @@ export function pollingFeed(address, label, nothing, more = {}, group = undefine
 
 /** The view of all posts. */
 export function publicView({ place }) {
-  const { feed, end } = pollingFeed('/v1/posts', 'Public timeline', 'No posts yet.');
+  const [title, label] = isClosed() ? [t('Everyone'), t('Everyone’s posts')] : [t('Public'), t('Public timeline')];
+  const { feed, end } = pollingFeed('/v1/posts', label, t('No posts yet.'));
   feed.start(place);
   return {
-    title: 'Public',
+    title,
     feed,
     end,
     element: h(
       'div',
       {},
-      h('h1', { tabindex: '-1' }, 'Public'),
+      h('h1', { tabindex: '-1' }, title),
       !me() &&
         h(
           'p',
           { class: 'notice' },
-          'This timeline shows everyone’s posts. ',
-          h('a', { href: '/signup' }, 'Sign up'),
-          ' to post and follow people, or ',
-          h('a', { href: '/login' }, 'sign in'),
-          '.',
+          rich(
+            'This timeline shows everyone’s posts. <signup>Sign up</signup> to post and follow people, or <signin>sign in</signin>.',
+            {
+              signup: parts => h('a', { href: '/signup' }, parts),
+              signin: parts => h('a', { href: '/login' }, parts),
+            },
+          ),
         ),
       feed.element,
     ),
@@ -123,8 +138,8 @@ function tokenFeed(address, label, nothing, parameters, options) {
 export function tagView({ tag }) {
   const feed = tokenFeed(
     '/v1/posts:search',
-    `Posts with #${tag}`,
-    ['No posts with ', h('bdi', {}, `#${tag}`), ' yet.'],
+    t('Posts with {tag}', { tag: `#${tag}` }),
+    rich('No posts with {tag} yet.', { tag: `#${tag}` }),
     { tag },
   );
   return {
@@ -136,8 +151,8 @@ export function tagView({ tag }) {
 
 /** The view of the people who like or boost a post. */
 export function reactorsView({ name, index, show }) {
-  const [title, reaction] = show === 'boosts' ? ['Boosted by', 'boost'] : ['Liked by', 'like'];
-  const feed = peopleFeed(title, path`/v1/posts/${index}/reactions/${reaction}`, 'No one yet.');
+  const [title, reaction] = show === 'boosts' ? [t('Boosted by'), 'boost'] : [t('Liked by'), 'like'];
+  const feed = peopleFeed(title, path`/v1/posts/${index}/reactions/${reaction}`, t('No one yet.'));
   return {
     title,
     feed,
@@ -145,7 +160,7 @@ export function reactorsView({ name, index, show }) {
       'div',
       {},
       h('h1', { tabindex: '-1' }, title),
-      h('p', {}, h('a', { href: `/@${name}/${index}` }, 'Back to the post by ', h('bdi', {}, name))),
+      h('p', {}, h('a', { href: `/@${name}/${index}` }, rich('Back to the post by {user}', { user: nameLabel(name) }))),
       feed.element,
     ),
   };
@@ -154,25 +169,28 @@ export function reactorsView({ name, index, show }) {
 /** The lists of a person's page, by the `show` in its address. */
 const LISTS = {
   following: name =>
-    peopleFeed(`People ${name} follows`, path`/v1/users/${name}/followees`, [
-      h('bdi', {}, name),
-      ' isn’t following anyone yet.',
-    ]),
+    peopleFeed(
+      t('People {name} follows', { name: displayName(name) }),
+      path`/v1/users/${name}/followees`,
+      rich('{user} isn’t following anyone yet.', { user: nameLabel(name) }),
+    ),
   followers: name =>
-    peopleFeed(`Followers of ${name}`, path`/v1/users/${name}/followers`, [
-      h('bdi', {}, name),
-      ' has no followers yet.',
-    ]),
+    peopleFeed(
+      t('Followers of {name}', { name: displayName(name) }),
+      path`/v1/users/${name}/followers`,
+      rich('{user} has no followers yet.', { user: nameLabel(name) }),
+    ),
   likes: name =>
-    tokenFeed(path`/v1/users/${name}/reactions/like`, `Posts ${name} likes`, [
-      h('bdi', {}, name),
-      ' hasn’t liked a post yet.',
-    ]),
+    tokenFeed(
+      path`/v1/users/${name}/reactions/like`,
+      t('Posts {name} likes', { name: displayName(name) }),
+      rich('{user} hasn’t liked a post yet.', { user: nameLabel(name) }),
+    ),
   bookmarks: name =>
     tokenFeed(
       path`/v1/users/${name}/reactions/bookmark`,
-      'Your bookmarks',
-      'Posts that you bookmark appear here. Only you can see them.',
+      t('Your bookmarks'),
+      t('Posts that you bookmark appear here. Only you can see them.'),
     ),
 };
 
@@ -186,7 +204,7 @@ function personActions(user) {
     listsButton(user),
     muteButton(user),
     blockButton(user, changed),
-    h('button', { class: 'link if-administered', 'data-report': name, onclick: () => report(name) }, 'Report'),
+    h('button', { class: 'link if-administered', 'data-report': name, onclick: () => report(name) }, t('verb|Report')),
     manageButton(name, changed, { look: 'link' }),
   );
 }
@@ -195,9 +213,14 @@ function personActions(user) {
 const messageButton = name =>
   h(
     'a',
-    { class: 'button', href: addressTo([name]), 'data-action': 'message', 'aria-label': `Message ${name}` },
+    {
+      class: 'button',
+      href: addressTo([name]),
+      'data-action': 'message',
+      'aria-label': t('Message {name}', { name: displayName(name) }),
+    },
     icon('envelope'),
-    h('span', {}, 'Message'),
+    h('span', {}, t('verb|Message')),
   );
 
 /** The view of a person: profile, posts, likes, and who follows whom. */
@@ -215,12 +238,14 @@ export async function userView({ name: written, show, place }) {
   } else {
     list = pollingFeed(
       path`/v1/users/${name}/posts`,
-      show === 'replies' ? `Posts and replies by ${name}` : `Posts by ${name}`,
+      show === 'replies'
+        ? t('Posts and replies by {name}', { name: displayName(name) })
+        : t('Posts by {name}', { name: displayName(name) }),
       mine
-        ? 'Your posts appear here, and in your followers’ home timelines.'
+        ? t('Your posts appear here, and in your followers’ home timelines.')
         : user.blockedByViewer
-          ? ['You’ve blocked ', h('bdi', {}, name), '.']
-          : [h('bdi', {}, name), ' hasn’t posted yet.'],
+          ? rich('You’ve blocked {user}.', { user: nameLabel(name) })
+          : rich('{user} hasn’t posted yet.', { user: nameLabel(name) }),
       show === 'replies' ? {} : { withBoosts: true, withoutReplies: true },
     );
     list.feed.start(place);
@@ -240,50 +265,55 @@ export async function userView({ name: written, show, place }) {
           'div',
           { class: 'who' },
           h('h1', { tabindex: '-1' }, h('bdi', {}, user.displayName || user.name)),
-          h('bdi', { class: 'handle' }, `@${user.name}`),
+          handle(name),
           ' ',
-          user.followsViewer && h('span', { class: 'tag' }, 'follows you'),
+          badges(name),
           ' ',
-          standingTag(user),
+          user.followsViewer && h('span', { class: 'tag' }, t('follows you')),
+          ' ',
+          user.standing !== 'ADMINISTRATOR' && standingTag(user),
         ),
         mine
           ? h(
               'a',
-              { class: 'button', href: '/settings', 'aria-label': 'Settings' },
+              { class: 'button', href: '/settings', 'aria-label': t('Settings') },
               icon('settings'),
-              h('span', {}, 'Settings'),
+              h('span', {}, t('Settings')),
             )
           : me() && !user.blockedByViewer && h('div', { class: 'buttons' }, messageButton(name), followButton(user)),
         user.about && h('div', { class: 'about' }, contentOf({ text: user.about })),
         h(
           'p',
           { class: 'figures-line' },
-          link(`${Number(user.followeeCount ?? 0).toLocaleString('en')} following`, 'following'),
-          link(count(user.followerCount, 'follower'), 'followers'),
+          link(t('{count, plural, one {# following} other {# following}}', { count: user.followeeCount }), 'following'),
+          link(followerCount(user), 'followers'),
           me() && !mine && personActions(user),
         ),
         h(
           'p',
           { class: 'muted' },
-          user.postCount !== undefined && `${count(user.postCount, 'post')}. `,
-          user.createTime && `Joined ${dayOf(user.createTime)}. `,
-          !user.hasPassword && 'No password: anyone can post as this user.',
+          user.postCount !== undefined && [
+            t('{count, plural, one {# post.} other {# posts.}}', { count: user.postCount }),
+            ' ',
+          ],
+          user.createTime && [...rich('Joined {day}.', { day: dayOf(user.createTime) }), ' '],
+          !user.hasPassword && t('No password: anyone can post as this user.'),
         ),
         me() && !mine && relationshipControls(user),
       ),
       h(
         'nav',
-        { class: 'views', 'aria-label': `About ${name}` },
-        link('Posts'),
-        link('Replies', 'replies'),
-        link('Likes', 'likes'),
-        mine && link('Bookmarks', 'bookmarks'),
+        { class: 'views', 'aria-label': t('About {name}', { name: displayName(name) }) },
+        link(t('Posts')),
+        link(t('Replies'), 'replies'),
+        link(t('Likes'), 'likes'),
+        mine && link(t('Bookmarks'), 'bookmarks'),
         h(
           'a',
           {
             href: `/search?from=${encodeURIComponent(user.name)}`,
-            'aria-label': `Search posts by ${name}`,
-            title: 'Search',
+            'aria-label': t('Search posts by {name}', { name: displayName(name) }),
+            title: t('Search'),
           },
           icon('search'),
         ),
@@ -307,7 +337,7 @@ export function searchForm(words, label, more, action = '/search') {
       autocomplete: 'off',
     }),
     more,
-    h('button', { class: 'primary' }, 'Search'),
+    h('button', { class: 'primary' }, t('verb|Search')),
   );
 }
 
@@ -322,54 +352,19 @@ export function searchFeed(address, q, parameters) {
   const { terms } = parseQuery(q);
   return tokenFeed(
     address,
-    'Posts',
-    ['No posts found for “', h('bdi', {}, q), '”.'],
+    t('Posts'),
+    rich('No posts found for “{words}”.', { words: q }),
     { query: q, ...parameters },
     {
       render: post => postElement(post, { context: 'PUBLIC', decorate: content => highlight(content, post, terms) }),
-      stillLoading: 'Still searching older posts…',
+      stillLoading: t('Still searching older posts…'),
     },
   );
 }
 
-/** The view of a search for posts and people. `from` limits it to the posts of one person. */
-export function searchView({ q = '', from = '', show }) {
-  const form = searchForm(
-    q,
-    from ? `Search posts by ${from}` : 'Search posts and people',
-    from && h('input', { type: 'hidden', name: 'from', value: from }),
-  );
-  const view = {
-    title: q ? `Search: ${q}` : 'Search',
-    element: h('div', {}, h('h1', { tabindex: '-1' }, 'Search'), form),
-  };
-  if (!q.trim()) {
-    view.element.append(
-      h('p', { class: 'muted' }, 'Find posts that contain all of your words', from ? '.' : ', and people by name.'),
-      searchTips(true),
-    );
-    view.shown = () => form.elements.q.focus();
-    return view;
-  }
-  view.element.append(searchTips(false));
-  const link = (label, value) =>
-    h('a', { href: `/search${query({ q, show: value })}`, 'aria-current': show === value ? 'page' : null }, label);
-  if (!from) {
-    view.element.append(h('nav', { class: 'views', 'aria-label': 'Results' }, link('Posts'), link('People', 'people')));
-  }
-  if (show === 'people') {
-    view.feed = peopleFeed('People', '/v1/users', ['No people found for “', h('bdi', {}, q), '”.'], { query: q });
-  } else {
-    // Frontends of older releases refuse `operators`, so other searches leave it out.
-    view.feed = searchFeed('/v1/posts:search', q, { author: from, operators: parseQuery(q).hasOperators });
-  }
-  view.element.append(view.feed.element);
-  return view;
-}
-
 /** The view of people to follow. Those who have posted recently come first. */
 export function peopleView() {
-  const lately = h('section', { hidden: true }, h('h2', {}, 'Recently active'));
+  const lately = h('section', { hidden: true }, h('h2', {}, t('Recently active')));
   const suggest = async () => {
     const { posts = [] } = await call('GET', '/v1/posts?pageSize=200');
     const names = [...new Set(posts.map(post => post.author))].filter(name => name !== me()).slice(0, 50);
@@ -383,20 +378,20 @@ export function peopleView() {
     lately.append(h('div', { class: 'list' }, strangers.map(personRow)));
     lately.hidden = !strangers.length;
   };
-  const feed = peopleFeed('Everyone', '/v1/users', 'No one has signed up yet.');
-  const form = searchForm('', 'Find people', h('input', { type: 'hidden', name: 'show', value: 'people' }));
+  const feed = peopleFeed(t('Everyone'), '/v1/users', t('No one has signed up yet.'));
+  const form = searchForm('', t('Find people'), h('input', { type: 'hidden', name: 'show', value: 'people' }));
   const suggested = suggest().catch(() => {}); // the list of everyone works without it
   return {
-    title: 'People',
+    title: t('People'),
     feed,
     ready: Promise.all([suggested, feed.ready]),
     element: h(
       'div',
       {},
-      h('h1', { tabindex: '-1' }, 'People'),
+      h('h1', { tabindex: '-1' }, t('People')),
       form,
       lately,
-      h('section', {}, h('h2', {}, 'Everyone'), feed.element),
+      h('section', {}, h('h2', {}, t('Everyone')), feed.element),
     ),
   };
 }

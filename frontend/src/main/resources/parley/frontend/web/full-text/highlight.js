@@ -1,5 +1,6 @@
 /** Marks the terms of a search in a post that is already drawn. */
 import { h } from '../dom.js';
+import { rich } from '../i18n/translate.js';
 import { fold } from './query.js';
 
 /**
@@ -60,7 +61,13 @@ export function highlight(content, { warning, pictures = [] }, terms) {
   const notes = pictures
     .map(picture => picture.description ?? '')
     .filter(description => terms.some(term => fold(description).includes(term)))
-    .map(text => h('p', { class: 'described' }, 'In a picture description: ', h('span', { dir: 'auto' }, text)));
+    .map(text =>
+      h(
+        'p',
+        { class: 'described' },
+        rich('In a picture description: {text}', { text: h('span', { dir: 'auto' }, text) }),
+      ),
+    );
   content.querySelector('.pictures')?.after(...notes);
   for (const element of content.querySelectorAll(`.text, .described span${warning ? ', .warning p' : ''}`)) {
     mark(element, terms);

@@ -122,7 +122,7 @@ function openCreation() {
 }
 
 /** Creates a row whose `draw` shows the reader's present role. @param {Group} listed */
-function groupRow(listed) {
+export function groupRow(listed) {
   const { name } = listed;
   const href = groupAddress(name);
   const row = h('article', { class: 'person', 'data-group': name, 'data-opens': href, tabindex: '-1' });
@@ -149,6 +149,18 @@ function groupRow(listed) {
   row.draw();
   return row;
 }
+
+/** Keeps the rows in an element up to date. Returns a function that ends this. @param {HTMLElement} element */
+export const redrawGroupRows = element =>
+  hear({
+    membership: (/** @type {CustomEvent<string>} */ { detail: name }) => {
+      const row = element.querySelector(`[data-group="${CSS.escape(name)}"]`);
+      if (row?.contains(document.activeElement)) {
+        row.focus();
+      }
+      row?.draw();
+    },
+  });
 
 /** @param {{q?: string}} parameters */
 export async function groupsView({ q = '' }) {
@@ -181,14 +193,6 @@ export async function groupsView({ q = '' }) {
     mine.length > 0 && h('h2', {}, 'Other groups'),
     feed.element,
   );
-  const end = hear({
-    membership: (/** @type {CustomEvent<string>} */ { detail: name }) => {
-      const row = element.querySelector(`[data-group="${CSS.escape(name)}"]`);
-      if (row?.contains(document.activeElement)) {
-        row.focus();
-      }
-      row?.draw();
-    },
-  });
+  const end = redrawGroupRows(element);
   return { title: 'Groups', element, feed, end };
 }

@@ -1,0 +1,123 @@
+/** Finds the people and hashtags that match what a reader has typed. Case and accents do not matter. */
+
+import { fold } from '../full-text/query.js';
+import { linksIn } from '../links.js';
+import { call, query } from '../net.js';
+import { displayName, isAdministrator, meet, metNames } from '../people.js';
+import { me } from '../session.js';
+
+/**
+ * A User of parley.proto.
+ *
+ * @typedef {object} User
+ * @property {string} name
+ * @property {string} [displayName]
+ * @property {boolean} [hasPassword]
+ * @property {boolean} [followedByViewer]
+ * @property {boolean} [blockedByViewer]
+ */
+
+const PAGES_MAX = 10;
+
+/** Somebody waits for these calls while typing. */
+export const QUICKLY = { patience: 5_000 };
+
+/**
+ * Searches usernames and display names. It continues past the short pages of a large community.
+ *
+ * @param {string} words
+ * @param {number} number how many are enough
+ * @returns {Promise<{users: User[], hasMore: boolean}>}
+ */
+export async function searchUsers(words, number) {
+  const users = [];
+  let pageToken = '';
+  let pages = 0;
+  do {
+    const parameters = query({ query: words, pageSize: number, pageToken, viewer: me() });
+    const page = await call('GET', `/v1/users${parameters}`, QUICKLY);
+    users.push(...(page.users ?? []));
+    pageToken = page.nextPageToken;
+  } while (pageToken && users.length < number && ++pages < PAGES_MAX);
+  meet(users);
+  return { users, hasMore: Boolean(pageToken) };
+}
+
+/** Returns the folded words of a name. @param {string} text @returns {string[]} */
+export const wordsOf = text => fold(text).match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+
+/**
+ * Sorts usernames: the typed one first, then matches at the start of a word. Administrators precede their equals, so
+ * that an imitated display name is not the default choice.
+ *
+ * @param {string[]} names
+ * @param {string} typed
+ */
+export function bestFirst(names, typed) {
+  const [start] = wordsOf(typed);
+  const rank = (/** @type {string} */ name) =>
+    fold(name) === fold(typed)
+      ? 0
+      : (wordsOf(`${name} ${displayName(name)}`).some(word => word.startsWith(start)) ? 2 : 4) -
+        Number(isAdministrator(name));
+  return names
+    .map(name => ({ name, rank: rank(name) }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ name }) => name);
+}
+
+/**
+ * A source of suggestions, each list with the best first.
+ *
+ * @typedef {object} Source
+ * @property {(typed: string) => string[]} known answers at once, from what the page has shown
+ * @property {(typed: string) => Promise<string[]>} search also asks the cluster
+ */
+
+/** @param {string[]} names @param {string} typed */
+function matchingPeople(names, typed) {
+  const words = fold(typed).split(' ');
+  const fits = (/** @type {string} */ text) => words.every(word => text.includes(word));
+  return bestFirst(
+    [...new Set(names)].filter(name => name !== me() && fits(fold(`${name} ${displayName(name)}`))),
+    typed,
+  );
+}
+
+/** @type {Source} */
+export const PEOPLE = {
+  known: typed => matchingPeople(metNames(), typed),
+  async search(typed) {
+    const met = metNames();
+    const { users } = await searchUsers(typed, 100);
+    const followed = users.filter(user => user.followedByViewer).map(user => user.name);
+    return matchingPeople([...followed, ...met, ...users.map(user => user.name)], typed);
+  },
+};
+
+/** Returns each matching hashtag once, in an author's spelling. @param {string[]} texts @param {string} typed */
+function matchingTags(texts, typed) {
+  const wanted = fold(typed);
+  const shown = [...document.querySelectorAll('.text a[href^="/tags/"]')].map(link => link.textContent);
+  const tags = [...shown, ...texts]
+    .flatMap(text => linksIn(text, () => undefined))
+    .flatMap(link => (/^[#\uFF03]/.test(link.text) ? [String(link.text).slice(1)] : []))
+    .filter(tag => fold(tag).includes(wanted));
+  const rank = (/** @type {string} */ tag) => (fold(tag) === wanted ? 0 : fold(tag).startsWith(wanted) ? 1 : 2);
+  return [...new Map(tags.map(tag => [tag.toLowerCase(), tag])).values()].sort((a, b) => rank(a) - rank(b));
+}
+
+/** @type {Source} Hosts keep no list of hashtags, so this reads the newest matching posts. */
+export const TAGS = {
+  known: typed => matchingTags([], typed),
+  async search(typed) {
+    /** @type {{posts?: {text?: string}[]}[]} */
+    const pages = await Promise.all(
+      [`#${typed}`, `# ${typed}`].map(words =>
+        call('GET', `/v1/posts:search${query({ query: words, pageSize: 20, viewer: me() })}`, QUICKLY),
+      ),
+    );
+    const texts = pages.flatMap(page => page.posts ?? []).map(post => post.text ?? '');
+    return matchingTags(texts, typed);
+  },
+};

@@ -1,0 +1,118 @@
+/** The view of a search. It shows the first people and groups above the posts. */
+import { bestFirst, searchUsers } from '../completion/matches.js';
+import { h } from '../dom.js';
+import { pagedFeed } from '../feed.js';
+import { groupRow, redrawGroupRows } from '../group/directory.js';
+import { rich, t } from '../i18n/translate.js';
+import { call, query } from '../net.js';
+import { displayName, peopleFeed, personRow } from '../people.js';
+import { searchFeed, searchForm } from '../timelines.js';
+import { parseQuery } from './query.js';
+import { searchTips } from './tips.js';
+
+/** @typedef {{rows: HTMLElement[], hasMore: boolean}} Preview */
+
+const PREVIEWED = 3;
+const TABS = { '': t('results|All'), people: t('People'), groups: t('Groups'), posts: t('Posts') };
+
+/** @param {string} q @param {string} show */
+const addressOf = (q, show) => `/search${query({ q, show })}`;
+
+/** @param {string} q @returns {Promise<Preview>} */
+async function firstPeople(q) {
+  const { users, hasMore } = await searchUsers(q, 50);
+  const byName = new Map(users.map(user => [user.name, user]));
+  const best = bestFirst([...byName.keys()], q).slice(0, PREVIEWED);
+  return { rows: best.map(name => personRow(byName.get(name))), hasMore: hasMore || users.length > PREVIEWED };
+}
+
+/** @param {string} q @returns {Promise<Preview>} */
+async function firstGroups(q) {
+  const page = await call('GET', `/v1/groups${query({ query: q, pageSize: PREVIEWED })}`, { optional: true });
+  return { rows: (page.groups ?? []).map(groupRow), hasMore: Boolean(page.nextPageToken) };
+}
+
+/**
+ * Creates a section that stays hidden unless it has results or an error.
+ *
+ * @param {string} q
+ * @param {'people' | 'groups'} kind
+ * @param {Promise<Preview>} found
+ * @param {string} showAll the label of the link to all results
+ */
+function preview(q, kind, found, showAll) {
+  const header = h('header', {}, h('h2', {}, TABS[kind]));
+  const element = h('section', { class: kind, 'data-results': kind, hidden: true }, header);
+  const ready = found.then(
+    ({ rows, hasMore }) => {
+      header.append(hasMore ? h('a', { href: addressOf(q, kind), 'data-action': `all-${kind}` }, showAll) : '');
+      element.append(h('div', { class: 'list' }, rows));
+      element.hidden = !rows.length;
+    },
+    error => {
+      element.append(h('p', { class: 'problem' }, error.message));
+      // An older host has no groups, and a query for posts may be too long for a name.
+      element.hidden = error.outdated || error.status === 400;
+    },
+  );
+  return { element, ready };
+}
+
+/** @param {string} q @param {string} from @param {string} show */
+function feedOf(q, from, show) {
+  if (show === 'people') {
+    return peopleFeed(TABS.people, '/v1/users', rich('No people found for “{words}”.', { words: q }), { query: q });
+  }
+  if (show === 'groups') {
+    return pagedFeed('/v1/groups', 'groups', {
+      label: TABS.groups,
+      nothing: rich('No group matches “{words}”.', { words: q }),
+      render: groupRow,
+      key: (/** @type {{name: string}} */ group) => group.name,
+      parameters: { query: q },
+    });
+  }
+  // Frontends of older releases refuse `operators`, so other searches leave it out.
+  return searchFeed('/v1/posts:search', q, { author: from, operators: parseQuery(q).hasOperators });
+}
+
+/** @param {{q?: string, from?: string, show?: string}} parameters `from` limits the search to one person's posts */
+export function searchView({ q = '', from = '', show = '' }) {
+  const form = searchForm(
+    q,
+    from ? t('Search posts by {name}', { name: displayName(from) }) : t('Search people, groups and posts'),
+    from && h('input', { type: 'hidden', name: 'from', value: from }),
+  );
+  const element = h('div', {}, h('h1', { tabindex: '-1' }, t('Search')), form);
+  if (!q.trim()) {
+    const hint = from
+      ? t('Find posts that contain all of your words.')
+      : t('Find people and groups by name, and posts that contain all of your words.');
+    element.append(h('p', { class: 'muted' }, hint), searchTips(true));
+    return { title: t('Search'), element, shown: () => form.elements.q.focus() };
+  }
+  const tabs = Object.entries(TABS).map(([value, label]) =>
+    h('a', { href: addressOf(q, value), 'aria-current': show === value ? 'page' : null }, label),
+  );
+  const feed = feedOf(q, from, show);
+  const isMixed = !show && !from && !parseQuery(q).hasOperators;
+  const previews = isMixed
+    ? [
+        preview(q, 'people', firstPeople(q), t('Show all people')),
+        preview(q, 'groups', firstGroups(q), t('Show all groups')),
+      ]
+    : [];
+  element.append(
+    searchTips(false),
+    from ? '' : h('nav', { class: 'views', 'aria-label': t('Results') }, tabs),
+    ...previews.map(each => each.element),
+    h('section', { 'data-results': show || 'posts' }, isMixed && h('h2', {}, TABS.posts), feed.element),
+  );
+  return {
+    title: t('Search: {words}', { words: q }),
+    element,
+    feed,
+    ready: Promise.all([feed, ...previews].map(each => each.ready)),
+    end: redrawGroupRows(element),
+  };
+}
