@@ -9,9 +9,9 @@ async function search(q) {
   const browser = new Browser();
   const tab = browser.open();
   tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
-  const { searchView } = await tab.load('timelines.js');
+  const { searchView } = await tab.load('full-text/view.js');
   (await tab.load('people.js')).meet([{ name: 'bob' }]);
-  const { element } = searchView({ q });
+  const { element } = searchView({ q, show: 'posts' });
   tab.window.document.body.append(element);
   await settle();
   const find = post => browser.take().answer({ posts: [{ index: '7', author: 'bob', ...post }] });

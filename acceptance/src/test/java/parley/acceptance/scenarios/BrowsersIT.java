@@ -11,6 +11,7 @@ class BrowsersIT extends SharedHosts
         Corrections,
         GroupsOnThePage,
         Filtering,
+        FindingPeople,
         Messages,
         OwnTimelines,
         Ringing {}

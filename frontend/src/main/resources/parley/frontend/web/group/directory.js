@@ -154,6 +154,7 @@ export function groupRow(listed) {
 export const redrawGroupRows = element =>
   hear({
     membership: (/** @type {CustomEvent<string>} */ { detail: name }) => {
+      /** @type {(HTMLElement & {draw: () => void}) | null} */
       const row = element.querySelector(`[data-group="${CSS.escape(name)}"]`);
       if (row?.contains(document.activeElement)) {
         row.focus();
