@@ -129,7 +129,7 @@ interface Browsers extends Scenario {
       post(news, posts.subList(0, 3));
       sleeper.signIn("sleeper");
       sleeper.awaitRead(newestFirst(posts.subList(0, 3)));
-      sleeper.awaitShown("Live at");
+      sleeper.await("#connection[data-state=live]");
 
       sleeper.setOffline(true);
       hosts().killFrontend(3);
@@ -211,18 +211,56 @@ interface Browsers extends Scenario {
   }
 
   @Test
+  default void viewsLoadOnDemandAndOpenAfterTheHostOfThePageIsGone() {
+    String hasSettings = "return performance.getEntriesByName(origin + '/account.js').length > 0";
+    String own = hosts().web(1).toString();
+    try (Reader visitor = Reader.open(hosts().web(1), PATIENCE)) {
+      visitor.await("main h1");
+      PATIENCE.await(
+          "the page knows the other hosts",
+          () -> visitor.run("return 'parley.hosts' in localStorage").equals(true));
+      assertThat(visitor.run(hasSettings)).isEqualTo(false);
+      visitor.setHostReachable(false);
+      visitor.click("#navigation [href='/settings']");
+      visitor.await("[name=theme]");
+      assertThat(visitor.run("return location.host")).isNotEqualTo(own);
+
+      visitor.setHostReachable(true);
+      visitor.signUp("stayer", Communities.PASSWORD);
+      PATIENCE.await(
+          "a member's page loads the other views", () -> visitor.run(hasSettings).equals(true));
+      visitor.runAsync("await (await import('/shell/modules.js')).loadAll();");
+      visitor.setHostReachable(false);
+      for (String view : List.of("groups", "messages", "search", "community", "settings")) {
+        visitor.click("#navigation [href='/" + view + "']");
+        visitor.await("#navigation [href='/" + view + "'][aria-current]");
+      }
+      visitor.await("[data-action=sign-out]");
+      assertThat(visitor.run("return location.host")).isEqualTo(own);
+    }
+  }
+
+  @Test
   default void whoIsNewChoosesAPasswordAndPostsNothingEmpty() {
     try (Reader newcomer = Reader.open(hosts().web(2), PATIENCE)) {
       newcomer.goTo("/signup");
       newcomer.type("[name=name]", "new comer");
       newcomer.click("main form button");
+      newcomer.await("[name=displayName]:focus + .problem");
+      newcomer.type("[name=displayName]", "Nora Neumann");
+      newcomer.click("main form button");
       newcomer.awaitShown("can’t contain spaces");
       newcomer.run("document.querySelector('[name=name]').value = 'newcomer'");
       newcomer.click("main form button");
       newcomer.awaitShown("Too short: use at least 8 characters.");
+      newcomer.type("[name=password]", "Neumann123" + Keys.ENTER);
+      newcomer.awaitShown("too easy to guess");
+      newcomer.click("[data-action=show-password]");
+      newcomer.await("[name=password][type=text] + .problem");
       newcomer.signUp("newcomer", "a good password");
       newcomer.goTo("/");
       newcomer.await("[data-composer]");
+      assertThat(newcomer.run("return document.querySelector('[data-welcome]')")).isNull();
       for (String text : List.of("", " \n\u00a0\u200b", "a\0b", "é".repeat(2_049))) {
         assertThat(newcomer.run(CAN_POST, text))
             .as("whether '%s' can be posted", text)
@@ -327,7 +365,7 @@ interface Browsers extends Scenario {
           """);
       wanderer.type("[name=name]", " @Wanderer@talk.example.org");
       wanderer.click("main form button");
-      wanderer.awaitShown("Live at");
+      wanderer.await("#connection[data-state=live]");
       // A view whose answer comes just after the page was left asks for another stream.
       wanderer.runAsync(
           """

@@ -96,6 +96,14 @@ interface Communities extends Operated {
     dora.goTo("/@teacher");
     dora.awaitShown("Only members of Class 3b can read this.");
     dora.awaitShown("No insults");
+    assertThat(
+            dora.run(
+"""
+return performance.getEntriesByType('resource')
+    .filter(one => one.responseStatus >= 400 || one.name.endsWith('/post.js')).map(one => one.name);
+"""))
+        .as("a stranger's needless requests")
+        .isEqualTo(List.of());
 
     teacher.goTo("/community?show=links");
     teacher.choose("main form button");
@@ -105,8 +113,11 @@ interface Communities extends Operated {
     dora.goTo(link.replace("/invite/", "/INVITE/") + ")./");
     dora.awaitShown("teacher invites you to join.");
     dora.run(LOSE_ANSWER);
-    enter(dora, "dora");
-    dora.await("[aria-label='Public timeline']");
+    signUp(dora, "dora");
+    awaitWelcome(dora);
+    assertThat(dora.await("#navigation").getText())
+        .contains("Everyone")
+        .doesNotContain("Public", "Cluster");
     dora.goTo("/@teacher");
     dora.await("[data-follow=teacher][data-following=true]");
     dora.goTo(link);
@@ -115,7 +126,7 @@ interface Communities extends Operated {
 
   private static void askToJoin(Reader teacher, Reader carol) {
     carol.goTo("/signup");
-    carol.fill("[name=name]", "carol" + Keys.TAB + PASSWORD);
+    carol.fill("[name=displayName]", "carol" + Keys.TAB + "carol" + Keys.TAB + PASSWORD);
     carol.fill("[name=joinReason]", "I sit next to Dora" + Keys.TAB + Keys.ENTER);
     carol.awaitShown("An administrator will look at your request.");
 
@@ -126,6 +137,8 @@ interface Communities extends Operated {
     teacher.choose("[data-user=carol] [data-action=approve]");
     teacher.await("#navigation [data-to-decide='0']");
 
+    awaitWelcome(carol);
+    carol.choose("#navigation [href='/']");
     carol.fill("[data-composer] textarea", INSULT + Keys.chord(Keys.CONTROL, Keys.ENTER));
     carol.awaitRead(List.of(INSULT));
     carol.awaitShown("Only members of Class 3b can read this.");
@@ -223,13 +236,13 @@ interface Communities extends Operated {
   private void joinWhileWaitingAndLeaveAReport(Reader teacher, Reader finn) throws Exception {
     finn.run("localStorage.clear()");
     finn.goTo("/signup");
-    enter(finn, "finn");
+    signUp(finn, "finn");
     finn.awaitShown("An administrator will look at your request.");
     teacher.goTo("/community?show=links");
     teacher.choose("main form button");
     finn.goTo(takeLink(teacher));
     finn.choose("main form button");
-    finn.await("[aria-label='Public timeline']");
+    awaitWelcome(finn);
 
     operate("POST", "/v1/reports", "{'user': 'dora', 'about': 'finn', 'text': 'He is rude'}");
     operate("DELETE", "/v1/users/finn", "");
@@ -241,7 +254,17 @@ interface Communities extends Operated {
     teacher.await("#navigation [data-to-decide='0']");
   }
 
-  /** Fills in the form to sign in or up. */
+  private static void awaitWelcome(Reader member) {
+    member.awaitShown("Welcome to Class 3b!");
+    assertThat(member.run("return location.pathname")).isEqualTo("/announcements");
+  }
+
+  private static void signUp(Reader reader, String name) {
+    reader.fill("main [name=displayName]", name);
+    enter(reader, name);
+  }
+
+  /** Fills in username and password, and sends the form. */
   private static void enter(Reader reader, String name) {
     reader.fill("main [name=name]", name + Keys.TAB + PASSWORD + Keys.ENTER);
   }

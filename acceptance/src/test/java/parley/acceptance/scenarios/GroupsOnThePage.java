@@ -190,11 +190,13 @@ interface GroupsOnThePage extends Operated {
     try (Reader singer = Reader.open(hosts().web(2), PATIENCE)) {
       singer.usePhone();
       singer.goTo(link);
-      singer.awaitShown("a member of these groups: choir, band.");
+      singer.awaitShown("a member of these groups: choir and band.");
       singer.assertAccessible();
       if (hasAccount) {
         singer.choose("main [href^='/login']");
         singer.await("[autocomplete=current-password]");
+      } else {
+        singer.fill("[name=displayName]", name);
       }
       singer.fill("main [name=name]", name + Keys.TAB + Communities.PASSWORD + Keys.ENTER);
       if (hasAccount) {
@@ -249,7 +251,7 @@ interface GroupsOnThePage extends Operated {
       sailor.goTo("/groups/crew");
       sailor.awaitRead(List.of("Safety rules", "Wind today", "Safety rules"));
       sailor.await(".pins [data-action=pin][hidden]");
-      sailor.awaitShown("Live at");
+      sailor.await("#connection[data-state=live]");
       skipper.choose(".pins [data-action=remove]");
       skipper.choose(Communities.CONFIRM);
       skipper.awaitRead(List.of("Wind today"));

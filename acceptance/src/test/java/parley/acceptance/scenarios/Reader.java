@@ -221,10 +221,11 @@ final class Reader implements AutoCloseable {
   /** Takes a new name, as a stranger does. */
   void signUp(String name, String password) {
     goTo("/signup");
+    type("[name=displayName]", name);
     type("[name=name]", name);
     type("[name=password]", password);
     click("main form button");
-    await("body.signed-in");
+    await("[data-welcome]");
   }
 
   /** Waits until a conversation has these messages, oldest first, and none is unsent. */
@@ -420,6 +421,14 @@ final class Reader implements AutoCloseable {
     driver.executeCdpCommand(
         "Network.emulateNetworkConditions",
         Map.of("offline", offline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
+  }
+
+  /** Lets this tab's new requests to the page's own host fail, or succeed again. */
+  void setHostReachable(boolean reachable) {
+    driver.executeCdpCommand("Network.enable", Map.of());
+    driver.executeCdpCommand(
+        "Network.setBlockedURLs",
+        Map.of("urls", reachable ? List.of() : List.of("http://" + host + "/*")));
   }
 
   /** Closes the tab, deletes all that pages have stored, and leaves the browser to the next one. */

@@ -16,16 +16,6 @@ import { readPicture, uploadPicture } from './upload.js';
 
 const user = name => path`/v1/users/${name}`;
 
-/** Applies the reader's theme, or the system's. */
-export function applyTheme() {
-  const theme = recall('theme');
-  if (theme) {
-    document.documentElement.dataset.theme = theme;
-  } else {
-    delete document.documentElement.dataset.theme;
-  }
-}
-
 function appearance() {
   const choice = (value, label) =>
     h(
@@ -38,7 +28,7 @@ function appearance() {
         checked: (recall('theme') ?? '') === value,
         onchange: () => {
           remember('theme', value || null);
-          applyTheme();
+          tell('theme');
         },
       }),
       label,
@@ -190,7 +180,7 @@ function password(mine) {
       ],
       'Change password',
       async values => {
-        checkNewPassword('newPassword', values.newPassword);
+        checkNewPassword('newPassword', values.newPassword, [mine.name, mine.displayName]);
         const change = explained(
           call('PUT', `${user(mine.name)}/password`, { body: values, proving: true }),
           401,

@@ -1,31 +1,23 @@
 /** Starts the page. Shows the view for its address, and brings readers back to where they were. */
-import { applyTheme, settingsView } from './account.js';
-import { clusterView } from './cluster.js';
-import { access, administers, community, communityKnown, toDecide } from './community.js';
-import { communityView } from './community-view.js';
-import { write } from './composer.js';
-import { documentView } from './document/view.js';
-import { badge, drawCount, h, openDialog, soon } from './dom.js';
-import { drawEdits } from './edits.js';
-import { expired, inviteView, loginView, signupView, waitingView } from './entrance.js';
-import { followedTagsView } from './followed-tags/views.js';
-import { searchView } from './full-text/view.js';
-import { groupsView } from './group/directory.js';
+import {
+  access,
+  administers,
+  community,
+  communityKnown,
+  isClosed,
+  maySignUp,
+  publicTitle,
+  toDecide,
+} from './community.js';
+import { badge, drawCount, h, icon, openDialog, say, soon } from './dom.js';
 import { drawGroups } from './group/labels.js';
 import { groupsKnown } from './group/memberships.js';
-import { groupView } from './group/view.js';
-import { homeView } from './home.js';
+import { t } from './i18n/translate.js';
 import { inbox, listen } from './inbox.js';
 import { cluster, connection } from './net.js';
-import { notificationsView } from './notifications.js';
-import { avatar, drawPeople } from './people.js';
-import { drawReactions } from './reactions.js';
-import { bus, me, tell } from './session.js';
+import { bus, isNewcomer, me, setNewcomer, setSession, tell } from './session.js';
+import { load, loadAll, LoadError, restart } from './shell/modules.js';
 import { recall } from './storage.js';
-import { messagesView } from './talks.js';
-import { threadView } from './thread.js';
-import { peopleView, publicView, reactorsView, tagView, userView } from './timelines.js';
-import { listsView, listView } from './user-lists/views.js';
 
 const KEPT_VIEWS = 8;
 const LEARNING_MS = 5 * 60_000;
@@ -38,6 +30,10 @@ let shown;
 let going = 0;
 /** The reader's access to the community when the last view was made. */
 let madeFor;
+/** The exports of `shell/reading.js`, once a view has needed them. */
+let reading;
+/** The address at which a new member is being welcomed. The welcome outlasts a redraw of that view. */
+let welcomedAt;
 
 // ------------------------------------------------------------ views
 
@@ -49,11 +45,16 @@ const DOCUMENT = /^\/documents\/(\d+)\/(\d+)(?:\/file)?$/;
 /** Returns whether this address is a way in. Its view goes on by itself after the sign-in. */
 const isEntrance = url => /^\/(login|signup)$/.test(url.pathname) || LINK.test(url.pathname);
 
-function viewOf(url, place) {
+const LOGIN = ['entrance', module => module.loginView({ go })];
+
+const notFound = () => Object.assign(new Error(), { status: 404 });
+
+/** Returns the name of an address's module in `shell/modules.js`, and a function that creates the view from it. */
+function routeOf(url, place) {
   const parameters = Object.fromEntries(url.searchParams);
   madeFor = access();
   if (madeFor !== 'reader' && !isEntrance(url)) {
-    return madeFor === 'waits' ? waitingView() : loginView({ go });
+    return madeFor === 'waits' ? ['entrance', module => module.waitingView()] : LOGIN;
   }
   const [, code] = url.pathname.match(LINK) ?? [];
   const [, name, index] = url.pathname.match(/^\/@([^/]+)(?:\/(\d+))?$/) ?? [];
@@ -63,54 +64,67 @@ function viewOf(url, place) {
   const [, group] = url.pathname.match(/^\/groups\/([^/]+)$/) ?? [];
   const [, holder, position] = url.pathname.match(DOCUMENT) ?? [];
   if (index) {
-    const view = parameters.show ? reactorsView : threadView;
-    return view({ ...parameters, name: decodeURIComponent(name), index });
+    const asked = { ...parameters, name: decodeURIComponent(name), index };
+    return parameters.show
+      ? ['timelines', module => module.reactorsView(asked)]
+      : ['thread', module => module.threadView(asked)];
   } else if (name) {
     const asked = { ...parameters, name: decodeURIComponent(name), place };
     // Apps show a group as an account, and link to it like one.
-    return userView(asked).catch(error => (error.status === 404 ? groupView(asked) : Promise.reject(error)));
+    const orGroup = async error =>
+      error.status === 404 ? (await load('group')).groupView(asked) : Promise.reject(error);
+    return ['timelines', module => module.userView(asked).catch(orGroup)];
   } else if (group) {
-    return groupView({ ...parameters, name: decodeURIComponent(group), place });
+    return ['group', module => module.groupView({ ...parameters, name: decodeURIComponent(group), place })];
   } else if (holder) {
-    return documentView({ index: holder, position: Number(position), signIn: () => loginView({ go }) });
+    const create = async ({ documentView }) => {
+      const { loginView } = await load('entrance');
+      return documentView({ index: holder, position: Number(position), signIn: () => loginView({ go }) });
+    };
+    return ['document', create];
   } else if (tag) {
-    return tagView({ tag: decodeURIComponent(tag) });
+    return ['timelines', module => module.tagView({ tag: decodeURIComponent(tag) })];
   } else if (list) {
-    return me() ? listView({ ...parameters, id: decodeURIComponent(list), place }) : loginView({ go });
+    return me() ? ['lists', module => module.listView({ ...parameters, id: decodeURIComponent(list), place })] : LOGIN;
   } else if (code) {
-    return inviteView({ code, go });
+    return ['entrance', module => module.inviteView({ code, go })];
   } else if (messages) {
-    return me() ? messagesView({ ...parameters, part, go }) : loginView({ go });
+    return me() ? ['talks', module => module.messagesView({ ...parameters, part, go })] : LOGIN;
   }
   switch (url.pathname) {
     case '/':
-      return me() ? homeView({ place, onwaiting: drawWaiting }) : publicView({ place });
+      return me()
+        ? ['home', module => module.homeView({ place, onwaiting: drawWaiting })]
+        : ['timelines', module => module.publicView({ place })];
     case '/notifications':
-      return me() ? notificationsView(parameters) : loginView({ go });
+      return me() ? ['notifications', module => module.notificationsView(parameters)] : LOGIN;
     case '/lists':
-      return me() ? listsView() : loginView({ go });
+      return me() ? ['lists', module => module.listsView()] : LOGIN;
     case '/tags':
-      return me() ? followedTagsView() : loginView({ go });
+      return me() ? ['tags', module => module.followedTagsView()] : LOGIN;
     case '/public':
-      return publicView({ place });
+      return ['timelines', module => module.publicView({ place })];
     case '/search':
-      return searchView(parameters);
+      return ['search', module => module.searchView(parameters)];
     case '/groups':
-      return groupsView(parameters);
+      return ['directory', module => module.groupsView(parameters)];
     case '/people':
-      return peopleView();
+      return ['timelines', module => module.peopleView()];
     case '/community':
-      return communityView(parameters);
+      return ['community', module => module.communityView(parameters)];
     case '/cluster':
-      return clusterView();
+      if (isClosed() && community.standing === 'MEMBER') {
+        throw notFound();
+      }
+      return ['cluster', module => module.clusterView()];
     case '/settings':
-      return settingsView();
+      return ['account', module => module.settingsView()];
     case '/login':
-      return loginView({ ...parameters, go });
+      return ['entrance', module => module.loginView({ ...parameters, go })];
     case '/signup':
-      return signupView({ go });
+      return ['entrance', module => module.signupView({ go })];
     default:
-      throw Object.assign(new Error(), { status: 404 });
+      throw notFound();
   }
 }
 
@@ -128,6 +142,36 @@ function leaveMark() {
   }
 }
 
+async function loadReading() {
+  if (!reading) {
+    reading = await load('reading');
+    drawSession();
+  }
+}
+
+/**
+ * Waits for the community and the reader's groups. They decide which view a visitor or a new member gets. Other views
+ * wait only briefly, and so does the cluster's status, which matters most when hosts do not answer.
+ */
+function settingsKnown(url) {
+  const known = Promise.all([communityKnown(), groupsKnown()]);
+  return (me() && !isNewcomer()) || url.pathname === '/cluster' ? Promise.race([known, soon()]) : known;
+}
+
+/** Shows the welcome above a new member's first view. */
+function drawWelcome(view) {
+  const isFirst = isNewcomer() && madeFor === 'reader' && !isEntrance(location) && !view.passing && !document.hidden;
+  if (!isFirst && welcomedAt !== view.address) {
+    welcomedAt = undefined;
+    return;
+  }
+  setNewcomer(false);
+  welcomedAt = view.address;
+  const card = reading.welcome(view.element, () => (welcomedAt = undefined));
+  main.prepend(card);
+  card.querySelector('h2').focus({ preventScroll: true });
+}
+
 /** Shows the view of an address. With `back`, the view is as the reader left it, if it is still kept. */
 async function show(url, { back = false, place } = {}) {
   const address = addressOf(url);
@@ -140,15 +184,30 @@ async function show(url, { back = false, place } = {}) {
   if (!view) {
     main.setAttribute('aria-busy', 'true');
     try {
-      await Promise.race([Promise.all([communityKnown(), groupsKnown()]), soon()]);
+      await Promise.all([settingsKnown(url), me() && loadReading()]);
       if (turn !== going) {
         return;
       }
-      view = await viewOf(url, place);
+      if (address === '/' && isNewcomer() && access() === 'reader') {
+        listen(); // in place of the home timeline
+        return go(reading.landingAddress(), { replace: true });
+      }
+      const [name, create] = routeOf(url, place);
+      const [module] = await Promise.all([load(name), name !== 'entrance' && loadReading()]);
+      if (turn !== going) {
+        return;
+      }
+      view = await create(module);
       await Promise.race([view.ready ?? view.feed?.ready, soon()]);
     } catch (error) {
+      const retry = () =>
+        error instanceof LoadError ? restart().catch(({ message }) => say(message)) : show(url, { place });
+      // The first view never restarts the page by itself, because a broken module would do so without end.
+      if (error instanceof LoadError && shown && turn === going) {
+        retry();
+      }
       const missing = error.status === 404;
-      const title = missing ? 'Page not found' : 'Something went wrong';
+      const title = missing ? t('Page not found') : t('Something went wrong');
       view = {
         title,
         passing: true,
@@ -156,10 +215,10 @@ async function show(url, { back = false, place } = {}) {
           'div',
           {},
           h('h1', { tabindex: '-1' }, title),
-          h('p', {}, missing ? 'The link may be wrong, or what it led to was deleted.' : error.message),
+          h('p', {}, missing ? t('The link may be wrong, or what it led to was deleted.') : error.message),
           missing
-            ? h('a', { class: 'button', href: '/' }, 'Go to Home')
-            : h('button', { onclick: () => show(url, { place }) }, 'Try again'),
+            ? h('a', { class: 'button', href: '/' }, t('Go to Home'))
+            : h('button', { onclick: retry }, t('Try again')),
         ),
       };
     }
@@ -180,15 +239,17 @@ async function show(url, { back = false, place } = {}) {
     shown.y = scrollY;
   }
   shown = Object.assign(view, { address });
-  drawPeople(view.element);
-  drawReactions(view.element);
-  drawEdits(view.element);
+  reading?.refresh(view.element);
   main.removeAttribute('aria-busy');
   main.replaceChildren(view.element);
   scrollTo({ top: y, behavior: 'instant' });
   view.element.querySelector('h1')?.focus({ preventScroll: true });
+  drawWelcome(view);
   view.shown?.();
   drawCommunity();
+  if (me()) {
+    loadAll();
+  }
 }
 
 /** Makes the view again, and all others when the reader returns to them. */
@@ -199,6 +260,7 @@ function redraw() {
 
 /** Takes away all that was shown to the previous reader, or under the previous access. */
 function changeReader() {
+  welcomedAt = undefined;
   madeFor = access();
   document.querySelectorAll('dialog').forEach(dialog => dialog.close());
   if (me() && isEntrance(location)) {
@@ -206,6 +268,21 @@ function changeReader() {
   } else {
     main.replaceChildren();
     redraw();
+  }
+}
+
+/** Signs the reader out, because the token has expired or was revoked, or because the name has got a password. */
+function expired() {
+  const name = me();
+  if (name) {
+    const waited = community.standing === 'WAITING';
+    setSession();
+    say(
+      waited
+        ? t('You were signed out. Your request may have been declined.')
+        : t('You were signed out. Please sign in again.'),
+    );
+    tell('login', name);
   }
 }
 
@@ -244,44 +321,55 @@ function drawNavigation() {
   document.getElementById('waiting').textContent = badge(waiting);
 }
 
-function drawNumber(attribute, number, words) {
+function drawNumber(attribute, number, kind) {
   for (const element of document.querySelectorAll(`[${attribute}]`)) {
     element.setAttribute(attribute, number);
-    drawCount(element, number, words);
+    drawCount(element, number, kind);
   }
 }
 
 function drawInbox() {
-  drawNumber('data-unread', inbox.unread, ' new');
-  drawNumber('data-unread-talks', inbox.unreadTalks, ' new');
+  drawNumber('data-unread', inbox.unread);
+  drawNumber('data-unread-talks', inbox.unreadTalks);
 }
 
 /** Updates all that depends on the community. The classes of the body show and hide buttons, also in kept views. */
 function drawCommunity() {
   const { classList } = document.body;
   classList.toggle('outside', access() !== 'reader');
+  classList.toggle('closed', isClosed());
+  classList.toggle('no-sign-up', !maySignUp());
+  classList.toggle('starting', !shown);
   classList.toggle('administers', administers());
   classList.toggle('administered', community.administrators?.length > 0);
   document.querySelector('.brand bdi').textContent = community.name || 'Parley';
   document.querySelectorAll('[data-audience]').forEach(line => line.draw());
+  const everyone = document.querySelector('#navigation [href="/public"]');
+  if (everyone.textContent !== publicTitle()) {
+    everyone.replaceChildren(icon(isClosed() ? 'everyone' : 'public'), h('span', {}, publicTitle()));
+  }
   drawGroups();
-  drawNumber('data-to-decide', toDecide(), ' open');
+  drawNumber('data-to-decide', toDecide(), 'open');
   drawNavigation();
 }
 
-const WORDS = {
-  connecting: () => 'Connecting…',
-  connected: host => `Connected to ${host}`,
-  live: host => `Live at ${host}`,
-  reconnecting: host => `${host} isn’t responding, trying others…`,
-  cut: () => 'No connection, retrying…',
-};
-
+/** Shows a notice only when no host answers. A switch to another host needs nobody's attention. */
 function drawConnection() {
-  const link = document.getElementById('connection');
-  const text = WORDS[connection.state](connection.host);
-  link.dataset.state = connection.state;
-  link.querySelector('span').textContent = text[0].toUpperCase() + text.slice(1);
+  const notice = document.getElementById('connection');
+  if (notice.dataset.state !== connection.state) {
+    notice.dataset.state = connection.state;
+    notice.textContent = connection.state === 'cut' ? t('No connection, retrying…') : '';
+  }
+}
+
+/** Applies the reader's theme, or the system's. */
+function applyTheme() {
+  const theme = recall('theme');
+  if (theme) {
+    document.documentElement.dataset.theme = theme;
+  } else {
+    delete document.documentElement.dataset.theme;
+  }
 }
 
 function drawSession() {
@@ -290,8 +378,8 @@ function drawSession() {
   const you = document.getElementById('you');
   you.href = name ? `/@${name}` : '/login';
   you.replaceChildren(
-    name ? avatar(name) : document.getElementById('face').content.cloneNode(true),
-    h('span', {}, name ? h('bdi', {}, name) : 'Sign in'),
+    name && reading ? reading.avatar(name) : document.getElementById('face').content.cloneNode(true),
+    h('span', {}, name ? h('bdi', {}, name) : t('Sign in')),
   );
 }
 
@@ -310,20 +398,20 @@ addEventListener(
 );
 
 const KEYS = [
-  ['j', 'Next post'],
-  ['k', 'Previous post'],
-  ['Enter', 'Open post'],
-  ['r', 'Reply'],
-  ['b', 'Boost'],
-  ['l', 'Like'],
-  ['s', 'Bookmark'],
-  ['e', 'Edit your post'],
-  ['p', 'Show pictures'],
-  ['n', 'New post'],
-  ['m', 'Messages, and there a new message'],
-  ['.', 'Show new posts'],
-  ['/', 'Search'],
-  ['?', 'Show this list'],
+  ['j', t('Next post')],
+  ['k', t('Previous post')],
+  ['Enter', t('Open post')],
+  ['r', t('verb|Reply')],
+  ['b', t('verb|Boost')],
+  ['l', t('verb|Like')],
+  ['s', t('verb|Bookmark')],
+  ['e', t('Edit your post')],
+  ['p', t('Show pictures')],
+  ['n', t('New post')],
+  ['m', t('Messages, and there a new message')],
+  ['.', t('Show new posts')],
+  ['/', t('Search')],
+  ['?', t('Show this list')],
 ];
 
 /** Moves to the next or previous post. Starts with the first one on the screen. */
@@ -354,20 +442,20 @@ const ACTIONS = {
   p: () => press('picture'),
   j: () => step(1),
   k: () => step(-1),
-  n: () => (me() ? access() === 'reader' && write() : go('/login')),
+  n: () => (me() ? access() === 'reader' && reading?.write() : go('/login')),
   m: () => access() === 'reader' && go('/messages'),
   '.': () => shown.feed?.reveal(),
   '/': () => (location.pathname === '/search' ? main.querySelector('input')?.focus() : go('/search')),
   '?': () =>
     openDialog(
-      'Keyboard shortcuts',
-      h('h2', {}, 'Keyboard shortcuts'),
+      t('Keyboard shortcuts'),
+      h('h2', {}, t('Keyboard shortcuts')),
       h(
         'dl',
         { class: 'keys' },
         KEYS.map(([key, what]) => h('div', {}, h('dt', {}, h('kbd', {}, key)), h('dd', {}, what))),
       ),
-      h('form', { method: 'dialog', class: 'buttons' }, h('button', { class: 'primary' }, 'Close')),
+      h('form', { method: 'dialog', class: 'buttons' }, h('button', { class: 'primary' }, t('Close'))),
     ),
   Enter: () => openArticle(document.activeElement),
 };
@@ -435,6 +523,12 @@ document.querySelector('.skip').addEventListener('click', event => {
   main.querySelector('h1')?.focus();
 });
 
+// A visitor who only looks at one view needs no other.
+for (const type of ['pointerdown', 'keydown', 'input']) {
+  addEventListener(type, loadAll, { once: true, capture: true });
+}
+
+bus.addEventListener('theme', applyTheme);
 bus.addEventListener('connection', drawConnection);
 bus.addEventListener('unproven', expired);
 bus.addEventListener('login', ({ detail }) => {
@@ -476,7 +570,7 @@ bus.addEventListener('stale', () => {
 });
 bus.addEventListener('session', () => {
   drawWaiting(0);
-  drawSession();
+  queueMicrotask(drawSession); // after people.js has forgotten what the previous reader knew
   drawCommunity();
   changeReader();
 });

@@ -1,7 +1,8 @@
 /** Shows operators the state of the cluster: the primary, how far each host has got, and recent events. */
 import { h } from './dom.js';
+import { locale, t } from './i18n/translate.js';
 import { cluster } from './net.js';
-import { count, timeOf } from './text.js';
+import { timeOf } from './text.js';
 
 const REFRESH_MS = 2_000;
 const KEPT = 90;
@@ -10,7 +11,13 @@ const HEIGHT = 48;
 
 const GB = 1e9;
 
-const ROLES = { primary: 'Primary', standby: 'Standby', newcomer: 'Joining' };
+const ROLES = { primary: t('host role|Primary'), standby: t('host role|Standby'), newcomer: t('host role|Joining') };
+
+const figure = (number, options) =>
+  Number(number ?? 0).toLocaleString(locale, { maximumFractionDigits: 1, ...options });
+
+/** Hosts describe events and problems in English, as in their logs. */
+const FROM_HOST = { lang: 'en', dir: 'auto' };
 
 function graph(rates) {
   const highest = Math.max(1, ...rates);
@@ -39,25 +46,30 @@ function hostRow(host, answering) {
     h(
       'th',
       { scope: 'row' },
-      `Host ${host.id} `,
-      Number(host.id) === answering && h('span', { class: 'tag' }, 'this host'),
+      t('Host {number}', { number: Number(host.id) }),
+      ' ',
+      Number(host.id) === answering && h('span', { class: 'tag' }, t('this host')),
       h('small', { translate: 'no' }, host.address),
     ),
-    h('td', {}, host.role ? (ROLES[host.role] ?? host.role) : 'Not responding'),
+    h('td', {}, host.role ? (ROLES[host.role] ?? host.role) : t('Not responding')),
     h(
       'td',
       {},
-      host.role ? (Number(host.lag ?? 0) ? `${count(host.lag, 'entry', 'entries')} behind` : 'Up to date') : '–',
-      host.problem && h('small', { class: 'problem' }, ` ${host.problem}`),
+      host.role
+        ? Number(host.lag ?? 0)
+          ? t('{count, plural, one {# entry behind} other {# entries behind}}', { count: host.lag })
+          : t('Up to date')
+        : '–',
+      host.problem && h('small', { class: 'problem', ...FROM_HOST }, ` ${host.problem}`),
     ),
-    h('td', {}, host.role ? `${host.memoryPercent ?? 0} %` : '–'),
-    h('td', {}, host.diskFreeBytes ? `${(host.diskFreeBytes / GB).toFixed(1)} GB` : '–'),
+    h('td', {}, host.role ? figure(host.memoryPercent, { style: 'unit', unit: 'percent' }) : '–'),
+    h('td', {}, host.diskFreeBytes ? figure(host.diskFreeBytes / GB, { style: 'unit', unit: 'gigabyte' }) : '–'),
   );
 }
 
 export function clusterView() {
   const rates = [];
-  const now = h('div', { 'data-cluster': true }, 'Loading…');
+  const now = h('div', { 'data-cluster': true }, t('Loading…'));
   const draw = async () => {
     const { hosts = [], users, posts, postsPerSecond = 0, events = [], answeringHost, lastChange } = await cluster();
     rates.push(postsPerSecond);
@@ -69,37 +81,38 @@ export function clusterView() {
         { class: 'lead' },
         hosts.some(host => host.role === 'primary')
           ? silent
-            ? `${count(silent, 'host isn’t', 'hosts aren’t')} responding. You can still read and post.`
+            ? t(
+                '{count, plural, one {# host isn’t responding. You can still read and post.} other {# hosts aren’t responding. You can still read and post.}}',
+                { count: silent },
+              )
             : hosts.some(host => host.problem)
-              ? 'You can read and post, but one host needs attention.'
-              : 'All hosts are working.'
-          : 'New posts are delayed: the cluster is choosing a new primary.',
+              ? t('You can read and post, but one host needs attention.')
+              : t('All hosts are working.')
+          : t('New posts are delayed: the cluster is choosing a new primary.'),
       ),
-      lastChange && h('p', { class: 'muted' }, lastChange.text, lastChange.time && [' · ', timeOf(lastChange.time)]),
+      lastChange
+        ? h('p', { class: 'muted', ...FROM_HOST }, lastChange.text, lastChange.time && [' · ', timeOf(lastChange.time)])
+        : '',
       h(
         'dl',
         { class: 'figures' },
-        h(
-          'div',
-          {},
-          h('dt', {}, 'Posts per second'),
-          h('dd', {}, postsPerSecond.toLocaleString('en', { maximumFractionDigits: 1 })),
-          graph(rates),
-        ),
-        h('div', {}, h('dt', {}, 'Posts'), h('dd', {}, Number(posts ?? 0).toLocaleString('en'))),
-        h('div', {}, h('dt', {}, 'Users'), h('dd', {}, Number(users ?? 0).toLocaleString('en'))),
+        h('div', {}, h('dt', {}, t('Posts per second')), h('dd', {}, figure(postsPerSecond)), graph(rates)),
+        h('div', {}, h('dt', {}, t('Posts')), h('dd', {}, figure(posts))),
+        h('div', {}, h('dt', {}, t('Users')), h('dd', {}, figure(users))),
       ),
       h(
         'table',
         {},
-        h('caption', { class: 'unseen' }, 'Hosts'),
+        h('caption', { class: 'unseen' }, t('Hosts')),
         h(
           'thead',
           {},
           h(
             'tr',
             {},
-            ['Host', 'Role', 'Status', 'Memory', 'Free disk'].map(name => h('th', { scope: 'col' }, name)),
+            [t('Host'), t('Role'), t('Status'), t('Memory'), t('Free disk')].map(name =>
+              h('th', { scope: 'col' }, name),
+            ),
           ),
         ),
         h(
@@ -108,14 +121,14 @@ export function clusterView() {
           hosts.map(host => hostRow(host, answeringHost)),
         ),
       ),
-      h('h2', {}, 'Recent events'),
+      h('h2', {}, t('Recent events')),
       events.length
         ? h(
             'ol',
             { class: 'events' },
-            events.map(event => h('li', {}, event.time && timeOf(event.time), h('span', {}, event.text))),
+            events.map(event => h('li', {}, event.time && timeOf(event.time), h('span', FROM_HOST, event.text))),
           )
-        : h('p', { class: 'muted' }, 'No recent events.'),
+        : h('p', { class: 'muted' }, t('No recent events.')),
     );
   };
   let drawing = false;
@@ -129,13 +142,13 @@ export function clusterView() {
   refresh();
   const timer = setInterval(refresh, REFRESH_MS);
   return {
-    title: 'Cluster',
+    title: t('Cluster'),
     element: h(
       'div',
       {},
-      h('h1', { tabindex: '-1' }, 'Cluster'),
+      h('h1', { tabindex: '-1' }, t('Cluster')),
       now,
-      h('p', {}, h('a', { href: '/api', target: '_self' }, 'API for developers')),
+      h('p', {}, h('a', { href: '/api', target: '_self' }, t('API for developers'))),
     ),
     end: () => clearInterval(timer),
   };

@@ -1,5 +1,6 @@
 /** Knows the settings of the community, and the reader's standing in it. The event `community` announces each answer. */
 import { h } from './dom.js';
+import { rich, t } from './i18n/translate.js';
 import { linked } from './links.js';
 import { call } from './net.js';
 import { bus, hasEnded, me, tell, token } from './session.js';
@@ -19,6 +20,16 @@ let first;
 export const isClosed = () => community.readers === 'MEMBERS';
 
 export const administers = () => community.standing === 'ADMINISTRATOR';
+
+/** Whether this connection may carry passwords. The host has written that into the page. */
+export const takesPasswords = document.documentElement.dataset.takesPasswords === 'true';
+
+/** Returns whether a visitor without a link can sign up, or ask to join. */
+export function maySignUp() {
+  const { joiners, signOnProvider } = community;
+  const needsPassword = isClosed() || joiners === 'APPROVED';
+  return Boolean(signOnProvider) || (joiners !== 'INVITED' && (takesPasswords || !needsPassword));
+}
 
 /** Returns how many people and reports wait for an administrator. */
 export const toDecide = () => (community.waiting ?? 0) + (community.openReports ?? 0);
@@ -58,12 +69,17 @@ export const communityKnown = () => (first ??= refreshCommunity());
 export const ofCommunity = () => (community.name ? [' of ', h('bdi', {}, community.name)] : []);
 
 /** Returns the sentence that says who can read. */
-export const audience = () =>
-  isClosed()
-    ? ['Only members', ...ofCommunity(), ' can read this.']
-    : community.readers
-      ? ['Everybody can read this.']
-      : [];
+export function audience() {
+  if (!isClosed()) {
+    return community.readers ? [t('Everybody can read this.')] : [];
+  }
+  return community.name
+    ? rich('Only members of {community} can read this.', { community: community.name })
+    : [t('Only members can read this.')];
+}
+
+/** Returns the name of the timeline with all posts. In a closed community, nothing is public. */
+export const publicTitle = () => (isClosed() ? t('timeline|Everyone') : t('timeline|Public'));
 
 /** Returns "rule 2: “No insults”". A rule that was given up has only its number. */
 export function ruleWords(number) {
@@ -80,9 +96,9 @@ export function introduction() {
   const text = words => h('p', { class: 'text', dir: 'auto' }, linked(words, []));
   const items = rules.map((rule, i) => rule && h('li', { value: i + 1 }, text(rule))).filter(Boolean);
   return [
-    about && h('section', {}, h('h2', {}, 'About'), text(about)),
-    items.length && h('section', {}, h('h2', {}, 'Rules'), h('ol', { class: 'rules' }, items)),
-    contact && h('section', {}, h('h2', {}, 'Contact'), text(contact)),
+    about && h('section', {}, h('h2', {}, t('About')), text(about)),
+    items.length && h('section', {}, h('h2', {}, t('Rules')), h('ol', { class: 'rules' }, items)),
+    contact && h('section', {}, h('h2', {}, t('Contact')), text(contact)),
   ].filter(Boolean);
 }
 

@@ -1,4 +1,5 @@
 /** Creates elements from data, so that no text is ever read as markup. */
+import { locale, rich, t } from './i18n/translate.js';
 
 /** These show names, codes and times. A browser that translates the page would make others of them. */
 const AS_IT_IS = ['bdi', 'code', 'kbd', 'pre', 'time'];
@@ -81,7 +82,7 @@ export async function sure(question, explanation, action) {
       h(
         'div',
         { class: 'buttons' },
-        h('button', { value: '' }, 'Cancel'),
+        h('button', { value: '' }, t('Cancel')),
         h('button', { value: 'yes', class: 'danger', 'data-action': 'confirm' }, action),
       ),
     ),
@@ -108,7 +109,7 @@ export async function ask(question, fields, button, action, look = 'danger') {
   const submit = element.lastChild.firstChild;
   submit.className = look;
   submit.dataset.action = 'confirm';
-  submit.before(h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'));
+  submit.before(h('button', { type: 'button', onclick: () => dialog.close() }, t('Cancel')));
   const { dialog, closed } = openDialog(heading.textContent, element);
   await closed;
   return outcome; // the reader may have closed the dialog while the action ran
@@ -119,18 +120,23 @@ export const actionButton = (action, label, act, attributes) =>
   h('button', { 'data-action': action, onclick: () => act().catch(error => say(error.message)), ...attributes }, label);
 
 /** @param {number} [number] */
-export const badge = number => (number > 99 ? '99+' : number || '');
+export const badge = number => (number ? Math.min(number, 99).toLocaleString(locale) + (number > 99 ? '+' : '') : '');
 
 /**
  * Shows a number inside a link, which a screen reader reads as "Notifications, 3 new".
  *
  * @param {Element} element
  * @param {number | undefined} number
- * @param {string} words
+ * @param {'new' | 'open'} [kind] whether it counts unread items, or requests that wait for a decision
  */
-export function drawCount(element, number, words) {
-  const unseen = text => h('span', { class: 'unseen' }, text);
-  element.replaceChildren(...(number ? [unseen(', '), badge(number), unseen(words)] : []));
+export function drawCount(element, number, kind = 'new') {
+  const values = { count: number, number: document.createTextNode(badge(number)) };
+  const words =
+    kind === 'open'
+      ? rich('{count, plural, one {{number} open} other {{number} open}}', values)
+      : rich('{count, plural, one {{number} new} other {{number} new}}', values);
+  const hideWords = part => (part === values.number ? part : h('span', { class: 'unseen' }, part));
+  element.replaceChildren(...(number ? [', ', ...words].map(hideWords) : []));
 }
 
 /** Creates a checkbox or a radio button with its label. */
@@ -140,18 +146,28 @@ export const choice = (attributes, ...label) =>
 /** Creates an error about a field of a {@link form}. */
 export const wrong = (field, message) => Object.assign(new Error(message), { field });
 
-/** Creates a labelled field. `hint` explains it. */
+/** Creates a labelled field. `hint` explains it. A password gets a checkbox that shows it. */
 export function field(label, input, hint) {
   const name = input.name;
   if (hint) {
     input.setAttribute('aria-describedby', `hint-${name}`);
   }
-  return h('label', { class: 'field' }, h('span', {}, label), input, hint && h('small', { id: `hint-${name}` }, hint));
+  const help = hint && h('small', { id: `hint-${name}` }, hint);
+  const element = h('label', { class: 'field' }, h('span', {}, label), input, help);
+  return input.type === 'password' ? h('div', { class: 'password' }, element, passwordToggle(input)) : element;
+}
+
+/** @param {HTMLInputElement} input */
+function passwordToggle(input) {
+  // Browsers would correct a visible password, and may send it to a spelling service.
+  Object.assign(input, { spellcheck: false, autocapitalize: 'none', autocorrect: false });
+  const onchange = ({ target }) => (input.type = target.checked ? 'text' : 'password');
+  return choice({ type: 'checkbox', 'data-action': 'show-password', onchange }, t('Show password'));
 }
 
 /**
- * Creates a form. While its action runs, it ignores clicks. After an error, it shows the message, and moves to the
- * wrong field. The action gets the values of the fields by name.
+ * Creates a form. While its action runs, it ignores clicks. After an error, it moves to the wrong field, and shows the
+ * message below it. The action gets the values of the fields by name.
  */
 export function form(fields, button, action) {
   const problem = h('p', { class: 'problem', role: 'alert' });
@@ -171,8 +187,14 @@ export function form(fields, button, action) {
         try {
           await action(Object.fromEntries(new FormData(element)));
         } catch (error) {
+          const wrong = [...element.elements].find(input => input.name && input.name === error.field);
+          const above = wrong?.closest('.field') ? wrong : wrong?.closest('fieldset, .choice');
+          if (above) {
+            above.after(problem);
+          } else {
+            submit.parentElement.before(problem);
+          }
           problem.textContent = error.message;
-          const wrong = error.field && element.elements[error.field];
           wrong?.setAttribute('aria-invalid', 'true');
           wrong?.focus();
         } finally {

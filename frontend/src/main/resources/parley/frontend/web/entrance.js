@@ -7,17 +7,20 @@ import {
   isClosed,
   isOperator,
   learnCommunity,
-  ofCommunity,
+  maySignUp,
   refreshCommunity,
+  takesPasswords,
 } from './community.js';
 import { ask, field, form, h, say, sure, wrong } from './dom.js';
 import { groupAddress } from './group/labels.js';
 import { invitedGroups, joinForm } from './group/invited.js';
+import { rich, t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
 import { holdBack, unsent, unsentMessages } from './outbox.js';
-import { me, renewing, setSession, tell, token } from './session.js';
+import { isWeak } from './password/strength.js';
+import { me, renewing, setNewcomer, setSession, tell, token } from './session.js';
 import { signOnButton } from './sign-on/views.js';
-import { bytes, count } from './text.js';
+import { bytes, isBlank } from './text.js';
 
 /** The host has written these settings into the page. */
 const limits = document.documentElement.dataset;
@@ -25,11 +28,10 @@ const PASSWORD_BYTES_MIN = 8;
 const PASSWORD_BYTES_MAX = 72;
 const JOIN_REASON_CHARACTERS_MAX = 1_000;
 const WAITING_POLL_MS = 5_000;
-const LINK_ENDED = 'This link no longer works. Ask the person who sent it for a new one.';
-const LINK_MISTYPED =
-  'This link isn’t valid. Check that it is complete and has no typos, or ask the person who sent it for a new one.';
-
-const takesPasswords = limits.takesPasswords === 'true';
+const LINK_ENDED = t('This link no longer works. Ask the person who sent it for a new one.');
+const LINK_MISTYPED = t(
+  'This link isn’t valid. Check that it is complete and has no typos, or ask the person who sent it for a new one.',
+);
 
 const user = name => path`/v1/users/${name}`;
 
@@ -57,26 +59,27 @@ function device() {
     ['Mac', 'macOS'],
     ['Linux', 'Linux'],
   ].find(([sign]) => agent.includes(sign));
-  return [browser?.[1] ?? 'Browser', system && `on ${system[1]}`].filter(Boolean).join(' ');
+  const name = browser?.[1] ?? t('Browser');
+  return system ? t('{browser} on {system}', { browser: name, system: system[1] }) : name;
 }
 
 /** Signs a user in. Throws an error for a form if that fails. */
 export async function signIn(name, password) {
   if (!password) {
     if (isClosed()) {
-      throw wrong('password', 'Enter your password.');
+      throw wrong('password', t('Enter your password.'));
     }
     const found = await explained(
       call('GET', user(name), { proving: true }),
       404,
       'name',
-      'There’s no account with that username.',
+      t('There’s no account with that username.'),
     );
     if (found.singleSignOn) {
-      throw wrong('name', 'This account uses single sign-on, and has no password here.');
+      throw wrong('name', t('This account uses single sign-on, and has no password here.'));
     }
     if (found.hasPassword) {
-      throw wrong('password', 'Enter your password.');
+      throw wrong('password', t('Enter your password.'));
     }
     return setSession(found.name);
   }
@@ -84,7 +87,7 @@ export async function signIn(name, password) {
     call('POST', `${user(name)}/tokens`, { body: { password, device: device() }, proving: true }),
     401,
     'password',
-    'Wrong username or password.',
+    t('Wrong username or password.'),
   );
   setSession(answer.name ?? name, answer.token); // the reader may have typed other capital letters
 }
@@ -93,16 +96,20 @@ export async function signIn(name, password) {
 export async function signOut(everywhere) {
   if (
     unsentMessages().length &&
-    !(await sure('You have unsent messages', 'Signing out deletes them, so that nobody finds them here.', 'Sign out'))
+    !(await sure(
+      t('You have unsent messages'),
+      t('Signing out deletes them, so that nobody finds them here.'),
+      t('Sign out'),
+    ))
   ) {
     return;
   }
   if (
     unsent().some(post => post.group) &&
     !(await sure(
-      'You have unsent posts for groups',
-      'Signing out deletes them, so that nobody finds them here.',
-      'Sign out',
+      t('You have unsent posts for groups'),
+      t('Signing out deletes them, so that nobody finds them here.'),
+      t('Sign out'),
     ))
   ) {
     return;
@@ -110,9 +117,9 @@ export async function signOut(everywhere) {
   if (
     unsent().some(post => !post.group) &&
     !(await sure(
-      'You have unsent posts',
-      'They stay in this browser, and will be sent when you sign in here again.',
-      'Sign out',
+      t('You have unsent posts'),
+      t('They stay in this browser, and will be sent when you sign in here again.'),
+      t('Sign out'),
     ))
   ) {
     return;
@@ -128,21 +135,6 @@ export async function signOut(everywhere) {
     );
   }
   setSession();
-}
-
-/** Signs the reader out, because the token has expired or was revoked, or because the name has got a password. */
-export function expired() {
-  const name = me();
-  if (name) {
-    const waited = community.standing === 'WAITING';
-    setSession();
-    say(
-      waited
-        ? 'You were signed out. Your request may have been declined.'
-        : 'You were signed out. Please sign in again.',
-    );
-    tell('login', name);
-  }
 }
 
 // ------------------------------------------------------------ parts of the views
@@ -164,34 +156,46 @@ function entrance(title, ...content) {
 
 const notice = (...words) => h('p', { class: 'notice' }, ...words);
 
+/** @param {string} href */
+const linkTo = href => parts => h('a', { href }, parts);
+
 /** @param {string} [invitation] the code of a link to return to */
 const orSignIn = invitation =>
   !me() &&
-  h('p', { class: 'muted' }, 'Already have an account? ', h('a', { href: `/login${query({ invitation })}` }, 'Sign in'));
+  h(
+    'p',
+    { class: 'muted' },
+    rich('Already have an account? <link>Sign in</link>', { link: linkTo(`/login${query({ invitation })}`) }),
+  );
 
 const orSignUp = () =>
   h(
     'p',
     { class: 'muted' },
-    'New here? ',
-    community.joiners === 'INVITED' && !community.signOnProvider
-      ? 'Ask an administrator for a link.'
-      : h('a', { href: '/signup' }, community.joiners === 'APPROVED' ? 'Ask to join' : 'Sign up'),
+    !maySignUp()
+      ? t('New here? Ask an administrator for a link.')
+      : community.joiners === 'APPROVED'
+        ? rich('New here? <link>Ask to join</link>', { link: linkTo('/signup') })
+        : rich('New here? <link>Sign up</link>', { link: linkTo('/signup') }),
   );
 
 const signOutButton = () =>
-  h('button', { 'data-action': 'sign-out', onclick: () => signOut().catch(error => say(error.message)) }, 'Sign out');
+  h(
+    'button',
+    { 'data-action': 'sign-out', onclick: () => signOut().catch(error => say(error.message)) },
+    t('Sign out'),
+  );
 
 const unencrypted = (...consequence) =>
-  notice(h('strong', {}, 'This connection isn’t encrypted, so you can’t set a password here. '), consequence);
+  notice(h('strong', {}, t('This connection isn’t encrypted, so you can’t set a password here.')), ' ', consequence);
 
-const USE_HTTPS = 'Open this page with https:// or ask an administrator.';
+const USE_HTTPS = t('Open this page with https:// or ask an administrator.');
 
 const newPasswordField = (label, name) =>
   field(
     label,
     h('input', { name, type: 'password', autocomplete: 'new-password', required: true }),
-    `At least ${PASSWORD_BYTES_MIN} characters.`,
+    t('{count, plural, one {At least # character.} other {At least # characters.}}', { count: PASSWORD_BYTES_MIN }),
   );
 
 /** The field for a username. */
@@ -201,6 +205,7 @@ const usernameInput = attributes =>
     autocomplete: 'username',
     autocapitalize: 'none',
     spellcheck: 'false',
+    dir: 'ltr',
     required: true,
     ...attributes,
   });
@@ -213,26 +218,41 @@ const usernameInput = attributes =>
  */
 const signInName = typed => typed.normalize('NFKC').trim().replace(/^@/, '').split('@')[0].trim();
 
+/** @param {number | string} count */
+const tooLong = count =>
+  t('{count, plural, one {Too long: use at most # character.} other {Too long: use at most # characters.}}', { count });
+
 /** Refuses a name that the cluster would refuse. */
 function checkName(name) {
   const [other] = name.match(/[^A-Za-z0-9_.-]/u) ?? [];
   if (!name) {
-    throw wrong('name', 'Enter a username.');
+    throw wrong('name', t('Enter a username.'));
   } else if (other) {
-    const what = /\s/.test(other) ? 'spaces' : `“${other}”`;
-    throw wrong('name', `Usernames can’t contain ${what}: use a–z, digits, _ - .`);
+    throw wrong(
+      'name',
+      /\s/.test(other)
+        ? t('Usernames can’t contain spaces: use a–z, digits, _ - .')
+        : t('Usernames can’t contain “{character}”: use a–z, digits, _ - .', { character: other }),
+    );
   } else if (name.length > limits.nameBytesMax) {
-    throw wrong('name', `Too long: use at most ${count(limits.nameBytesMax, 'character')}.`);
+    throw wrong('name', tooLong(limits.nameBytesMax));
   }
 }
 
-/** Refuses a password that the cluster would refuse. */
-export function checkNewPassword(field, typed) {
+/** Refuses a password that the cluster would refuse, or that is easy to guess for those who know the user's `names`. */
+export function checkNewPassword(field, typed, names = [me()]) {
   const password = typed.normalize(); // as hosts count it
   if (bytes(password) < PASSWORD_BYTES_MIN) {
-    throw wrong(field, `Too short: use at least ${PASSWORD_BYTES_MIN} characters.`);
+    throw wrong(
+      field,
+      t('{count, plural, one {Too short: use at least # character.} other {Too short: use at least # characters.}}', {
+        count: PASSWORD_BYTES_MIN,
+      }),
+    );
   } else if (Math.min(bytes(password), bytes(typed.normalize('NFKC'))) > PASSWORD_BYTES_MAX) {
-    throw wrong(field, `Too long: use at most ${PASSWORD_BYTES_MAX} characters.`);
+    throw wrong(field, tooLong(PASSWORD_BYTES_MAX));
+  } else if (isWeak(password, [...names, community.name])) {
+    throw wrong(field, t('This password is too easy to guess. Try three or four unrelated words.'));
   }
 }
 
@@ -265,15 +285,15 @@ function entering() {
 
 /** Tells why a person cannot sign in. It shows their unsent posts, which would be out of place weeks later. */
 function suspendedView(name, reason) {
-  const posts = holdBack(name, 'Your account was suspended.');
+  const posts = holdBack(name, t('Your account was suspended.'));
   return entrance(
-    'Account suspended',
+    t('Account suspended'),
     h('p', { class: 'notice sentence' }, reason),
     posts.length > 0 && [
-      h('p', {}, 'These posts weren’t sent. They stay in this browser:'),
+      h('p', {}, t('These posts weren’t sent. They stay in this browser:')),
       ...posts.map(({ text }) => h('blockquote', { class: 'text', dir: 'auto' }, text)),
     ],
-    h('p', {}, h('button', { onclick: () => tell('redraw') }, 'Back')),
+    h('p', {}, h('button', { onclick: () => tell('redraw') }, t('Back'))),
   );
 }
 
@@ -282,26 +302,32 @@ export function loginView({ name = '', invitation, go }) {
   const kept = name ? unsent(name).length : 0;
   const next = invitation ? path`/invite/${invitation}` : '/';
   const view = entrance(
-    'Sign in',
+    t('Sign in'),
     isClosed() && notice(audience()),
-    kept > 0 && notice(`This browser keeps ${count(kept, 'unsent post')} until you sign in again.`),
+    kept > 0 &&
+      notice(
+        t(
+          '{count, plural, one {This browser keeps # unsent post until you sign in again.} other {This browser keeps # unsent posts until you sign in again.}}',
+          { count: kept },
+        ),
+      ),
     signOnButton(location.pathname === '/login' ? next : location.pathname + location.search),
     form(
       [
-        field('Username', usernameInput({ value: name })),
+        field(t('Username'), usernameInput({ value: name })),
         field(
-          'Password',
+          t('Password'),
           h('input', { name: 'password', type: 'password', autocomplete: 'current-password' }),
           isClosed()
-            ? 'Forgot it, or have none? Ask an administrator for a link.'
-            : 'Leave empty if your account has none. Forgot it? Ask an administrator for a link.',
+            ? t('Forgot it, or have none? Ask an administrator for a link.')
+            : t('Leave empty if your account has none. Forgot it? Ask an administrator for a link.'),
         ),
       ],
-      'Sign in',
+      t('Sign in'),
       async values => {
         const name = signInName(values.name);
         if (!name) {
-          throw wrong('name', 'Enter your username.');
+          throw wrong('name', t('Enter your username.'));
         }
         try {
           await signIn(name, values.password);
@@ -340,40 +366,50 @@ function signupForm(invitation, done) {
   const element = form(
     [
       field(
-        'Username',
-        usernameInput({ maxlength: limits.nameBytesMax }),
-        'a–z, digits, _ - . You can’t change it later.',
+        t('Your name'),
+        h('input', { name: 'displayName', autocomplete: 'name', dir: 'auto', required: true }),
+        t('As others know you, in any alphabet. You can change it later.'),
       ),
-      takesPasswords && newPasswordField('Password', 'password'),
       field(
-        'Display name (optional)',
-        h('input', { name: 'displayName', autocomplete: 'name', dir: 'auto' }),
-        'Any language or alphabet. You can change it later.',
+        t('Username'),
+        usernameInput({ maxlength: limits.nameBytesMax }),
+        t('a–z, digits, _ - . You can’t change it later.'),
       ),
+      takesPasswords && newPasswordField(t('Password'), 'password'),
       asks &&
         field(
-          'Why do you want to join?',
+          t('Why do you want to join?'),
           h('textarea', { name: 'joinReason', rows: '3', dir: 'auto', maxlength: JOIN_REASON_CHARACTERS_MAX }),
-          'Only administrators read this. It’s erased when they decide.',
+          t('Only administrators read this. It’s erased when they decide.'),
         ),
     ],
-    asks ? 'Ask to join' : takesPasswords ? 'Sign up' : 'Sign up without a password',
+    asks ? t('Ask to join') : takesPasswords ? t('Sign up') : t('Sign up without a password'),
     async values => {
       const name = values.name.trim();
+      const displayName = values.displayName.trim();
+      if (isBlank(displayName)) {
+        throw wrong('displayName', t('Enter your name.'));
+      }
       checkName(name);
       if (takesPasswords) {
-        checkNewPassword('password', values.password);
+        checkNewPassword('password', values.password, [name, displayName]);
       }
-      const answer = call('POST', '/v1/users', { body: { ...values, name, invitation }, proving: true, limited: asks });
-      await explained(enter(answer, name, values.password), 409, 'name', 'That username is taken. Try another.');
+      const answer = call('POST', '/v1/users', {
+        body: { ...values, name, displayName, invitation },
+        proving: true,
+        limited: asks,
+      });
+      await explained(enter(answer, name, values.password), 409, 'name', t('That username is taken. Try another.'));
+      setNewcomer(true);
       await done();
     },
   );
   return [
     !takesPasswords &&
       unencrypted(
-        'Without one, anyone can post as you or delete your account, and you can’t add one later. ',
-        'For an account of your own, open this page with https:// or ask an administrator.',
+        t('Without one, anyone can post as you or delete your account, and you can’t add one later.'),
+        ' ',
+        t('For an account of your own, open this page with https:// or ask an administrator.'),
       ),
     element,
   ];
@@ -385,18 +421,18 @@ export async function signupView({ go }) {
   const { joiners } = community;
   if (joiners === 'INVITED') {
     return entrance(
-      'Sign up',
+      t('Sign up'),
       signOnButton('/'),
       community.signOnProvider
-        ? notice('To join with a password, ask an administrator for a link.')
-        : notice('You need a link to join. Ask an administrator', ofCommunity(), ' for one.'),
+        ? notice(t('To join with a password, ask an administrator for a link.'))
+        : notice(t('You need a link to join. Ask an administrator for one.')),
       orSignIn(),
     );
   }
   return entrance(
-    joiners === 'APPROVED' ? 'Ask to join' : 'Sign up',
-    signOnButton('/people'),
-    signupForm(undefined, () => go(joiners === 'APPROVED' ? '/' : '/people')),
+    joiners === 'APPROVED' ? t('Ask to join') : t('Sign up'),
+    signOnButton('/'),
+    signupForm(undefined, () => go('/')),
     orSignIn(),
   );
 }
@@ -405,20 +441,24 @@ export async function signupView({ go }) {
 export function waitingView() {
   const withdraw = () =>
     ask(
-      'Withdraw your request?',
-      [h('p', {}, 'This deletes your account. You can ask again later.')],
-      'Delete account',
+      t('Withdraw your request?'),
+      [h('p', {}, t('This deletes your account. You can ask again later.'))],
+      t('Delete account'),
       () => call('DELETE', user(me())).then(() => setSession()),
     );
   const view = entrance(
-    'Waiting for approval',
-    notice(`An administrator will look at your request. You can ${isClosed() ? 'read and post' : 'post'} after that.`),
-    !isClosed() && h('p', {}, 'To read in the meantime, sign out.'),
+    t('Waiting for approval'),
+    notice(
+      isClosed()
+        ? t('An administrator will look at your request. You can read and post after that.')
+        : t('An administrator will look at your request. You can post after that.'),
+    ),
+    !isClosed() && h('p', {}, t('To read in the meantime, sign out.')),
     h(
       'div',
       { class: 'buttons start' },
       signOutButton(),
-      h('button', { class: 'danger', onclick: withdraw }, 'Withdraw request'),
+      h('button', { class: 'danger', onclick: withdraw }, t('Withdraw request')),
     ),
   );
   const timer = setInterval(() => view.element.isConnected && !document.hidden && refreshCommunity(), WAITING_POLL_MS);
@@ -431,12 +471,12 @@ function newPasswordForm(name, invitation, done) {
   const enter = entering();
   return form(
     [
-      field('Username', usernameInput({ value: name, readonly: true })),
-      newPasswordField('New password', 'newPassword'),
+      field(t('Username'), usernameInput({ value: name, readonly: true })),
+      newPasswordField(t('New password'), 'newPassword'),
     ],
-    'Set password',
+    t('Set password'),
     async ({ newPassword }) => {
-      checkNewPassword('newPassword', newPassword);
+      checkNewPassword('newPassword', newPassword, [name]);
       const answer = call('PUT', `${user(name)}/password`, { body: { newPassword, invitation }, proving: true });
       await renewing(enter(answer, name, newPassword));
       done();
@@ -452,32 +492,30 @@ export async function inviteView({ code, go }) {
   ]);
   if (!invitation) {
     return entrance(
-      invitationMistyped ? 'Check the link' : 'Link expired',
+      invitationMistyped ? t('Check the link') : t('Link expired'),
       notice(invitationMistyped ? LINK_MISTYPED : LINK_ENDED),
-      me() ? h('a', { class: 'button', href: '/' }, 'Go to Home') : orSignIn(),
+      me() ? h('a', { class: 'button', href: '/' }, t('Go to Home')) : orSignIn(),
     );
   }
   const { by, forUser, groups = [] } = invitation;
-  const title = forUser ? 'Choose a new password' : 'You’re invited';
+  const title = forUser ? t('Choose a new password') : t('You’re invited');
   const waits = !forUser && community.standing === 'WAITING';
   const leave = address => go(address, { replace: true }); // the back button would lead to a link that has ended
   if (me() && !waits && groups.length) {
-    const other = h('p', { class: 'muted' }, 'If this link is for somebody else, sign out first.');
-    return entrance(title, notice(invitedGroups(groups)), joinForm(groups, code, leave), other, signOutButton());
+    const other = h('p', { class: 'muted' }, t('If this link is for somebody else, sign out first.'));
+    return entrance(title, notice(invitedGroups(groups)), await joinForm(groups, code, leave), other, signOutButton());
   }
   if (me() && me() !== forUser && !waits) {
-    const words = [
-      'This link works, but you’re signed in as ',
-      h('bdi', {}, me()),
-      '. Pass it on, or sign out to use it.',
-    ];
+    const words = rich('This link works, but you’re signed in as {user}. Pass it on, or sign out to use it.', {
+      user: me(),
+    });
     return entrance(title, notice(words), signOutButton());
   }
   if (forUser) {
     return entrance(
       title,
       takesPasswords
-        ? [notice('This signs you out on all other devices.'), newPasswordForm(forUser, code, () => leave('/'))]
+        ? [notice(t('This signs you out on all other devices.')), newPasswordForm(forUser, code, () => leave('/'))]
         : unencrypted(USE_HTTPS),
     );
   }
@@ -485,24 +523,25 @@ export async function inviteView({ code, go }) {
     if (!isOperator(by)) {
       await call('PUT', path`/v1/users/${me()}/followees/${by}`).catch(() => {}); // the account works without it
     }
-    leave(groups.length ? groupAddress(groups[0]) : '/public');
+    leave(groups.length ? groupAddress(groups[0]) : '/');
   };
   const joinWithoutWaiting = async () => {
     await call('POST', '/v1/users', { body: { name: me(), invitation: code } });
     await learnCommunity();
+    setNewcomer(true);
     await welcome();
   };
   const view = entrance(
     title,
     notice(
-      isOperator(by) ? 'This link lets you join.' : [h('bdi', {}, by), ' invites you to join.'],
+      isOperator(by) ? t('This link lets you join.') : rich('{user} invites you to join.', { user: by }),
       ' ',
       groups.length ? invitedGroups(groups) : audience(),
     ),
-    !waits && signOnButton(groups.length ? location.pathname : '/public'),
+    !waits && signOnButton(groups.length ? location.pathname : '/'),
     groups.length > 0 && orSignIn(code),
     waits
-      ? form([], 'Join', joinWithoutWaiting)
+      ? form([], t('Join'), joinWithoutWaiting)
       : groups.length && !takesPasswords
         ? unencrypted(USE_HTTPS)
         : signupForm(code, welcome),

@@ -23,6 +23,12 @@ export const me = () => session?.name;
 /** Returns the access token. Users without a password have none. */
 export const token = () => session?.token;
 
+/** Returns whether the user has signed up in this browser, and has not been welcomed yet. */
+export const isNewcomer = () => Boolean(me() && recall(`newcomer.${me()}`));
+
+/** @param {boolean} value */
+export const setNewcomer = value => remember(`newcomer.${me()}`, value || null);
+
 let renewal = Promise.resolve();
 
 /** Replaces the token by `work`, a promise. Until it settles, an error about the old token signs nobody out. */

@@ -1,5 +1,5 @@
 /** The views that need no sign-in: all posts, posts of a person or with a tag, and lists of people. */
-import { isClosed } from './community.js';
+import { isClosed, maySignUp, publicTitle } from './community.js';
 import { h, icon } from './dom.js';
 import { Feed, placeOf } from './feed.js';
 import { tagHeading } from './followed-tags/views.js';
@@ -82,7 +82,8 @@ export function pollingFeed(address, label, nothing, more = {}, group = undefine
 
 /** The view of all posts. */
 export function publicView({ place }) {
-  const [title, label] = isClosed() ? [t('Everyone'), t('Everyone’s posts')] : [t('Public'), t('Public timeline')];
+  const title = publicTitle();
+  const label = isClosed() ? t('Everyone’s posts') : t('Public timeline');
   const { feed, end } = pollingFeed('/v1/posts', label, t('No posts yet.'));
   feed.start(place);
   return {
@@ -97,13 +98,17 @@ export function publicView({ place }) {
         h(
           'p',
           { class: 'notice' },
-          rich(
-            'This timeline shows everyone’s posts. <signup>Sign up</signup> to post and follow people, or <signin>sign in</signin>.',
-            {
-              signup: parts => h('a', { href: '/signup' }, parts),
-              signin: parts => h('a', { href: '/login' }, parts),
-            },
-          ),
+          maySignUp()
+            ? rich(
+                'This timeline shows everyone’s posts. <signup>Sign up</signup> to post and follow people, or <signin>sign in</signin>.',
+                {
+                  signup: parts => h('a', { href: '/signup' }, parts),
+                  signin: parts => h('a', { href: '/login' }, parts),
+                },
+              )
+            : rich('This timeline shows everyone’s posts. <signin>Sign in</signin> to post and follow people.', {
+                signin: parts => h('a', { href: '/login' }, parts),
+              }),
         ),
       feed.element,
     ),

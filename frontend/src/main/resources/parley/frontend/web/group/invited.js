@@ -1,18 +1,17 @@
 /** The parts of an invitation's view that are about its groups. */
 import { form, h, say } from '../dom.js';
+import { list, rich, t } from '../i18n/translate.js';
 import { me } from '../session.js';
-import { sentence } from '../text.js';
-import { signInNotice } from './directory.js';
+import { load } from '../shell/modules.js';
 import { groupAddress } from './labels.js';
 import { groupNamed, isMember, join, refreshGroups } from './memberships.js';
 
 /** @param {string[]} names */
 export function invitedGroups(names) {
-  const text =
-    names.length > 1
-      ? 'This link makes you a member of these groups: {names}.'
-      : 'This link makes you a member of the group {names}.';
-  return sentence(text, { names: names.join(', ') });
+  const groups = list(names.map(name => h('bdi', {}, name)));
+  return names.length > 1
+    ? rich('This link makes you a member of these groups: {groups}.', { groups })
+    : rich('This link makes you a member of the group {group}.', { group: names[0] });
 }
 
 /**
@@ -22,7 +21,7 @@ export function invitedGroups(names) {
  * @param {string} code
  * @param {(address: string) => void} go
  */
-export function joinForm(names, code, go) {
+export async function joinForm(names, code, go) {
   async function accept() {
     for (const name of names) {
       await refreshGroups();
@@ -33,13 +32,12 @@ export function joinForm(names, code, go) {
           }
           // Each closed group counts as a use, so an earlier one may have used the link up.
           await join(name);
-          say(
-            sentence('The link is used up, so you have asked the managers of {group} to let you in.', { group: name }),
-          );
+          say(rich('The link is used up, so you have asked the managers of {group} to let you in.', { group: name }));
         });
       }
     }
     go(groupAddress(names[0]));
   }
-  return signInNotice() ?? form([h('p', {}, sentence('You’re signed in as {user}.', { user: me() }))], 'Join', accept);
+  const { signInNotice } = await load('directory');
+  return signInNotice() ?? form([h('p', {}, rich('You’re signed in as {user}.', { user: me() }))], t('Join'), accept);
 }

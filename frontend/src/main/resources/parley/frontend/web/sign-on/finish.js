@@ -1,6 +1,7 @@
 /** Runs in the document that ends single sign-on. Stores the token from that document, and opens the web UI. */
 import { h } from '../dom.js';
-import { setSession } from '../session.js';
+import { t } from '../i18n/translate.js';
+import { setNewcomer, setSession } from '../session.js';
 import { recall } from '../storage.js';
 import { takeDestination } from './destination.js';
 
@@ -10,8 +11,9 @@ const meta = name => document.querySelector(`meta[name=${name}]`)?.getAttribute(
 const token = meta('parley-token');
 setSession(meta('parley-user'), token);
 if (recall('session')?.token === token) {
+  setNewcomer(location.pathname === '/oidc/finish'); // only a first sign-on passes the form that asks for a username
   location.replace(takeDestination());
 } else {
-  const problem = 'Your browser didn’t save the sign-in. Allow this site to store data, and sign in again.';
+  const problem = t('Your browser didn’t save the sign-in. Allow this site to store data, and sign in again.');
   (document.querySelector('main') ?? document.body).append(h('p', { class: 'problem', role: 'alert' }, problem));
 }

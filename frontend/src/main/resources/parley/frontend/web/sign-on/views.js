@@ -1,7 +1,7 @@
 /** The parts of other views that are about single sign-on. */
 import { community, communityKnown } from '../community.js';
 import { h } from '../dom.js';
-import { sentence } from '../text.js';
+import { rich, t } from '../i18n/translate.js';
 import { setDestination } from './destination.js';
 
 const provider = () => /** @type {{signOnProvider?: string}} */ (community).signOnProvider ?? '';
@@ -24,8 +24,8 @@ export function signOnButton(destination) {
         onclick: () => setDestination(destination),
       };
       element.append(
-        h('a', link, sentence('Continue with {provider}', { provider: provider() })),
-        h('p', { class: 'muted' }, 'or'),
+        h('a', link, rich('Continue with {provider}', { provider: provider() })),
+        h('p', { class: 'muted' }, t('or')),
       );
     }
   });
@@ -35,11 +35,11 @@ export function signOnButton(destination) {
 /** Creates the section that replaces the password form in the settings of a linked account. */
 export function signOnSettings() {
   const text = provider()
-    ? 'You sign in with {provider}. Change your password there.'
-    : 'Your account uses single sign-on, which is turned off. Ask an administrator for a link that sets a password.';
-  return h('section', {}, h('h2', {}, 'Password'), h('p', {}, sentence(text, { provider: provider() })));
+    ? rich('You sign in with {provider}. Change your password there.', { provider: provider() })
+    : t('Your account uses single sign-on, which is turned off. Ask an administrator for a link that sets a password.');
+  return h('section', {}, h('h2', {}, t('Password')), h('p', {}, text));
 }
 
 /** Creates the warning for an administrator who makes a password link for a linked account. */
 export const unlinkWarning = () =>
-  h('p', {}, 'A new password ends single sign-on for this account. It then keeps its access if its owner leaves.');
+  h('p', {}, t('A new password ends single sign-on for this account. It then keeps its access if its owner leaves.'));

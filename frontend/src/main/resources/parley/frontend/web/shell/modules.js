@@ -1,0 +1,55 @@
+/**
+ * Loads the page's modules on demand. Scripts come only from the page's own host, which may die or be upgraded. So the
+ * page fetches all of them in the background once somebody uses it.
+ */
+import { t } from '../i18n/translate.js';
+import { cluster, fileAddress } from '../net.js';
+
+const ANSWER_MS = 3_000;
+
+const MODULES = {
+  account: () => import('../account.js'),
+  cluster: () => import('../cluster.js'),
+  community: () => import('../community-view.js'),
+  directory: () => import('../group/directory.js'),
+  document: () => import('../document/view.js'),
+  entrance: () => import('../entrance.js'),
+  group: () => import('../group/view.js'),
+  home: () => import('../home.js'),
+  lists: () => import('../user-lists/views.js'),
+  notifications: () => import('../notifications.js'),
+  reading: () => import('./reading.js'),
+  search: () => import('../full-text/view.js'),
+  tags: () => import('../followed-tags/views.js'),
+  talks: () => import('../talks.js'),
+  thread: () => import('../thread.js'),
+  timelines: () => import('../timelines.js'),
+};
+
+/** A module did not load. Browsers remember that until the page is loaded again: see {@link restart}. */
+export class LoadError extends Error {}
+
+/**
+ * @template {keyof typeof MODULES} Name
+ * @param {Name} name
+ */
+export const load = name =>
+  /** @type {ReturnType<(typeof MODULES)[Name]>} */ (
+    MODULES[name]().catch(cause => {
+      throw new LoadError(t('Can’t reach Parley right now. Please try again.'), { cause });
+    })
+  );
+
+/** Loads all modules. A failure is reported when a view needs its module. */
+export const loadAll = () => Promise.allSettled(Object.values(MODULES).map(module => module()));
+
+/** Loads the current address again, from another host if the page's own is down. Rejects if no host answers. */
+export async function restart() {
+  await cluster(); // switches to a host that answers
+  const own = await fetch('/livez', { signal: AbortSignal.timeout(ANSWER_MS) }).catch(() => undefined);
+  if (own?.ok) {
+    location.reload();
+  } else {
+    location.replace(fileAddress(location.pathname + location.search));
+  }
+}
