@@ -2,7 +2,9 @@
 import { community, learnCommunity } from './community.js';
 import { field, form, h, say, sure } from './dom.js';
 import { checkNewPassword, explained, signIn, signOut } from './entrance.js';
+import { rich, t } from './i18n/translate.js';
 import { reportSomeoneButton } from './moderation.js';
+import { dataSettings } from './my-data/settings.js';
 import { call, path } from './net.js';
 import { avatar, meet, peopleFeed } from './people.js';
 import { postingSettings } from './personal/defaults.js';
@@ -36,14 +38,14 @@ function appearance() {
   return h(
     'section',
     {},
-    h('h2', {}, 'Appearance'),
+    h('h2', {}, t('Appearance')),
     h(
       'fieldset',
       {},
-      h('legend', { class: 'unseen' }, 'Theme'),
-      choice('', 'Same as system'),
-      choice('light', 'Light'),
-      choice('dark', 'Dark'),
+      h('legend', { class: 'unseen' }, t('Theme')),
+      choice('', t('Same as system')),
+      choice('light', t('Light')),
+      choice('dark', t('Dark')),
     ),
     h(
       'label',
@@ -53,7 +55,7 @@ function appearance() {
         checked: recall('shortcuts') !== false,
         onchange: ({ target }) => remember('shortcuts', target.checked),
       }),
-      'Keyboard shortcuts (press ? to see them)',
+      t('Keyboard shortcuts (press ? to see them)'),
     ),
   );
 }
@@ -63,7 +65,7 @@ function home() {
   return h(
     'section',
     {},
-    h('h2', {}, 'Home'),
+    h('h2', {}, t('Home')),
     h(
       'label',
       { class: 'choice' },
@@ -76,29 +78,29 @@ function home() {
           tell('home');
         },
       }),
-      'Show replies to people you don’t follow',
+      t('Show replies to people you don’t follow'),
     ),
   );
 }
 
 /** The people whom the reader has muted, each with a button to unmute. */
 function muted() {
-  const feed = peopleFeed('Muted people', `${user(me())}/muted`, 'You haven’t muted anyone.');
-  return h('section', {}, h('h2', {}, 'Muted people'), feed.element);
+  const feed = peopleFeed(t('Muted people'), `${user(me())}/muted`, t('You haven’t muted anyone.'));
+  return h('section', {}, h('h2', {}, t('Muted people')), feed.element);
 }
 
 /** The people whom the reader blocks, each with a button to unblock. */
 function blocked() {
-  const feed = peopleFeed('Blocked people', `${user(me())}/blocked`, 'You haven’t blocked anyone.');
-  return h('section', {}, h('h2', {}, 'Blocked people'), feed.element, h('p', {}, reportSomeoneButton()));
+  const feed = peopleFeed(t('Blocked people'), `${user(me())}/blocked`, t('You haven’t blocked anyone.'));
+  return h('section', {}, h('h2', {}, t('Blocked people')), feed.element, h('p', {}, reportSomeoneButton()));
 }
 
 /** Lets the reader choose a profile picture. */
 function ownPicture(mine) {
   const problem = h('p', { class: 'problem', role: 'alert' });
   const files = h('input', { type: 'file', accept: 'image/*', hidden: true, onchange: () => change(files.files[0]) });
-  const choose = h('button', { 'data-action': 'choose-picture', onclick: () => files.click() }, 'Choose picture');
-  const remove = h('button', { 'data-action': 'remove-picture', onclick: () => change() }, 'Remove');
+  const choose = h('button', { 'data-action': 'choose-picture', onclick: () => files.click() }, t('Choose picture'));
+  const remove = h('button', { 'data-action': 'remove-picture', onclick: () => change() }, t('Remove'));
   remove.hidden = !mine.picture;
 
   async function change(file) {
@@ -111,7 +113,7 @@ function ownPicture(mine) {
       const changed = await call('PATCH', user(mine.name), { body: { displayName, about, picture } });
       meet([changed]);
       remove.hidden = !changed.picture;
-      say(file ? 'Picture changed' : 'Picture removed');
+      say(file ? t('Picture changed') : t('Picture removed'));
     } catch (error) {
       problem.textContent = error.message;
     }
@@ -126,20 +128,20 @@ function profile(mine) {
   return h(
     'section',
     {},
-    h('h2', {}, 'Profile'),
+    h('h2', {}, t('Profile')),
     ownPicture(mine),
     form(
       [
         field(
-          'Display name',
+          t('Display name'),
           h('input', { name: 'displayName', value: mine.displayName ?? '', autocomplete: 'name', dir: 'auto' }),
         ),
-        field('Bio', h('textarea', { name: 'about', rows: '3', dir: 'auto' }, mine.about ?? '')),
+        field(t('Bio'), h('textarea', { name: 'about', rows: '3', dir: 'auto' }, mine.about ?? '')),
       ],
-      'Save',
+      t('Save'),
       async values => {
         meet([await call('PATCH', user(mine.name), { body: values })]);
-        say('Profile saved');
+        say(t('Profile saved'));
       },
     ),
   );
@@ -150,45 +152,44 @@ function password(mine) {
     return h(
       'section',
       {},
-      h('h2', {}, 'Password'),
+      h('h2', {}, t('Password')),
       h(
         'p',
         {},
-        'Your account has no password, so anyone can post as you or delete it. ',
-        'To set one, ask an administrator for a link, or an operator to run ',
-        h('code', {}, `parley account ${mine.name}`),
-        '.',
+        rich('Your account has no password, so anyone can post as you or delete it. To set one, ask an administrator for a link, or an operator to run {command}.', {
+          command: h('code', {}, `parley account ${mine.name}`),
+        }),
       ),
     );
   }
   return h(
     'section',
     {},
-    h('h2', {}, 'Password'),
+    h('h2', {}, t('Password')),
     form(
       [
         h('input', { type: 'text', autocomplete: 'username', value: mine.name, hidden: true }),
         field(
-          'Current password',
+          t('Current password'),
           h('input', { name: 'oldPassword', type: 'password', autocomplete: 'current-password' }),
         ),
         field(
-          'New password',
+          t('New password'),
           h('input', { name: 'newPassword', type: 'password', autocomplete: 'new-password' }),
-          'At least 8 characters. Signs you out on all other devices.',
+          t('At least 8 characters. Signs you out on all other devices.'),
         ),
       ],
-      'Change password',
+      t('Change password'),
       async values => {
         checkNewPassword('newPassword', values.newPassword, [mine.name, mine.displayName]);
         const change = explained(
           call('PUT', `${user(mine.name)}/password`, { body: values, proving: true }),
           401,
           'oldPassword',
-          'That’s not your current password.',
+          t('That’s not your current password.'),
         );
         await renewing(change.then(() => signIn(mine.name, values.newPassword)));
-        say('Password changed');
+        say(t('Password changed'));
       },
     ),
   );
@@ -207,15 +208,17 @@ function devices(mine) {
           h(
             'span',
             {},
-            h('bdi', {}, one.device || 'Unknown device'),
-            one.current && h('span', { class: 'tag' }, 'this device'),
-            h('small', {}, `Signed in ${dayOf(one.createTime)}`),
+            one.device ? h('bdi', {}, one.device) : t('Unknown device'),
+            one.current && h('span', { class: 'tag' }, t('this device')),
+            h('small', {}, t('Signed in {date}', { date: dayOf(one.createTime) })),
           ),
           !one.current &&
             h(
               'button',
               {
-                'aria-label': `Sign out on ${one.device || 'unknown device'}`,
+                'aria-label': one.device
+                  ? t('Sign out on {device}', { device: one.device })
+                  : t('Sign out on unknown device'),
                 onclick: async () => {
                   await call('DELETE', `${user(mine.name)}/tokens/${encodeURIComponent(one.id)}`).catch(error =>
                     say(error.message),
@@ -223,14 +226,14 @@ function devices(mine) {
                   await draw();
                 },
               },
-              'Sign out',
+              t('Sign out'),
             ),
         ),
       ),
     );
   };
   draw().catch(error => list.replaceChildren(error.message));
-  return h('section', {}, h('h2', {}, 'Devices'), list);
+  return h('section', {}, h('h2', {}, t('Devices')), list);
 }
 
 /** Returns whether the reader may leave. The only administrator has to confirm that nobody takes over. */
@@ -239,22 +242,19 @@ async function mayLeave({ name }) {
   return (
     community.administrators?.join() !== name ||
     sure(
-      'You’re the only administrator',
-      'Without one, nobody lets people in or reads reports, until an operator names a new one. ' +
-        'Make another member an administrator first, under Community.',
-      'Continue anyway',
+      t('You’re the only administrator'),
+      t('Without one, nobody lets people in or reads reports, until an operator names a new one. Make another member an administrator first, under Community.'),
+      t('Continue anyway'),
     )
   );
 }
 
 async function leave(mine) {
-  const effect = [
-    'This deletes ',
-    h('bdi', {}, mine.name),
-    ' and all your posts. It can’t be undone, and no one can use this username again.',
-  ];
+  const effect = rich('This deletes {name} and all your posts. It can’t be undone, and no one can use this username again.', {
+    name: mine.name,
+  });
   try {
-    if ((await mayLeave(mine)) && (await sure('Delete your account?', effect, 'Delete account'))) {
+    if ((await mayLeave(mine)) && (await sure(t('Delete your account?'), effect, t('Delete account')))) {
       await call('DELETE', user(mine.name));
       setSession();
     }
@@ -266,16 +266,16 @@ async function leave(mine) {
 /** The view of the reader's settings. */
 export async function settingsView() {
   if (!me()) {
-    return { title: 'Settings', element: h('div', {}, h('h1', { tabindex: '-1' }, 'Settings'), appearance()) };
+    return { title: t('Settings'), element: h('div', {}, h('h1', { tabindex: '-1' }, t('Settings')), appearance()) };
   }
   const mine = await call('GET', user(me()));
   const out = everywhere => () => signOut(everywhere).catch(error => say(error.message));
   return {
-    title: 'Settings',
+    title: t('Settings'),
     element: h(
       'div',
       { class: 'settings' },
-      h('h1', { tabindex: '-1' }, 'Settings'),
+      h('h1', { tabindex: '-1' }, t('Settings')),
       profile(mine),
       pushSettings(),
       postingSettings(),
@@ -286,19 +286,20 @@ export async function settingsView() {
       filterSettings(),
       muted(),
       blocked(),
+      dataSettings(),
       h(
         'section',
         {},
-        h('h2', {}, 'Account'),
+        h('h2', {}, t('Account')),
         h(
           'div',
           { class: 'buttons start' },
-          h('button', { 'data-action': 'sign-out', onclick: out(false) }, 'Sign out'),
-          token() && h('button', { onclick: out(true) }, 'Sign out on all devices'),
+          h('button', { 'data-action': 'sign-out', onclick: out(false) }, t('Sign out')),
+          token() && h('button', { onclick: out(true) }, t('Sign out on all devices')),
           h(
             'button',
             { class: 'danger', 'data-action': 'remove-account', onclick: () => leave(mine) },
-            'Delete account',
+            t('Delete account'),
           ),
         ),
       ),

@@ -372,6 +372,7 @@ export function peopleFeed(label, address, nothing, parameters, render = personR
 for (const change of ['community', 'groups']) {
   bus.addEventListener(change, () => document.querySelectorAll('[data-badges]').forEach(drawBadges));
 }
+bus.addEventListener('imported', () => changed.clear());
 bus.addEventListener('session', () => {
   // The next reader may not know these people, and has other follows.
   known.clear();

@@ -1,5 +1,6 @@
 /** The hashtags that the reader follows. */
 import { field, form, h, say, wrong } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { me, tell } from '../session.js';
 
@@ -10,15 +11,15 @@ const tagAddress = tag => path`/v1/users/${me()}/tags/${tag}`;
 async function setFollowing(tag, following) {
   const { name } = await call(following ? 'PUT' : 'DELETE', tagAddress(tag), { limited: true });
   tell('outdated');
-  say(following ? `Posts with #${name} now appear in Home.` : `You unfollowed #${name}.`);
+  say(following ? t('Posts with #{tag} now appear in Home.', { tag: name }) : t('You unfollowed #{tag}.', { tag: name }));
 }
 
 /** @param {string} tag @param {boolean} following */
 function followButton(tag, following) {
   function draw() {
     button.className = following ? 'follow' : 'follow primary';
-    button.textContent = following ? 'Unfollow' : 'Follow';
-    button.setAttribute('aria-label', following ? `Unfollow #${tag}` : `Follow #${tag}`);
+    button.textContent = following ? t('Unfollow') : t('Follow');
+    button.setAttribute('aria-label', following ? t('Unfollow #{tag}', { tag }) : t('Follow #{tag}', { tag }));
   }
   function onclick() {
     const wanted = !following;
@@ -67,19 +68,19 @@ export async function followedTagsView() {
   /** @param {{tag: string}} values */
   async function follow({ tag }) {
     if (!tag.trim()) {
-      throw wrong('tag', 'Enter a hashtag.');
+      throw wrong('tag', t('Enter a hashtag.'));
     }
     await setFollowing(tag.trim(), true);
     tell('redraw');
   }
-  const hint = 'Public posts with this hashtag appear in Home. Only you see which hashtags you follow.';
+  const hint = t('Public posts with this hashtag appear in Home. Only you see which hashtags you follow.');
   return {
-    title: 'Followed hashtags',
+    title: t('Followed hashtags'),
     element: h(
       'div',
       {},
-      h('h1', { tabindex: '-1' }, 'Followed hashtags'),
-      h('div', { class: 'notice' }, form([field('Hashtag', input, hint)], 'Follow', follow)),
+      h('h1', { tabindex: '-1' }, t('Followed hashtags')),
+      h('div', { class: 'notice' }, form([field(t('Hashtag'), input, hint)], t('Follow'), follow)),
       tags.length > 0 && h('div', { class: 'list' }, tags.map(tagRow)),
     ),
   };

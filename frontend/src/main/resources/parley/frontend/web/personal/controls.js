@@ -1,5 +1,6 @@
 /** The reader's private choices about one thread or one person. */
 import { ask, choice, field, h, say } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { call, path, query } from '../net.js';
 import { me, tell } from '../session.js';
 
@@ -32,9 +33,9 @@ function savingChoice(name, label, saved, save) {
 
 /** @param {{index: string, threadMuted?: boolean}} post any post of the thread */
 export const threadMuteChoice = ({ index, threadMuted = false }) =>
-  savingChoice('muteThread', 'Mute notifications from this thread', threadMuted, async muted => {
+  savingChoice('muteThread', t('Mute notifications from this thread'), threadMuted, async muted => {
     await call(muted ? 'PUT' : 'DELETE', path`/v1/users/${me()}/muted-threads/${index}`);
-    say(muted ? 'You won’t get notifications from this thread.' : 'You’ll get notifications from this thread again.');
+    say(muted ? t('You won’t get notifications from this thread.') : t('You’ll get notifications from this thread again.'));
   });
 
 /** @param {string} address @param {string} note */
@@ -42,7 +43,7 @@ function noteEditor(address, note) {
   const text = h('p', { class: 'private-note', dir: 'auto' });
   const draw = () => {
     text.textContent = note;
-    button.textContent = note ? 'Edit your private note' : 'Add a private note';
+    button.textContent = note ? t('Edit your private note') : t('Add a private note');
   };
   /** @param {{note: string}} body */
   async function save(body) {
@@ -51,7 +52,7 @@ function noteEditor(address, note) {
   }
   function onclick() {
     const input = h('textarea', { name: 'note', rows: '4', maxlength: '2000', dir: 'auto' }, note);
-    ask('Private note', [field('Note', input, 'Only you can see this note.')], 'Save', save, 'primary');
+    ask(t('Private note'), [field(t('Note'), input, t('Only you can see this note.'))], t('Save'), save, 'primary');
   }
   const button = h('button', { class: 'link', 'data-action': 'note', onclick });
   draw();
@@ -70,11 +71,11 @@ export function relationshipControls({ id, name }) {
   /** @param {boolean} notify */
   async function save(notify) {
     await call('PATCH', address, { body: { notify }, limited: true });
-    say(notify ? `You’ll be notified when ${name} posts.` : `You won’t be notified when ${name} posts.`);
+    say(notify ? t('You’ll be notified when {name} posts.', { name }) : t('You won’t be notified when {name} posts.', { name }));
   }
   call('GET', path`/v1/users/${me()}/relationships` + query({ ids: id })).then(
     ({ relationships: [{ note = '', notify = false } = {}] = [] }) =>
-      element.append(savingChoice('notify', 'Notify me of each new post', notify, save), ...noteEditor(address, note)),
+      element.append(savingChoice('notify', t('Notify me of each new post'), notify, save), ...noteEditor(address, note)),
     error => element.append(error.message),
   );
   return element;

@@ -1,39 +1,40 @@
 /** The settings for the reader's new posts. */
 import { choice, field, form, h, say } from '../dom.js';
+import { locale, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { me } from '../session.js';
 
 /** Offers each language with a two-letter code that the browser can name. @param {string} selected */
 function languageOptions(selected) {
-  const names = new Intl.DisplayNames([document.documentElement.lang], { type: 'language', fallback: 'none' });
+  const names = new Intl.DisplayNames([locale], { type: 'language', fallback: 'none' });
   const letters = [...'abcdefghijklmnopqrstuvwxyz'];
   const known = letters
     .flatMap(first => letters.map(second => first + second))
     .filter(code => new Intl.Locale(code).language === code && names.of(code));
-  const options = known.map(code => [code, names.of(code) ?? code]).sort((a, b) => a[1].localeCompare(b[1]));
+  const options = known.map(code => [code, names.of(code) ?? code]).sort((a, b) => a[1].localeCompare(b[1], locale));
   const fromApp = selected && !known.includes(selected) ? [[selected, selected]] : [];
-  return [['', 'Not specified'], ...fromApp, ...options].map(([value, label]) =>
-    h('option', { value, selected: value === selected }, label),
+  return [['', t('Not specified')], ...fromApp, ...options].map(([value, label]) =>
+    h('option', { value, selected: value === selected, translate: Boolean(value) && 'no' }, label),
   );
 }
 
 /** Creates the section of the settings. */
 export function postingSettings() {
   const address = path`/v1/users/${me()}/preferences`;
-  const section = h('section', { 'data-posting': true }, h('h2', {}, 'New posts'));
+  const section = h('section', { 'data-posting': true }, h('h2', {}, t('New posts')));
   /** @param {Record<string, string>} values */
   async function save({ unlisted, language }) {
     await call('PATCH', address, { body: { unlisted: Boolean(unlisted), language } });
-    say('Your settings for new posts were saved.');
+    say(t('Your settings for new posts were saved.'));
   }
   call('GET', address).then(
     ({ unlisted, language = '' }) => {
-      const effect = h('small', {}, 'Unlisted posts stay out of the public timeline, hashtags and search.');
+      const effect = h('small', {}, t('Unlisted posts stay out of the public timeline, hashtags and search.'));
       const fields = [
-        field('Language', h('select', { name: 'language' }, languageOptions(language))),
-        choice({ type: 'checkbox', name: 'unlisted', checked: unlisted }, 'Make new posts unlisted', effect),
+        field(t('Language'), h('select', { name: 'language' }, languageOptions(language))),
+        choice({ type: 'checkbox', name: 'unlisted', checked: unlisted }, t('Make new posts unlisted'), effect),
       ];
-      section.append(form(fields, 'Save', save));
+      section.append(form(fields, t('Save'), save));
     },
     error => section.append(error.message),
   );

@@ -1,5 +1,6 @@
 /** The settings in which the reader adds, edits and deletes filters. */
 import { ask, choice, field, h, say, wrong } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { call, path, unlessGone } from '../net.js';
 import { me, tell } from '../session.js';
 import { exactly } from '../text.js';
@@ -7,14 +8,14 @@ import { exactly } from '../text.js';
 /** @typedef {import('./matches.js').Filter} Filter */
 
 const CONTEXTS = {
-  HOME: 'Home and lists',
-  NOTIFICATIONS: 'Notifications',
-  PUBLIC: 'Public timeline and search',
-  THREAD: 'Threads',
-  ACCOUNT: 'Profiles',
+  HOME: t('Home and lists'),
+  NOTIFICATIONS: t('Notifications'),
+  PUBLIC: t('Public timeline and search'),
+  THREAD: t('Threads'),
+  ACCOUNT: t('Profiles'),
 };
-const ACTIONS = { WARN: 'Show a warning first', BLUR: 'Hide the pictures', HIDE: 'Hide the post' };
-const DURATIONS = { 0: 'Never', 3600: 'In an hour', 86400: 'In a day', 604800: 'In a week' };
+const ACTIONS = { WARN: t('Show a warning first'), BLUR: t('Hide the pictures'), HIDE: t('Hide the post') };
+const DURATIONS = { 0: t('Never'), 3600: t('In an hour'), 86400: t('In a day'), 604800: t('In a week') };
 
 const address = () => path`/v1/users/${me()}/filters`;
 
@@ -50,23 +51,23 @@ function fields(filter) {
   const words = filter?.keywords?.map(({ text }) => text).join('\n');
   const unchanged = filter?.expireTime ? [['', exactly(filter.expireTime)]] : [];
   return [
-    field('Name', h('input', { name: 'title', value: filter?.title, dir: 'auto', autocomplete: 'off' })),
+    field(t('Name'), h('input', { name: 'title', value: filter?.title, dir: 'auto', autocomplete: 'off' })),
     field(
-      'Words and phrases',
+      t('Words and phrases'),
       h('textarea', { name: 'keywords', rows: '3', dir: 'auto' }, words),
-      'Write one on each line. Capitals and accents don’t matter.',
+      t('Write one on each line. Capitals and accents don’t matter.'),
     ),
-    choice({ type: 'checkbox', name: 'wholeWord', checked: hasWholeWords(filter) }, 'Match whole words only'),
+    choice({ type: 'checkbox', name: 'wholeWord', checked: hasWholeWords(filter) }, t('Match whole words only')),
     h(
       'fieldset',
       { class: 'filter-contexts' },
-      h('legend', {}, 'Where does the filter apply?'),
+      h('legend', {}, t('Where does the filter apply?')),
       Object.entries(CONTEXTS).map(([name, label]) =>
         choice({ type: 'checkbox', name, checked: filter?.contexts.includes(name) ?? true }, label),
       ),
     ),
-    field('What happens to a matching post?', select('effect', Object.entries(ACTIONS), filter?.action)),
-    field('When does the filter expire?', select('seconds', [...unchanged, ...Object.entries(DURATIONS)])),
+    field(t('What happens to a matching post?'), select('effect', Object.entries(ACTIONS), filter?.action)),
+    field(t('When does the filter expire?'), select('seconds', [...unchanged, ...Object.entries(DURATIONS)])),
   ];
 }
 
@@ -84,26 +85,26 @@ function edit(filter) {
       keywords: keywordChanges(filter, words, Boolean(values.wholeWord)),
     };
     if (!change.title) {
-      throw wrong('title', 'Give the filter a name.');
+      throw wrong('title', t('Give the filter a name.'));
     } else if (!filter && !words.length) {
-      throw wrong('keywords', 'Write at least one word.');
+      throw wrong('keywords', t('Write at least one word.'));
     } else if (!change.contexts.length) {
-      throw wrong('HOME', 'Choose at least one place where the filter applies.');
+      throw wrong('HOME', t('Choose at least one place where the filter applies.'));
     }
     return filter
       ? call('PATCH', `${address()}/${filter.id}`, { body: { change }, limited: true })
       : call('POST', address(), { body: { change, requestId }, limited: true });
   }
-  return ask(filter ? 'Edit filter' : 'New filter', fields(filter), 'Save', save, 'primary');
+  return ask(filter ? t('Edit filter') : t('New filter'), fields(filter), t('Save'), save, 'primary');
 }
 
 /** @param {Filter} filter */
 const remove = ({ id, title }) =>
-  ask(`Delete the filter “${title}”?`, [], 'Delete', () => unlessGone(call('DELETE', `${address()}/${id}`)));
+  ask(t('Delete the filter “{title}”?', { title }), [], t('Delete'), () => unlessGone(call('DELETE', `${address()}/${id}`)));
 
 /** @param {string} time */
 const expiry = time =>
-  Date.parse(time) > Date.now() ? `This filter expires on ${exactly(time)}.` : 'This filter has expired.';
+  Date.parse(time) > Date.now() ? t('This filter expires on {time}.', { time: exactly(time) }) : t('This filter has expired.');
 
 /** Creates the section of the settings. */
 export function filterSettings() {
@@ -112,12 +113,12 @@ export function filterSettings() {
   const redrawing = change => async () => {
     if (await change()) {
       tell('outdated');
-      say('Your filters were saved.');
+      say(t('Your filters were saved.'));
       await draw();
       add.focus();
     }
   };
-  const add = h('button', { 'data-action': 'add-filter', onclick: redrawing(edit) }, 'Add filter');
+  const add = h('button', { 'data-action': 'add-filter', onclick: redrawing(edit) }, t('Add filter'));
 
   /** @param {Filter} filter */
   function row(filter) {
@@ -139,8 +140,8 @@ export function filterSettings() {
         h('small', { dir: 'auto' }, keywords.map(({ text }) => text).join(', ')),
         expireTime && h('small', {}, expiry(expireTime)),
       ),
-      button('edit-filter', 'Edit', `Edit the filter “${title}”`, edit),
-      button('remove-filter', 'Delete', `Delete the filter “${title}”`, remove),
+      button('edit-filter', t('Edit'), t('Edit the filter “{title}”', { title }), edit),
+      button('remove-filter', t('Delete'), t('Delete the filter “{title}”', { title }), remove),
     );
   }
 
@@ -151,6 +152,6 @@ export function filterSettings() {
     );
   draw();
   const purpose =
-    'Filters hide posts that contain certain words, here and in your apps. Only you can see your filters.';
-  return h('section', {}, h('h2', {}, 'Filters'), h('p', { class: 'muted' }, purpose), list, add);
+    t('Filters hide posts that contain certain words, here and in your apps. Only you can see your filters.');
+  return h('section', {}, h('h2', {}, t('Filters')), h('p', { class: 'muted' }, purpose), list, add);
 }

@@ -1,4 +1,5 @@
 /** Decides what the reader's filters do to a post. The hosts do the matching. */
+import { t } from '../i18n/translate.js';
 import { me } from '../session.js';
 
 /**
@@ -32,7 +33,7 @@ export function filterWarnings(post, context) {
   const [whole] = matching(post, context, 'WARN', 'HIDE');
   const [pictures] = matching(post, context, 'BLUR');
   return {
-    whole: whole ? `This post matches your filter “${whole.title}”.` : '',
-    pictures: pictures ? `Your filter “${pictures.title}” hides the pictures.` : '',
+    whole: whole ? t('This post matches your filter “{title}”.', { title: whole.title }) : '',
+    pictures: pictures ? t('Your filter “{title}” hides the pictures.', { title: pictures.title }) : '',
   };
 }

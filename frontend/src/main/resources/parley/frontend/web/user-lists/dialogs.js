@@ -1,14 +1,15 @@
 /** Creates and changes the reader's lists of people. */
 import { ask, choice, field, h, openDialog, say } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { me, tell } from '../session.js';
 
 /** @typedef {{id: string, title: string, repliesPolicy: string, exclusive?: boolean, memberIds?: string[]}} UserList */
 
 const REPLIES = {
-  LIST: 'Show replies to members of the list',
-  FOLLOWED: 'Show replies to anyone I follow',
-  NONE: 'Hide replies to other people',
+  LIST: t('Show replies to members of the list'),
+  FOLLOWED: t('Show replies to anyone I follow'),
+  NONE: t('Hide replies to other people'),
 };
 
 /** @param {string} id */
@@ -29,9 +30,9 @@ export function editList(list, addMemberIds) {
     choice({ type: 'radio', name: 'repliesPolicy', value, checked: value === (list?.repliesPolicy ?? 'LIST') }, label),
   );
   const fields = [
-    field('Title', h('input', { name: 'title', value: list?.title, maxlength: '100', dir: 'auto' })),
-    h('fieldset', { class: 'stacked' }, h('legend', {}, 'Replies'), options),
-    choice({ type: 'checkbox', name: 'exclusive', checked: list?.exclusive }, 'Hide these people’s posts in Home'),
+    field(t('Title'), h('input', { name: 'title', value: list?.title, maxlength: '100', dir: 'auto' })),
+    h('fieldset', { class: 'stacked' }, h('legend', {}, t('Replies')), options),
+    choice({ type: 'checkbox', name: 'exclusive', checked: list?.exclusive }, t('Hide these people’s posts in Home')),
   ];
   /** @param {Record<string, string>} values */
   async function save(values) {
@@ -41,7 +42,7 @@ export function editList(list, addMemberIds) {
       : call('POST', path`/v1/users/${me()}/lists`, { body: { ...body, requestId }, limited: true }));
     tell('outdated');
   }
-  return ask(list ? 'Edit list' : 'New list', fields, 'Save', save, 'primary');
+  return ask(list ? t('Edit list') : t('New list'), fields, t('Save'), save, 'primary');
 }
 
 /**
@@ -63,7 +64,7 @@ export function memberChoice(list, userId, label) {
         list.memberIds = (await call('PATCH', listAddress(list.id), { body, limited: true })).memberIds;
         saved = checked;
         tell('outdated');
-        say(checked ? 'You added this person to the list.' : 'You removed this person from the list.', true);
+        say(checked ? t('You added this person to the list.') : t('You removed this person from the list.'), true);
       })
       .catch(error => {
         target.checked = saved;
@@ -76,18 +77,18 @@ export function memberChoice(list, userId, label) {
 /** @param {{id: string, name: string}} user */
 async function chooseLists(user) {
   const lists = await loadLists();
-  const title = `Add ${user.name} to lists`;
+  const title = t('Add {name} to lists', { name: user.name });
   const { closed } = openDialog(
     title,
     h('h2', {}, title),
     lists.length
       ? lists.map(list => memberChoice(list, user.id, h('bdi', {}, list.title)))
-      : h('p', {}, 'You have no lists yet.'),
+      : h('p', {}, t('You have no lists yet.')),
     h(
       'form',
       { method: 'dialog', class: 'buttons' },
-      h('button', { value: 'new' }, 'New list'),
-      h('button', { class: 'primary' }, 'Done'),
+      h('button', { value: 'new' }, t('New list')),
+      h('button', { class: 'primary' }, t('Done')),
     ),
   );
   if ((await closed) === 'new' && (await editList(undefined, [user.id]))) {
@@ -102,5 +103,5 @@ async function chooseLists(user) {
  */
 export function listsButton(user) {
   const onclick = () => chooseLists(user).catch(error => say(error.message));
-  return h('button', { class: 'link', 'data-action': 'lists', onclick }, 'Lists');
+  return h('button', { class: 'link', 'data-action': 'lists', onclick }, t('Lists'));
 }

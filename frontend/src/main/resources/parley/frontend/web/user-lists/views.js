@@ -1,5 +1,6 @@
 /** The views of the reader's lists of people. */
 import { ask, h } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { call, path, unlessGone } from '../net.js';
 import { avatar, nameLink, peopleFeed } from '../people.js';
 import { me, tell } from '../session.js';
@@ -14,7 +15,7 @@ const editButton = (label, list) =>
 
 /** @param {UserList} list */
 function listRow({ id, title, memberIds = [] }) {
-  const size = memberIds.length === 1 ? 'This list has 1 member.' : `This list has ${memberIds.length} members.`;
+  const size = t('{count, plural, one {This list has # member.} other {This list has # members.}}', { count: memberIds.length });
   return h(
     'article',
     { class: 'person', 'data-opens': `/lists/${id}`, tabindex: '-1' },
@@ -26,12 +27,12 @@ function listRow({ id, title, memberIds = [] }) {
 export async function listsView() {
   const lists = await loadLists();
   return {
-    title: 'Lists',
+    title: t('Lists'),
     element: h(
       'div',
       {},
-      h('div', { class: 'title-bar' }, h('h1', { tabindex: '-1' }, 'Lists'), editButton('New list')),
-      h('p', { class: 'muted' }, 'A list shows the posts of some of the people you follow. Only you see your lists.'),
+      h('div', { class: 'title-bar' }, h('h1', { tabindex: '-1' }, t('Lists')), editButton(t('New list'))),
+      h('p', { class: 'muted' }, t('A list shows the posts of some of the people you follow. Only you see your lists.')),
       lists.length > 0 && h('div', { class: 'list' }, lists.map(listRow)),
     ),
   };
@@ -40,13 +41,13 @@ export async function listsView() {
 /** @param {UserList} list */
 function deleteButton({ id }) {
   async function onclick() {
-    const effect = h('p', {}, 'You’ll still follow its members.');
-    if (await ask('Delete this list?', [effect], 'Delete', () => unlessGone(call('DELETE', listAddress(id))))) {
+    const effect = h('p', {}, t('You’ll still follow its members.'));
+    if (await ask(t('Delete this list?'), [effect], t('Delete'), () => unlessGone(call('DELETE', listAddress(id))))) {
       tell('outdated');
       tell('redraw', '/lists');
     }
   }
-  return h('button', { 'data-action': 'delete-list', onclick }, 'Delete');
+  return h('button', { 'data-action': 'delete-list', onclick }, t('Delete'));
 }
 
 /** @param {UserList} list */
@@ -58,15 +59,15 @@ function membersFeed(list) {
       { class: 'person', 'aria-label': name, tabindex: '-1' },
       avatar(name),
       h('div', { class: 'who' }, nameLink(name)),
-      memberChoice(list, id, 'Member'),
+      memberChoice(list, id, t('Member')),
     );
-  const nothing = 'Follow people first. Then you can add them here.';
-  return peopleFeed('People you follow', path`/v1/users/${me()}/followees`, nothing, {}, row);
+  const nothing = t('Follow people first. Then you can add them here.');
+  return peopleFeed(t('People you follow'), path`/v1/users/${me()}/followees`, nothing, {}, row);
 }
 
 /** @param {UserList} list @param {unknown} place */
 function timeline({ id, title }, place) {
-  const nothing = 'There are no posts yet. Choose people under Members.';
+  const nothing = t('There are no posts yet. Choose people under Members.');
   const parameters = { viewer: null, list: id, withBoosts: true };
   const view = pollingFeed(path`/v1/users/${me()}/home`, title, nothing, parameters);
   view.feed.start(place);
@@ -89,13 +90,13 @@ export async function listView({ id, show, place }) {
     element: h(
       'div',
       {},
-      h('div', { class: 'title-bar' }, heading, editButton('Edit', list), deleteButton(list)),
+      h('div', { class: 'title-bar' }, heading, editButton(t('Edit'), list), deleteButton(list)),
       h(
         'nav',
-        { class: 'views', 'aria-label': 'This list' },
-        h('a', { href: `/lists/${id}`, 'aria-current': !showsMembers && 'page' }, 'Posts'),
-        h('a', { href: `/lists/${id}?show=members`, 'aria-current': showsMembers && 'page' }, 'Members'),
-        h('a', { href: '/lists' }, 'All lists'),
+        { class: 'views', 'aria-label': t('This list') },
+        h('a', { href: `/lists/${id}`, 'aria-current': !showsMembers && 'page' }, t('Posts')),
+        h('a', { href: `/lists/${id}?show=members`, 'aria-current': showsMembers && 'page' }, t('Members')),
+        h('a', { href: '/lists' }, t('All lists')),
       ),
       view.feed.element,
     ),

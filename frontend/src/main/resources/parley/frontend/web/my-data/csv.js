@@ -1,0 +1,153 @@
+/** Reads Mastodon's CSV files, also after a spreadsheet or an editor has saved them. */
+import { t } from '../i18n/translate.js';
+
+/**
+ * @typedef {'follows' | 'lists' | 'mutes' | 'blocks'} Kind
+ * @typedef {{line: number, cells: string[]}} CsvRecord
+ * @typedef {object} Row
+ * @property {number} line from 1
+ * @property {string} address as in the file
+ * @property {string} [name] absent unless the address is valid
+ * @property {string} [domain]
+ * @property {string} list
+ * @property {boolean} notify
+ */
+
+const MEGABYTES_MAX = 2;
+const ROWS_MAX = 10_000;
+const SEPARATORS = [',', ';', '\t', '|'];
+const LINE_END = /\r?\n|\r/;
+const ADDRESS = /^(?:acct:|mailto:|@)?(?<name>[\w.-]+)(?:@(?<domain>[\p{L}\d.:_[\]-]+))?$/u;
+const PROFILE_URL = /^https?:\/\/(?<domain>[^/\s]+)\/(?:@|users\/)(?<name>[\w.-]+)\/?$/;
+/** Spreadsheets translate "true" when they save. */
+const TRUE = /^(true|t|yes|y|1|wahr|vrai|verdadero|doğru|صواب)$/i;
+/** The apostrophe with which the archive keeps a cell from becoming a formula. */
+const FORMULA_GUARD = /^'(?='*[=+@-])/;
+/** @type {[Kind, RegExp][]} */
+const HINTS = [
+  ['mutes', /hide notifications|mute/i],
+  ['blocks', /block/i],
+  ['follows', /show boosts|notify on new posts|follow(s|ing)/i],
+];
+
+/** @param {Uint8Array} bytes */
+function decode(bytes) {
+  if (bytes[0] === 0xff || bytes[1] === 0) {
+    return new TextDecoder('utf-16le').decode(bytes);
+  }
+  if (bytes[0] === 0xfe || bytes[0] === 0) {
+    return new TextDecoder('utf-16be').decode(bytes);
+  }
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    return new TextDecoder('windows-1252').decode(bytes);
+  }
+}
+
+/**
+ * No valid cell has a line break, so a stray quote spoils only its own line.
+ *
+ * @param {string} separator
+ * @returns {(line: string) => string[]}
+ */
+function splitter(separator) {
+  const cell = new RegExp(`(?: *"((?:[^"]|"")*)" *|([^${separator}]*))[${separator}]`, 'g');
+  return line =>
+    Array.from((line + separator).matchAll(cell), ([, quoted, plain]) =>
+      (plain ?? quoted.replaceAll('""', '"')).trim().replace(FORMULA_GUARD, ''),
+    );
+}
+
+/** @param {string} cell */
+const parseAddress = cell => (cell.match(ADDRESS) ?? cell.match(PROFILE_URL))?.groups;
+
+/** A bare username could also be the title of a list. @param {string} cell */
+const isFullAddress = cell => /[@/]/.test(cell) && Boolean(parseAddress(cell));
+
+/** @param {string} cell */
+const columnName = cell => cell.toLowerCase().replace(/[\s_]+/g, ' ');
+
+/** @param {CsvRecord} record */
+const isHeader = ({ cells }) => cells.map(columnName).includes('account address');
+
+/** Splits the lines at the separator that yields the most addresses. @param {string} text @returns {CsvRecord[]} */
+function parse(text) {
+  const lines = text
+    .split(LINE_END)
+    .flatMap((content, i) => (/^([\s",;|]*|"?sep=.*)$/.test(content) ? [] : { line: i + 1, content }));
+  if (lines.length > ROWS_MAX + 1) {
+    throw new Error(t('This file has more than {limit} rows. Split it into smaller files.', { limit: ROWS_MAX }));
+  }
+  /** @param {CsvRecord[]} records */
+  const score = records =>
+    records.reduce((sum, { cells }) => sum + Number(cells.some(isFullAddress)) + Number(cells.some(parseAddress)), 0);
+  return SEPARATORS.map(splitter)
+    .map(split => lines.map(({ line, content }) => ({ line, cells: split(content) })))
+    .reduce((best, other) => (score(other) > score(best) ? other : best));
+}
+
+/** Finds the columns by the header, or else by the addresses. -1 means none. @param {CsvRecord[]} records @param {Kind} [kind] */
+function columns(records, kind) {
+  const header = records.find(isHeader)?.cells.map(columnName);
+  if (header) {
+    return ['account address', 'list name', 'notify on new posts'].map(name => header.indexOf(name));
+  }
+  const found = records.map(({ cells }) => cells.findLastIndex(isFullAddress)).find(column => column >= 0);
+  const address = found ?? (kind === 'lists' ? 1 : 0);
+  return [address, address - 1, address + 2];
+}
+
+/**
+ * Throws an error for the reader if the file is too large, empty or binary.
+ *
+ * @param {Blob} file
+ * @returns {Promise<CsvRecord[]>}
+ */
+export async function readCsv(file) {
+  const bytesMax = MEGABYTES_MAX << 20;
+  const text = decode(new Uint8Array(await file.slice(0, bytesMax).arrayBuffer()));
+  if (text.includes('\0')) {
+    throw new Error(t('This isn’t a CSV file. Unpack a ZIP archive first, or save a spreadsheet as CSV.'));
+  }
+  if (file.size > bytesMax) {
+    throw new Error(t('This file is larger than {limit} MB. Split it into smaller files.', { limit: MEGABYTES_MAX }));
+  }
+  // Right-to-left text brings invisible direction marks along.
+  const records = parse(text.normalize().replace(/[\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, ''));
+  if (records.every(isHeader)) {
+    throw new Error(t('This file lists no accounts.'));
+  }
+  return records;
+}
+
+/**
+ * Returns nothing for plain addresses in a renamed file, which could be friends as well as blocked people.
+ *
+ * @param {string} fileName
+ * @param {CsvRecord[]} records
+ * @returns {Kind | undefined}
+ */
+export function guessKind(fileName, records) {
+  const [, list] = columns(records);
+  /** @param {string} [text] */
+  const hinted = (text = '') => HINTS.find(([, hint]) => hint.test(text))?.[0];
+  const hasTitles = records.some(({ cells }) => cells[list]);
+  return hinted(records.find(isHeader)?.cells.join()) ?? hinted(fileName) ?? (hasTitles ? 'lists' : undefined);
+}
+
+/** @param {CsvRecord[]} records @param {Kind} kind @returns {Row[]} */
+export function rowsOf(records, kind) {
+  const [address, list, notify] = columns(records, kind);
+  const header = records.findIndex(isHeader);
+  // A title above the header is no row.
+  return records
+    .filter((record, i) => (i < header ? record.cells.some(isFullAddress) : !isHeader(record)))
+    .map(({ line, cells }) => ({
+      line,
+      address: cells[address] || cells.join(' ').trim(),
+      ...parseAddress(cells[address] ?? ''),
+      list: kind === 'lists' ? (cells[list] ?? '') : '',
+      notify: kind === 'follows' && TRUE.test(cells[notify] ?? ''),
+    }));
+}
