@@ -196,13 +196,17 @@ final class Reader implements AutoCloseable {
   /** Requires that an action saves a copy of a file. The copy goes into a new folder beside it. */
   void assertDownloads(Path original, Runnable action) throws IOException {
     Path folder = Files.createTempDirectory(original.getParent(), "downloads");
-    driver.executeCdpCommand(
-        "Browser.setDownloadBehavior",
-        Map.of("behavior", "allow", "downloadPath", folder.toString()));
+    saveDownloadsIn(folder);
     action.run();
     Path copy = folder.resolve(original.getFileName());
     progressWait.await("the browser has saved " + copy, () -> copy.toFile().length() > 0);
     assertThat(copy).hasSameBinaryContentAs(original);
+  }
+
+  void saveDownloadsIn(Path folder) {
+    driver.executeCdpCommand(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", folder.toString()));
   }
 
   /** Closes the page, as one closes a tab. */

@@ -16,7 +16,7 @@ enum Framing {
   EVENTS(":\n"),
   /** Lines of JSON. Their heartbeat is an empty line. */
   LINES("\n"),
-  /** The pieces of a file of known length, which a heartbeat must not change. */
+  /** The pieces of a file, which a heartbeat must not change. */
   FILE(""),
   /** The messages of a web socket. Each one has one text. */
   MESSAGES("");

@@ -314,7 +314,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       openSocket(response);
     } else if (response.live() != null && !head.method().equals(HttpMethod.HEAD)) {
       HttpResponse answer = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
-      HttpUtil.setTransferEncodingChunked(answer, response.framing() != Framing.FILE);
+      HttpUtil.setTransferEncodingChunked(
+          answer, !response.headers().containsKey("content-length"));
       context.writeAndFlush(withHeaders(answer, response));
       become(State.STREAMING);
       live = new LiveAnswer(context, response.framing(), this::finish);

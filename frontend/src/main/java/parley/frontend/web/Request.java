@@ -319,6 +319,11 @@ public final class Request {
   public Request withAuthorization(String authorization) {
     Metadata headers = new Metadata();
     headers.put(HttpRequestCalls.AUTHORIZATION, authorization);
+    return withHeaders(headers);
+  }
+
+  /** Returns the same request, whose calls have further headers. */
+  Request withHeaders(Metadata headers) {
     ClientInterceptor attach = MetadataUtils.newAttachHeadersInterceptor(headers);
     return new Request(head, client, body, bodyStream, ClientInterceptors.intercept(parley, attach))
         .withParts(parts);

@@ -128,6 +128,7 @@ public final class Web implements AutoCloseable {
     router.add("GET /readyz", request -> done(readiness()));
     ParleyRoutes.addTo(router);
     PictureRoutes.addTo(router, pictures, platform);
+    router.add(ArchiveRoute.ROUTE, new ArchiveRoute(platform, pictures, clusterMs));
     PAGES.forEach(page -> router.add("GET " + page, request -> done(page("index", request))));
     router.addRewrite(ALTERED_LINK, "/invite/$1");
     router.add("GET /api", request -> done(page("api", request).with(POLICY, policy(List.of()))));
@@ -137,8 +138,8 @@ public final class Web implements AutoCloseable {
   private static String policy(Collection<String> hosts) {
     String others = hosts.stream().map(" "::concat).collect(Collectors.joining());
     return ("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:%1$s;"
-            + " manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none';"
-            + " connect-src 'self'%1$s")
+                + " manifest-src 'self'; form-action 'self'%1$s; base-uri 'none'; frame-ancestors"
+                + " 'none'; frame-src 'self'%1$s; connect-src 'self'%1$s")
         .formatted(others);
   }
 

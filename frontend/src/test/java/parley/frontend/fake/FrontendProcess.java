@@ -93,6 +93,19 @@ public final class FrontendProcess implements AutoCloseable {
     return process.isAlive();
   }
 
+  /** Returns the size of all objects that survive a full garbage collection. */
+  public long liveHeapBytes() throws IOException {
+    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    try (BufferedReader histogram =
+        new ProcessBuilder(jcmd, Long.toString(process.pid()), "GC.class_histogram")
+            .start()
+            .inputReader()) {
+      String total =
+          histogram.lines().filter(line -> line.startsWith("Total")).findFirst().orElseThrow();
+      return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
+    }
+  }
+
   /** How many files it has open. */
   public long files() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("/proc/" + process.pid() + "/fd"))) {

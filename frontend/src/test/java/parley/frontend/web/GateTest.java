@@ -81,6 +81,7 @@ class GateTest {
       401 401 200 200 200 DELETE /v1/users/{name}
       401 401 401 401 401 POST /v1/users/{name}/tokens {"password":"wrong"}
       401 401 403 200 200 GET /v1/users/{name}/tokens
+      401 401 403 200 200 POST /v1/users/{user}/archive
       401 401 200 200 200 DELETE /v1/users/{name}/tokens
       401 401 404 404 404 DELETE /v1/users/{name}/tokens/{tokenId}
       401 401 403 412 412 PUT /v1/users/{user}/push

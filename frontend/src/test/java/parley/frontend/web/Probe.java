@@ -155,6 +155,14 @@ sealed interface Probe {
                 head.statusCode()
                     + " "
                     + Maps.filterKeys(head.headers().map(), key -> !BY_TIME_OR_SIZE.contains(key)));
+            if (route.equals(ArchiveRoute.ROUTE) && head.statusCode() == 200) {
+              return BodySubscribers.mapping(
+                  BodySubscribers.ofByteArray(),
+                  zip -> {
+                    parts.add(ArchiveTest.unzip(zip).toString());
+                    return null;
+                  });
+            }
             return BodySubscribers.fromLineSubscriber(new Lines(parts));
           };
       return new Answer(

@@ -11,7 +11,9 @@ const tagAddress = tag => path`/v1/users/${me()}/tags/${tag}`;
 async function setFollowing(tag, following) {
   const { name } = await call(following ? 'PUT' : 'DELETE', tagAddress(tag), { limited: true });
   tell('outdated');
-  say(following ? t('Posts with #{tag} now appear in Home.', { tag: name }) : t('You unfollowed #{tag}.', { tag: name }));
+  say(
+    following ? t('Posts with #{tag} now appear in Home.', { tag: name }) : t('You unfollowed #{tag}.', { tag: name }),
+  );
 }
 
 /** @param {string} tag @param {boolean} following */

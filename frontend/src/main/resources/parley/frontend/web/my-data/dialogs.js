@@ -2,7 +2,7 @@
 import { ask, choice, h, openDialog } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
 import { isOwnHost } from '../net.js';
-import { avatar, called, meet } from '../people.js';
+import { avatar, meet, nameParts } from '../people.js';
 import { me, tell } from '../session.js';
 import { importRows, matchRows } from './importer.js';
 
@@ -27,7 +27,7 @@ function matchChoice({ line, address, list, user }) {
   return choice(
     { type: 'checkbox', name: `row${line}`, checked: true },
     avatar(user.name),
-    h('span', {}, called(user.name), ' ', h('bdi', { class: 'handle' }, `@${user.name}`), h('small', {}, source)),
+    h('span', {}, nameParts(user.name), h('small', {}, source)),
   );
 }
 

@@ -86,7 +86,9 @@ function importForm() {
     }
     await reviewAndImport(rowsOf(records, kind.value), kind.value);
   }
-  const hint = t('Use a file from Mastodon or from a Parley archive. You’ll see whom it matches before anything changes.');
+  const hint = t(
+    'Use a file from Mastodon or from a Parley archive. You’ll see whom it matches before anything changes.',
+  );
   const fields = [
     field(t('Import follows, lists, mutes or blocks from a CSV file'), input, hint),
     field(t('What does the file contain?'), kind),

@@ -35,7 +35,11 @@ function savingChoice(name, label, saved, save) {
 export const threadMuteChoice = ({ index, threadMuted = false }) =>
   savingChoice('muteThread', t('Mute notifications from this thread'), threadMuted, async muted => {
     await call(muted ? 'PUT' : 'DELETE', path`/v1/users/${me()}/muted-threads/${index}`);
-    say(muted ? t('You won’t get notifications from this thread.') : t('You’ll get notifications from this thread again.'));
+    say(
+      muted
+        ? t('You won’t get notifications from this thread.')
+        : t('You’ll get notifications from this thread again.'),
+    );
   });
 
 /** @param {string} address @param {string} note */
@@ -71,11 +75,18 @@ export function relationshipControls({ id, name }) {
   /** @param {boolean} notify */
   async function save(notify) {
     await call('PATCH', address, { body: { notify }, limited: true });
-    say(notify ? t('You’ll be notified when {name} posts.', { name }) : t('You won’t be notified when {name} posts.', { name }));
+    say(
+      notify
+        ? t('You’ll be notified when {name} posts.', { name })
+        : t('You won’t be notified when {name} posts.', { name }),
+    );
   }
   call('GET', path`/v1/users/${me()}/relationships` + query({ ids: id })).then(
     ({ relationships: [{ note = '', notify = false } = {}] = [] }) =>
-      element.append(savingChoice('notify', t('Notify me of each new post'), notify, save), ...noteEditor(address, note)),
+      element.append(
+        savingChoice('notify', t('Notify me of each new post'), notify, save),
+        ...noteEditor(address, note),
+      ),
     error => element.append(error.message),
   );
   return element;

@@ -100,11 +100,15 @@ function edit(filter) {
 
 /** @param {Filter} filter */
 const remove = ({ id, title }) =>
-  ask(t('Delete the filter “{title}”?', { title }), [], t('Delete'), () => unlessGone(call('DELETE', `${address()}/${id}`)));
+  ask(t('Delete the filter “{title}”?', { title }), [], t('Delete'), () =>
+    unlessGone(call('DELETE', `${address()}/${id}`)),
+  );
 
 /** @param {string} time */
 const expiry = time =>
-  Date.parse(time) > Date.now() ? t('This filter expires on {time}.', { time: exactly(time) }) : t('This filter has expired.');
+  Date.parse(time) > Date.now()
+    ? t('This filter expires on {time}.', { time: exactly(time) })
+    : t('This filter has expired.');
 
 /** Creates the section of the settings. */
 export function filterSettings() {
@@ -151,7 +155,8 @@ export function filterSettings() {
       error => list.replaceChildren(h('li', {}, error.message)),
     );
   draw();
-  const purpose =
-    t('Filters hide posts that contain certain words, here and in your apps. Only you can see your filters.');
+  const purpose = t(
+    'Filters hide posts that contain certain words, here and in your apps. Only you can see your filters.',
+  );
   return h('section', {}, h('h2', {}, t('Filters')), h('p', { class: 'muted' }, purpose), list, add);
 }

@@ -15,7 +15,9 @@ const editButton = (label, list) =>
 
 /** @param {UserList} list */
 function listRow({ id, title, memberIds = [] }) {
-  const size = t('{count, plural, one {This list has # member.} other {This list has # members.}}', { count: memberIds.length });
+  const size = t('{count, plural, one {This list has # member.} other {This list has # members.}}', {
+    count: memberIds.length,
+  });
   return h(
     'article',
     { class: 'person', 'data-opens': `/lists/${id}`, tabindex: '-1' },
@@ -32,7 +34,11 @@ export async function listsView() {
       'div',
       {},
       h('div', { class: 'title-bar' }, h('h1', { tabindex: '-1' }, t('Lists')), editButton(t('New list'))),
-      h('p', { class: 'muted' }, t('A list shows the posts of some of the people you follow. Only you see your lists.')),
+      h(
+        'p',
+        { class: 'muted' },
+        t('A list shows the posts of some of the people you follow. Only you see your lists.'),
+      ),
       lists.length > 0 && h('div', { class: 'list' }, lists.map(listRow)),
     ),
   };

@@ -1,0 +1,345 @@
+package parley.frontend.archive;
+
+import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.FluentIterable;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.LocalDateTime;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.GetPreferencesRequest;
+import parley.proto.v1.GetUserRequest;
+import parley.proto.v1.Group;
+import parley.proto.v1.GroupRole;
+import parley.proto.v1.ListBlockedRequest;
+import parley.proto.v1.ListBlockedResponse;
+import parley.proto.v1.ListFiltersRequest;
+import parley.proto.v1.ListFollowedTagsRequest;
+import parley.proto.v1.ListFolloweesRequest;
+import parley.proto.v1.ListFolloweesResponse;
+import parley.proto.v1.ListFollowersRequest;
+import parley.proto.v1.ListFollowersResponse;
+import parley.proto.v1.ListGroupPostsRequest;
+import parley.proto.v1.ListGroupsRequest;
+import parley.proto.v1.ListGroupsResponse;
+import parley.proto.v1.ListMessagesRequest;
+import parley.proto.v1.ListMessagesResponse;
+import parley.proto.v1.ListMutedRequest;
+import parley.proto.v1.ListMutedResponse;
+import parley.proto.v1.ListPostsRequest;
+import parley.proto.v1.ListPostsResponse;
+import parley.proto.v1.ListReactedPostsRequest;
+import parley.proto.v1.ListReactedPostsResponse;
+import parley.proto.v1.ListRelationshipsRequest;
+import parley.proto.v1.ListTalksRequest;
+import parley.proto.v1.ListTalksResponse;
+import parley.proto.v1.ListUserListsRequest;
+import parley.proto.v1.ListUsersRequest;
+import parley.proto.v1.ListUsersResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+import parley.proto.v1.Reaction;
+import parley.proto.v1.Relationship;
+import parley.proto.v1.Talk;
+import parley.proto.v1.TalkMessage;
+import parley.proto.v1.User;
+import parley.proto.v1.UserList;
+
+/**
+ * Writes one member's archive, as described in {@code design/my-data.md}. It reads the next page
+ * only when the previous one is written. Use it once, on a thread that may block.
+ */
+public final class MemberArchive {
+  private static final int PAGE_SIZE = 500;
+
+  private final ArchiveSource source;
+  private final String member;
+  private final User profile;
+  private final String domain;
+  private final ArchiveFiles files = new ArchiveFiles();
+
+  /**
+   * Reads the member's profile.
+   *
+   * @param domain follows the @ in the addresses of the CSV files
+   */
+  public MemberArchive(ArchiveSource source, String name, String domain) {
+    this.source = source;
+    this.profile =
+        source.call(
+            ParleyGrpc.getGetUserMethod(), GetUserRequest.newBuilder().setName(name).build());
+    this.member = profile.getName();
+    this.domain = domain;
+  }
+
+  /**
+   * Writes the archive, and flushes the stream. After an exception, the output lacks the ZIP
+   * directory.
+   *
+   * @param time the modification time of all entries
+   */
+  public void writeTo(OutputStream out, LocalDateTime time) throws IOException {
+    try (ArchiveWriter zip = new ArchiveWriter(out, time)) {
+      writeProfile(zip);
+      writeFollows(zip);
+      writeLists(zip);
+      writeMutesAndBlocks(zip);
+      writeNotes(zip);
+      writePosts(zip);
+      writeMessages(zip);
+      zip.jsonArray("likes.json", reactedPosts(Reaction.LIKE));
+      zip.jsonArray("boosts.json", reactedPosts(Reaction.BOOST));
+      zip.jsonArray("bookmarks.json", reactedPosts(Reaction.BOOKMARK));
+      files.writeTo(zip, source);
+      zip.finish();
+      out.flush();
+    }
+  }
+
+  private void writeProfile(ArchiveWriter zip) throws IOException {
+    zip.json("profile.json", profile);
+    if (profile.hasPicture()) {
+      files.add(profile.getPicture());
+    }
+    zip.json(
+        "preferences.json",
+        source.call(
+            ParleyGrpc.getGetPreferencesMethod(),
+            GetPreferencesRequest.newBuilder().setUser(member).build()));
+    var filters =
+        source.call(
+            ParleyGrpc.getListFiltersMethod(),
+            ListFiltersRequest.newBuilder().setUser(member).build());
+    zip.jsonArray("filters.json", filters.getFiltersList());
+    var tags =
+        source.call(
+            ParleyGrpc.getListFollowedTagsMethod(),
+            ListFollowedTagsRequest.newBuilder().setUser(member).build());
+    zip.jsonArray("followed_tags.json", tags.getTagsList());
+  }
+
+  private void writeFollows(ArchiveWriter zip) throws IOException {
+    zip.begin("following_accounts.csv");
+    zip.csvRow("Account address", "Show boosts", "Notify on new posts", "Languages");
+    var followees =
+        all(
+            ParleyGrpc.getListFolloweesMethod(),
+            ListFolloweesRequest.newBuilder().setUser(member).build(),
+            ListFolloweesResponse::getUsersList);
+    for (Contact contact : contacts(followees)) {
+      zip.csvRow(
+          address(contact.user), "true", Boolean.toString(contact.relationship.getNotify()), "");
+    }
+    writeAddresses(
+        zip,
+        "followers.csv",
+        all(
+            ParleyGrpc.getListFollowersMethod(),
+            ListFollowersRequest.newBuilder().setUser(member).build(),
+            ListFollowersResponse::getUsersList));
+  }
+
+  private void writeLists(ArchiveWriter zip) throws IOException {
+    var lists =
+        source.call(
+            ParleyGrpc.getListUserListsMethod(),
+            ListUserListsRequest.newBuilder().setUser(member).build());
+    zip.jsonArray("lists.json", lists.getListsList());
+    zip.begin("lists.csv");
+    for (UserList list : lists.getListsList()) {
+      var members = BatchGetUsersRequest.newBuilder().addAllIds(list.getMemberIdsList()).build();
+      for (User user : source.call(ParleyGrpc.getBatchGetUsersMethod(), members).getUsersList()) {
+        zip.csvRow(list.getTitle(), address(user));
+      }
+    }
+  }
+
+  private void writeMutesAndBlocks(ArchiveWriter zip) throws IOException {
+    zip.begin("muted_accounts.csv");
+    zip.csvRow("Account address", "Hide notifications");
+    for (User user :
+        all(
+            ParleyGrpc.getListMutedMethod(),
+            ListMutedRequest.newBuilder().setUser(member).build(),
+            ListMutedResponse::getUsersList)) {
+      zip.csvRow(address(user), "true");
+    }
+    writeAddresses(zip, "blocked_accounts.csv", blocked());
+  }
+
+  private Iterable<User> blocked() {
+    return all(
+        ParleyGrpc.getListBlockedMethod(),
+        ListBlockedRequest.newBuilder().setUser(member).build(),
+        ListBlockedResponse::getUsersList);
+  }
+
+  /** A note can be about anyone, and no call lists the notes. */
+  private void writeNotes(ArchiveWriter zip) throws IOException {
+    zip.begin("notes.csv");
+    zip.csvRow("Account address", "Note");
+    var users =
+        all(
+            ParleyGrpc.getListUsersMethod(),
+            ListUsersRequest.getDefaultInstance(),
+            ListUsersResponse::getUsersList);
+    Set<Long> written = new HashSet<>();
+    for (Contact contact : contacts(users.append(blocked()))) {
+      if (!contact.relationship.getNote().isEmpty() && written.add(contact.user.getId())) {
+        zip.csvRow(address(contact.user), contact.relationship.getNote().strip());
+      }
+    }
+  }
+
+  private void writePosts(ArchiveWriter zip) throws IOException {
+    var groups =
+        all(
+                ParleyGrpc.getListGroupsMethod(),
+                ListGroupsRequest.newBuilder().setMine(true).build(),
+                ListGroupsResponse::getGroupsList)
+            .toList();
+    zip.jsonArray(
+        "groups.json",
+        Lists.transform(groups, group -> group.toBuilder().clearUnreadCount().build()));
+    var posts =
+        all(
+            ParleyGrpc.getListPostsMethod(),
+            ListPostsRequest.newBuilder().setAuthor(member).setViewer(member).build(),
+            ListPostsResponse::getPostsList);
+    var inGroups =
+        FluentIterable.from(groups)
+            .filter(group -> group.getRole() != GroupRole.REQUESTED)
+            .transformAndConcat(this::ownPosts);
+    zip.jsonArray(
+        "posts.json",
+        posts
+            .append(inGroups)
+            .transform(
+                post -> {
+                  files.add(post.getIndex(), post.getPicturesList(), post.getDocumentsList());
+                  return post;
+                }));
+  }
+
+  /** Reads the whole group, because replicas do not index its posts by author. */
+  private Iterable<Post> ownPosts(Group group) {
+    return all(
+            ParleyGrpc.getListGroupPostsMethod(),
+            ListGroupPostsRequest.newBuilder().setGroup(group.getName()).setViewer(member).build(),
+            ListPostsResponse::getPostsList)
+        .filter(post -> post.getAuthor().equals(member));
+  }
+
+  private void writeMessages(ArchiveWriter zip) throws IOException {
+    // A new message moves its talk to the first page, so a second pass finds what the first one has
+    // skipped.
+    var talks =
+        all(
+                ParleyGrpc.getListTalksMethod(),
+                ListTalksRequest.newBuilder().setUser(member).build(),
+                ListTalksResponse::getTalksList)
+            .transform(Talk::getId);
+    Set<Long> ids = talks.append(talks).toSet();
+    zip.jsonArray(
+        "messages.json",
+        FluentIterable.from(ids)
+            .transformAndConcat(this::messages)
+            .transform(
+                message -> {
+                  files.add(
+                      message.getIndex(), message.getPicturesList(), message.getDocumentsList());
+                  return message;
+                }));
+  }
+
+  private Iterable<TalkMessage> messages(long talk) {
+    return all(
+        ParleyGrpc.getListMessagesMethod(),
+        ListMessagesRequest.newBuilder().setUser(member).setTalk(talk).build(),
+        ListMessagesResponse::getMessagesList);
+  }
+
+  private Iterable<Post> reactedPosts(Reaction reaction) {
+    return all(
+        ParleyGrpc.getListReactedPostsMethod(),
+        ListReactedPostsRequest.newBuilder().setUser(member).setReaction(reaction).build(),
+        ListReactedPostsResponse::getPostsList);
+  }
+
+  private void writeAddresses(ArchiveWriter zip, String name, Iterable<User> users)
+      throws IOException {
+    zip.begin(name);
+    for (User user : users) {
+      zip.csvRow(address(user));
+    }
+  }
+
+  private String address(User user) {
+    return user.getName() + "@" + domain;
+  }
+
+  private record Contact(User user, Relationship relationship) {}
+
+  private Iterable<Contact> contacts(Iterable<User> users) {
+    return FluentIterable.from(Iterables.partition(users, PAGE_SIZE))
+        .transformAndConcat(
+            batch -> {
+              var request =
+                  ListRelationshipsRequest.newBuilder()
+                      .setUser(member)
+                      .addAllIds(Lists.transform(batch, User::getId));
+              var found = source.call(ParleyGrpc.getListRelationshipsMethod(), request.build());
+              return IntStream.range(0, batch.size())
+                  .mapToObj(i -> new Contact(batch.get(i), found.getRelationships(i)))
+                  .toList();
+            });
+  }
+
+  /**
+   * Returns the items of all pages lazily. The iterator of a {@code Stream.flatMap} would buffer a
+   * whole group.
+   */
+  private <Q extends Message, R extends Message, T> FluentIterable<T> all(
+      MethodDescriptor<Q, R> method, Q request, Function<R, List<T>> items) {
+    Iterable<R> pages =
+        () ->
+            new AbstractIterator<R>() {
+              private String token = "";
+              private boolean isLast;
+
+              @Override
+              protected R computeNext() {
+                if (isLast) {
+                  return endOfData();
+                }
+                R page = source.call(method, forPage(request, token));
+                token = (String) page.getField(field(page, "next_page_token"));
+                isLast = token.isEmpty();
+                return page;
+              }
+            };
+    return FluentIterable.from(pages).transformAndConcat(items::apply);
+  }
+
+  @SuppressWarnings("unchecked") // A message's builder builds the same type.
+  private static <Q extends Message> Q forPage(Q request, String token) {
+    return (Q)
+        request.toBuilder()
+            .setField(field(request, "page_size"), PAGE_SIZE)
+            .setField(field(request, "page_token"), token)
+            .build();
+  }
+
+  private static FieldDescriptor field(Message message, String name) {
+    return message.getDescriptorForType().findFieldByName(name);
+  }
+}

@@ -1,0 +1,317 @@
+package parley.frontend.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static parley.frontend.fake.Browser.fields;
+
+import com.google.common.collect.Maps;
+import com.google.gson.Gson;
+import com.google.gson.JsonParser;
+import com.google.protobuf.ByteString;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.Browser;
+import parley.frontend.fake.FakeCluster;
+import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.Photos;
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.EntryCodec;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
+import parley.log.More;
+import parley.log.Picture;
+import parley.log.Standing;
+
+/**
+ * A member gets all her data, nobody else does, and a partial archive never passes for a whole one.
+ */
+class ArchiveTest {
+  private static final String END_OF_DIRECTORY = "PK\5\6";
+
+  @AutoClose private final FakeCluster cluster = new FakeCluster();
+  private final FakeStore store = cluster.store();
+  private final String ann = store.signUp("ann");
+  private final String bob = store.signUp("bob");
+
+  static HttpRequest request(Browser browser, String user, String token) {
+    return browser
+        .request("/v1/users/" + user + "/archive")
+        .header("content-type", "application/x-www-form-urlencoded")
+        .POST(BodyPublishers.ofString("access_token=" + token))
+        .build();
+  }
+
+  static Map<String, String> unzip(byte[] archive) {
+    assertThat(new String(archive, UTF_8)).contains(END_OF_DIRECTORY);
+    Map<String, String> entries = new TreeMap<>();
+    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        entries.put(entry.getName(), new String(zip.readAllBytes(), UTF_8));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return entries;
+  }
+
+  /** Returns a text that compresses badly. */
+  static String noise(Random random, int length) {
+    byte[] bytes = new byte[length / 2];
+    random.nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
+  }
+
+  private <T> HttpResponse<T> download(String token, BodyHandler<T> body) throws Exception {
+    Browser browser = cluster.browser(1);
+    return browser.client().send(request(browser, "ANN", token), body);
+  }
+
+  private Map<String, String> archive() throws Exception {
+    return Maps.transformValues(
+        unzip(download(ann, BodyHandlers.ofByteArray()).body()),
+        text -> text.replaceAll("127\\.0\\.0\\.1:\\d+", "here"));
+  }
+
+  private void act(String method, String path, Map<String, ?> body) throws Exception {
+    var answer =
+        cluster
+            .browser(1)
+            .send(
+                method + " /v1/users/ann" + path,
+                new Gson().toJson(body),
+                "authorization",
+                "Bearer " + ann);
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+  }
+
+  private static List<String> values(String json, String field) {
+    return JsonParser.parseString(json).getAsJsonArray().asList().stream()
+        .map(item -> fields(item, field))
+        .toList();
+  }
+
+  private static Command.Post post(String author, String text, Picture... documents) {
+    return new Command.Post(author, text, 0, 0, false)
+        .with(More.NONE.withDocuments(List.of(documents)));
+  }
+
+  private long message(String from, String to, String text, Picture... documents) {
+    return store.commit(
+        new Command.TalkMessage(
+            from,
+            0,
+            List.of(to),
+            text,
+            More.NONE.withDocuments(List.of(documents)),
+            Command.PostKey.NONE));
+  }
+
+  @Test
+  void hasOwnPostsAlsoFromGroupsAndOwnConversations() throws Exception {
+    store.signUp("eve");
+    GroupRef group = store.createGroup("class5b", "bob", "ann");
+    store.commitIn(
+        store.createGroup("choir", "bob"),
+        Deed.NONE,
+        new Command.SetMembership("ann", "ann", GroupRole.REQUESTED));
+    act("POST", "/posts", Map.of("text", "unlisted", "unlisted", true, "requestId", "1"));
+    store.reply("ann", "Grüße", store.post("bob", "not hers"));
+    long inGroup =
+        store.commitIn(
+            group, Deed.NONE, post("ann", "in class", store.addDocument("ann", "a.pdf")));
+    store.commitIn(group, Deed.NONE, post("bob", "not hers", store.addDocument("bob", "b.pdf")));
+    message("ann", "eve", "sent");
+    long received = message("bob", "ann", "received", store.addDocument("bob", "c.pdf"));
+    message("bob", "eve", "not hers");
+    act("PUT", "/muted/bob", Map.of());
+
+    Map<String, String> archive = archive();
+
+    assertThat(values(archive.get("posts.json"), "text"))
+        .containsExactly("Grüße", "unlisted", "in class");
+    assertThat(values(archive.get("messages.json"), "text"))
+        .containsExactlyInAnyOrder("received", "sent");
+    assertThat(values(archive.get("groups.json"), "name")).containsExactly("class5b", "choir");
+    assertThat(Maps.filterValues(archive, "%PDF-"::equals))
+        .containsOnlyKeys(
+            "documents/" + inGroup + "-0-a.pdf", "documents/" + received + "-0-c.pdf");
+    assertThat(archive.toString()).doesNotContain("not hers", "MISSING", ann);
+  }
+
+  @Test
+  void hasSettingsAndReactions() throws Exception {
+    act("PATCH", "", Map.of("about", "Teacher"));
+    act("PATCH", "/preferences", Map.of("language", "tr"));
+    act("PUT", "/tags/tea", Map.of());
+    act(
+        "POST",
+        "/filters",
+        Map.of(
+            "requestId", "1", "change", Map.of("title", "Spoilers", "contexts", List.of("HOME"))));
+    List<String> reactions = List.of("like", "boost", "bookmark");
+    for (String reaction : reactions) {
+      act("PUT", "/reactions/" + reaction + "/" + store.post("bob", reaction), Map.of());
+    }
+
+    Map<String, String> archive = archive();
+
+    assertThat(archive.get("profile.json")).contains("Teacher");
+    assertThat(archive.get("preferences.json")).contains("\"tr\"");
+    assertThat(values(archive.get("followed_tags.json"), "name")).containsExactly("tea");
+    assertThat(values(archive.get("filters.json"), "title")).containsExactly("Spoilers");
+    reactions.forEach(
+        it -> assertThat(values(archive.get(it + "s.json"), "text")).containsExactly(it));
+  }
+
+  @Test
+  void csvFilesHaveMastodonsFormatsAndNoFormulas() throws Exception {
+    store.createUsers("-loud", "troll");
+    store.follow("ann", "bob");
+    store.follow("bob", "ann");
+    act("PATCH", "/relationships/bob", Map.of("notify", true));
+    act("PATCH", "/relationships/troll", Map.of("note", "\t=1\n2"));
+    act("PUT", "/muted/-loud", Map.of());
+    act("PUT", "/blocked/troll", Map.of());
+    act("POST", "/lists", Map.of("title", "Empty", "requestId", "1"));
+    for (String title : List.of("=1+1", "'=2", "'tis", "+3", "@home", "a;=4", "Ä, \"b\"")) {
+      act("POST", "/lists", Map.of("title", title, "requestId", title, "addMemberIds", List.of(2)));
+    }
+
+    Map<String, String> archive = archive();
+
+    assertThat(archive)
+        .containsEntry(
+            "following_accounts.csv",
+            "Account address,Show boosts,Notify on new posts,Languages\nbob@here,true,true,\n")
+        .containsEntry(
+            "muted_accounts.csv", "Account address,Hide notifications\n'-loud@here,true\n")
+        .containsEntry("blocked_accounts.csv", "troll@here\n")
+        .containsEntry("followers.csv", "bob@here\n")
+        .containsEntry("notes.csv", "Account address,Note\ntroll@here,\"'=1\n2\"\n");
+    assertThat(archive.get("lists.csv").split(",bob@here\n"))
+        .containsExactlyInAnyOrder(
+            "'=1+1", "''=2", "'tis", "'+3", "'@home", "\"a;=4\"", "\"Ä, \"\"b\"\"\"");
+    assertThat(values(archive.get("lists.json"), "title")).contains("Empty", "=1+1");
+  }
+
+  @Test
+  void hasEachPictureOnceAndNamesLostOnes() throws Exception {
+    Browser browser = cluster.browser(1);
+    var upload =
+        browser
+            .request("/v1/users/ann/pictures")
+            .header("authorization", "Bearer " + ann)
+            .POST(BodyPublishers.ofByteArray(Photos.jpeg(9, 9)));
+    var photo = browser.client().send(upload.build(), BodyHandlers.ofString());
+    long lost = store.addPicture("ann", "");
+    act("PATCH", "", Map.of("picture", fields(photo, "id")));
+    act(
+        "POST",
+        "/posts",
+        Map.of(
+            "requestId",
+            "1",
+            "pictures",
+            List.of(Map.of("id", fields(photo, "id")), Map.of("id", lost))));
+
+    assertThat(archive())
+        .containsEntry(
+            "pictures/" + fields(photo, "name") + ".jpeg",
+            browser.get("/media/" + fields(photo, "name")).body())
+        .containsEntry(
+            "MISSING_FILES.txt",
+            "pictures/" + ((Command.AddPicture) store.command(lost)).picture().name() + "\n");
+  }
+
+  @Test
+  void namesADocumentThatIsDeletedMeanwhile() throws Exception {
+    long older = store.commit(post("ann", "", store.addDocument("ann", "a.pdf")));
+    store.commit(post("ann", "", store.addDocument("ann", "b.pdf")));
+    store.beforeNext("GetPicture", () -> store.commit(new Command.RemovePost("ann", older)));
+
+    assertThat(archive()).containsEntry("MISSING_FILES.txt", "documents/" + older + "-0-a.pdf\n");
+  }
+
+  @Test
+  void entryNamesAreUniqueAndValidOnEveryFileSystem() throws Exception {
+    Stream<String> names =
+        Stream.of("con.pdf", "con.pdf", "Was: \"wann\"?.pdf", "🎒".repeat(62) + ".pdf");
+    long index =
+        store.commit(
+            post(
+                "ann",
+                "",
+                names.map(name -> store.addDocument("ann", name)).toArray(Picture[]::new)));
+
+    assertThat(archive().keySet())
+        .map(name -> name.replace("documents/" + index, ""))
+        .contains(
+            "-0-con.pdf", "-1-con.pdf", "-2-Was_ _wann__.pdf", "-3-" + "🎒".repeat(30) + ".pdf");
+  }
+
+  @Test
+  void onlyTheMembersOwnTokenOpensIt() throws Exception {
+    store.setStanding("bob", Standing.ADMINISTRATOR);
+    store.createUsers("dora");
+    Browser browser = cluster.browser(1);
+
+    assertThat(
+            List.of(
+                download(bob, BodyHandlers.ofString()),
+                browser.send(
+                    "POST /v1/users/ann/archive", "", "authorization", FakeCluster.OPERATOR),
+                browser.send("POST /v1/users/dora/archive", "")))
+        .map(answer -> fields(answer, "reason"))
+        .containsOnly("WRONG_USER");
+    assertThat(download("ann.wrong", BodyHandlers.ofString()).statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  void aFailureMidwayEndsNeitherTheResponseNorTheZip() throws Exception {
+    Random random = new Random(1);
+    for (int i = 0; i < 300; i++) {
+      store.post("ann", noise(random, 4_000));
+    }
+    ByteArrayOutputStream received = new ByteArrayOutputStream();
+    BodyHandler<Void> signingOut =
+        head -> {
+          store.commit(new Command.RemoveToken("ann", ByteString.EMPTY));
+          return HttpResponse.BodySubscribers.ofByteArrayConsumer(
+              chunk -> chunk.ifPresent(received::writeBytes));
+        };
+
+    assertThatThrownBy(() -> download(ann, signingOut))
+        .hasMessageContaining("the connection closed");
+    assertThat(received.toString(UTF_8)).contains("posts.json").doesNotContain(END_OF_DIRECTORY);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {EntryCodec.TALK_FORMAT, EntryCodec.RECORD_FORMAT})
+  void worksDuringAnUpgrade(int format) throws Exception {
+    store.post("ann", "old");
+    store.setFormat(format);
+
+    assertThat(values(archive().get("posts.json"), "text")).containsExactly("old");
+  }
+}

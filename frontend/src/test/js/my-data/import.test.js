@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Browser, settle } from '../browser.js';
+
+async function open(module) {
+  const browser = new Browser();
+  const tab = browser.open();
+  tab.window.TextDecoder = TextDecoder;
+  return { browser, ...(await tab.load(`my-data/${module}.js`)) };
+}
+
+const { readCsv, guessKind, rowsOf } = await open('csv');
+const read = content => readCsv(new Blob([content]));
+const rows = async (content, kind) => rowsOf(await read(content), kind);
+const columns = (items, ...names) => Array.from(items, item => names.map(name => item[name]).join(' '));
+const utf16 = text => Buffer.from(text, 'utf16le');
+
+const LISTS = '"Chöre, 3b",bob@old.test\nTee,eve@old.test\n';
+for (const [form, content] of Object.entries({
+  'as exported': LISTS,
+  'with a BOM and CRLF': `\ufeff${LISTS.replaceAll('\n', '\r\n')}`,
+  'with CR': LISTS.replaceAll('\n', '\r'),
+  'in UTF-16 with tabs': utf16('\ufeffChöre, 3b\tbob@old.test\r\nTee\teve@old.test'),
+  'in big-endian UTF-16': utf16(`\ufeff${LISTS}`).swap16(),
+  'in UTF-16 without a BOM': utf16(LISTS),
+  'in Windows-1252 with semicolons': Buffer.from('sep=;\nChöre, 3b;bob@old.test;\n;;\nTee;eve@old.test;', 'latin1'),
+  'with a title and swapped columns': 'Lists\n\nACCOUNT ADDRESS;List name\nbob;Chöre, 3b\neve;Tee',
+  'typed by hand': ' "Chöre, 3b" , \u200e@bob \nTee, https://old.test/@eve'.normalize('NFD'),
+})) {
+  test(`reads lists ${form}`, async () => {
+    assert.deepEqual(columns(await rows(content, 'lists'), 'list', 'name'), ['Chöre, 3b bob', 'Tee eve']);
+    assert.equal(guessKind('renamed.csv', await read(content)), 'lists');
+  });
+}
+
+test('removes only the apostrophe that guards a formula', async () => {
+  const file = ["'=1+1", "''=2", "'tis", "'@home", '"a;=4"', '"a ""b"""'].map(title => `${title},'-x@y`).join('\n');
+  const expected = ['=1+1', "'=2", "'tis", '@home', 'a;=4', 'a "b"'].map(title => `${title} -x`);
+  assert.deepEqual(columns(await rows(file, 'lists'), 'list', 'name'), expected);
+});
+
+test('reads post alerts with and without a header', async () => {
+  for (const header of ['', 'Account address;Show boosts;Notify on new posts;Languages\n']) {
+    const found = await rows(`${header}bob@x;WAHR;WAHR;de, en\n@eve@x;true;false;`, 'follows');
+    assert.deepEqual(columns(found, 'name', 'notify'), ['bob true', 'eve false']);
+  }
+});
+
+test('never guesses whether plain addresses are follows or blocks', async () => {
+  assert.equal(guessKind('list.csv', await read('bob@x')), undefined);
+  assert.equal(guessKind('blocked_accounts (1).csv', await read('bob@x')), 'blocks');
+  assert.equal(guessKind('follows.csv', await read('Account address,Hide notifications\nbob@x,true')), 'mutes');
+});
+
+test('refuses empty, binary and oversized files with the cause', async () => {
+  await assert.rejects(read(''), /no accounts/);
+  await assert.rejects(read('Account address\n'), /no accounts/);
+  await assert.rejects(read('PK\x03\x04\x14\0'), /Unpack a ZIP/);
+  await assert.rejects(read('x'.repeat(3 << 20)), /2 MB/);
+  await assert.rejects(read('x\n'.repeat(10_002)), /10,000 rows/);
+});
+
+test('names each row without a match, and a stray quote spoils only its own', async () => {
+  const { browser, matchRows } = await open('importer');
+  const matching = matchRows(await rows('"oops\n\nBob@old.test\ngone@x\nann@x', 'blocks'), 'blocks');
+  await browser.take().answer({ users: [{ name: 'bob' }, { name: 'ann' }] });
+  const { matches, skipped } = await matching;
+  assert.deepEqual(columns(matches, 'line', 'domain'), ['3 old.test']);
+  assert.match(columns(skipped, 'line', 'reason').join(), /^1 .*no address.*,4 No account.*,5 .*your own/);
+});
+
+const MATCHES = ['bob', 'eve', 'max'].map((name, i) => ({ line: i + 1, user: { name, id: name }, list: '' }));
+
+test('continues after a refused row, and stops when canceled', async () => {
+  const { browser, importRows } = await open('importer');
+  const importing = importRows(MATCHES, 'mutes', done => done < 2);
+  await settle();
+  await browser.take().answer({ error: 'gone' }, 404);
+  await browser.take().answer({});
+  assert.deepEqual(columns(await importing, 'line'), ['1', '3']);
+  await browser.assertSilent();
+});
+
+test('names all remaining rows once no host answers', async () => {
+  const { browser, importRows } = await open('importer');
+  const importing = importRows(MATCHES, 'follows', () => true);
+  await settle();
+  await browser.take().answer({});
+  await browser.advance(50_000);
+  assert.deepEqual(columns(await importing, 'line'), ['2', '3']);
+});
+
+test('follows a person, and adds them to the existing list with that title', async () => {
+  const { browser, importRows } = await open('importer');
+  const importing = importRows([{ ...MATCHES[0], list: 'Tee' }], 'lists', () => true);
+  await browser.take().answer({ lists: [{ id: '7', title: 'Tee' }] });
+  for (const expected of ['PUT /v1/users/ann/followees/bob', 'PATCH /v1/users/ann/lists/7']) {
+    const request = browser.take();
+    assert.equal(`${request.method} ${request.url.pathname}`, expected);
+    await request.answer({});
+  }
+  assert.equal((await importing).length, 0);
+});
