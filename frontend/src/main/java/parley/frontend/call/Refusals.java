@@ -1,5 +1,6 @@
 package parley.frontend.call;
 
+import com.google.common.base.Utf8;
 import io.grpc.Status;
 import parley.frontend.error.ApiError;
 import parley.log.CommunitySettings;
@@ -17,6 +18,9 @@ public final class Refusals {
 
   /** Explains why a caller who has sent a token counts as a stranger. */
   static final String TOKEN_ENDED = "the token is no longer valid";
+
+  /** Repeating a longer text in the metadata could exceed gRPC's limit for trailers. */
+  private static final int REPEATED_BYTES_MAX = 1_200;
 
   private Refusals() {}
 
@@ -57,7 +61,12 @@ public final class Refusals {
       text.append(" If you have questions: ").append(settings.contact());
       text.append(settings.contact().endsWith(".") ? "" : ".");
     }
-    return new ApiError(ErrorReason.ACCOUNT_SUSPENDED, text.toString()).with("rule", rule).status();
+    ApiError error =
+        new ApiError(ErrorReason.ACCOUNT_SUSPENDED, text.toString()).with("rule", rule);
+    if (Utf8.encodedLength(text) <= REPEATED_BYTES_MAX) {
+      error.with("rule_text", settings.rule(rule)).with("contact", settings.contact());
+    }
+    return error.status();
   }
 
   /** Returns the error for an operator who acts in the name of a user who may not act. */

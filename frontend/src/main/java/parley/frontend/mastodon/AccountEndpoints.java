@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import parley.common.UserHandle;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.GetUserRequest;
@@ -24,9 +25,8 @@ final class AccountEndpoints {
   static final int PAGE_MAX = 80;
 
   /** An open community lets users read who wait. But apps wait only as long as they get this. */
-  private static final Status WAITING =
-      Status.PERMISSION_DENIED.withDescription(
-          "An administrator will look at your request. You can read and post after that.");
+  private static final Text WAITING =
+      Text.of("An administrator will look at your request. You can read and post after that.");
 
   private AccountEndpoints() {}
 
@@ -42,7 +42,7 @@ final class AccountEndpoints {
   private static Response own(AppRequest request) {
     User user = named(request, request.self());
     if (user.getStanding() == Standing.WAITING) {
-      throw WAITING.asRuntimeException();
+      throw new ErrorTexts.Translatable(Status.PERMISSION_DENIED, WAITING);
     }
     return Response.json(request.entities().ownAccount(user, PreferenceEndpoints.read(request)));
   }

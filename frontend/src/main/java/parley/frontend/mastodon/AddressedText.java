@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import parley.frontend.i18n.Text;
 import parley.log.TextLinks;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.User;
@@ -140,8 +141,9 @@ record AddressedText(List<String> first, List<String> further, String text) {
     Matcher unknown = WORD.matcher(written).region(rest, written.length());
     if (mayGoOn && unknown.lookingAt()) {
       throw AppErrors.impossible(
-          "There is no %.80s here. Correct the name, or write it without @."
-              .formatted(unknown.group()));
+          Text.of(
+              "There is no {name} here. Correct the name, or write it without @.",
+              "%.80s".formatted(unknown.group())));
     }
     return new AddressedText(
         without(author, first), without(author, further), written.substring(rest));
@@ -162,13 +164,20 @@ record AddressedText(List<String> first, List<String> further, String text) {
   List<String> people() {
     if (first.isEmpty() && further.isEmpty()) {
       throw AppErrors.impossible(
-          "Begin with the names of those who should read this, such as @bob.");
+          Text.of("Begin with the names of those who should read this, such as @bob."));
     }
     // "@bob? I saw @dora" begins with a name, too, although that name stays in the text.
     List<String> inText =
         WORD.matcher(text).lookingAt() ? further.stream().limit(1).toList() : further;
     List<String> people = first.isEmpty() ? inText : first;
-    refuseOthers(further, people, "Write %1$s without @, or put @%1$s at the beginning.");
+    refuseOthers(
+        further,
+        people,
+        name ->
+            Text.of(
+                "@{name} won't get this message. Write {name} without @, or put @{name} at the"
+                    + " beginning.",
+                name));
     return people;
   }
 
@@ -179,22 +188,29 @@ record AddressedText(List<String> first, List<String> further, String text) {
    * @param expected all whom the answer may name, including these people
    */
   void checkAnswerTo(List<String> people, List<String> expected) {
-    String advice = "Write %1$s without @, or begin a new conversation.";
+    Function<String, Text> advice =
+        name ->
+            Text.of(
+                "@{name} won't get this message. Write {name} without @, or begin a new"
+                    + " conversation.",
+                name);
     refuseOthers(first, expected, advice);
     refuseOthers(further, expected, advice);
     if (!first.isEmpty() && !first.containsAll(people)) {
       throw AppErrors.impossible(
-          "Everybody in this conversation reads an answer. Begin it with %s, or write a new message."
-              .formatted(join(people, "")));
+          Text.of(
+              "Everybody in this conversation reads an answer. Begin it with {names}, or write a"
+                  + " new message.",
+              join(people, "")));
     }
   }
 
-  private static void refuseOthers(List<String> named, List<String> people, String advice) {
+  private static void refuseOthers(
+      List<String> named, List<String> people, Function<String, Text> advice) {
     for (String name : named) {
       if (!people.contains(name)) {
         // The @ keeps the name's first letter from becoming a capital.
-        throw AppErrors.impossible(
-            "@%s won't get this message. %s".formatted(name, advice.formatted(name)));
+        throw AppErrors.impossible(advice.apply(name));
       }
     }
   }

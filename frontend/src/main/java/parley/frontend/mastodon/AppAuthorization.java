@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
-import parley.proto.v1.Community;
 
 /**
  * An app's validated request that a user signs in for it, by password or single sign-on. Immutable.
@@ -80,7 +79,7 @@ public final class AppAuthorization {
    * Sends the user back to the app with a code. The user must have accepted {@link
    * SignInPage#consent}.
    */
-  public Response handOver(Community community, String token, long nowMs) {
+  public Response handOver(SignInPage page, String token, long nowMs) {
     String code =
         app.seal(
             String.join(
@@ -92,7 +91,7 @@ public final class AppAuthorization {
                 token));
     String redirect = parameters.get("redirect_uri");
     if (redirect.equals(App.BY_HAND)) {
-      return SignInPage.code(community, app, code);
+      return page.code(app, code);
     }
     String state = parameters.get("state");
     return Response.redirect(

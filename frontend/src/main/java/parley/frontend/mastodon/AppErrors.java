@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.ErrorReason;
 
@@ -32,6 +33,11 @@ final class AppErrors {
   /** Creates the error for a request that Parley cannot fulfil. Apps show its text. */
   static RuntimeException impossible(String why) {
     return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
+  }
+
+  /** Does the same for a mistake of the user, not of the app. */
+  static RuntimeException impossible(Text why) {
+    return new ErrorTexts.Translatable(Status.INVALID_ARGUMENT, why);
   }
 
   static RuntimeException notFound(String why) {
@@ -79,7 +85,8 @@ final class AppErrors {
   static Response response(AppRequest request, Throwable why, long nowMs) {
     Status status = Status.fromThrowable(why);
     if (FOR_PEOPLE.contains(status.getCode())) {
-      return Response.error(422, status.getCode().name(), sentence(status.getDescription()), "");
+      return Response.error(
+          422, status.getCode().name(), ErrorTexts.explain(why, request.language()), "");
     }
     if (status.getCode() == Status.Code.NOT_FOUND && request.isFromNobody(why)) {
       return Response.refusal(unauthenticated(status.getDescription()));
@@ -91,7 +98,7 @@ final class AppErrors {
     if (NOT_LET_IN.contains(status.getCode())) {
       return Response.refusal(
           status
-              .withDescription(sentence(status.getDescription()))
+              .withDescription(ErrorTexts.explain(why, request.language()))
               .asRuntimeException(Status.trailersFromThrowable(why)));
     }
     Response refusal = Response.refusal(why);

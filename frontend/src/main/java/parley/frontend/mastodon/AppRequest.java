@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import parley.frontend.i18n.Language;
 import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Request;
 import parley.frontend.web.WebSettings;
@@ -131,6 +132,10 @@ record AppRequest(
    */
   static User first(List<User> found, String why) {
     return found.stream().findFirst().orElseThrow(() -> AppErrors.notFound(why));
+  }
+
+  Language language() {
+    return http.language();
   }
 
   GroupLookup groups() {

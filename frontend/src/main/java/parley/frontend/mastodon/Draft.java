@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import parley.frontend.i18n.Text;
 import parley.log.More;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.CreatePostRequest.ShownPicture;
@@ -16,11 +17,14 @@ import parley.proto.v1.UpdatePostRequest;
 
 /** Reads what a user has written. Apps send the same fields for a post, an edit and a message. */
 record Draft(AppRequest request, String text, String warning, List<ShownPicture> pictures) {
+  private static final Text EMPTY_POST =
+      Text.of("The post is empty. Write something, or add a picture.");
+
   private static final int KEY_BYTES_MAX = 64;
 
   /** Reads a new post. */
   static CreatePostRequest.Builder post(AppRequest request, String text) {
-    Draft draft = of(request, "post", text, Post.getDefaultInstance());
+    Draft draft = of(request, EMPTY_POST, text, Post.getDefaultInstance());
     CreatePostRequest.Builder post = CreatePostRequest.newBuilder();
     if (request.has("visibility")) {
       post.setUnlisted(request.value("visibility").equals("unlisted"));
@@ -43,7 +47,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
    */
   static UpdatePostRequest.Builder edit(AppRequest request, String text, Post old) {
     PollEndpoints.checkUnchanged(request, old);
-    Draft draft = of(request, "post", text, old);
+    Draft draft = of(request, EMPTY_POST, text, old);
     return UpdatePostRequest.newBuilder()
         .setAuthor(request.self())
         .setText(draft.text)
@@ -61,9 +65,14 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
   static SendMessageRequest.Builder message(AppRequest request, String text) {
     if (PollEndpoints.isDrafted(request)) {
       throw AppErrors.impossible(
-          "A direct message can't have a poll. Ask in a post or in a group.");
+          Text.of("A direct message can't have a poll. Ask in a post or in a group."));
     }
-    Draft draft = of(request, "message", text, Post.getDefaultInstance());
+    Draft draft =
+        of(
+            request,
+            Text.of("The message is empty. Write something, or add a picture."),
+            text,
+            Post.getDefaultInstance());
     return SendMessageRequest.newBuilder()
         .setAuthor(request.self())
         .setText(draft.text)
@@ -75,7 +84,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
   }
 
   /** A warning with nothing behind it becomes the text. */
-  private static Draft of(AppRequest request, String what, String text, Post old) {
+  private static Draft of(AppRequest request, Text ifEmpty, String text, Post old) {
     String warning = request.value("spoiler_text");
     List<ShownPicture> pictures = pictures(request, old.getPicturesList());
     if (!isBlank(text) || !pictures.isEmpty() || old.getDocumentsCount() > 0) {
@@ -84,8 +93,8 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
     if (isBlank(warning)) {
       throw AppErrors.impossible(
           PollEndpoints.isDrafted(request) || old.hasPoll()
-              ? "The poll has no question. Write it as the text of the post."
-              : "The %s is empty. Write something, or add a picture.".formatted(what));
+              ? Text.of("The poll has no question. Write it as the text of the post.")
+              : ifEmpty);
     }
     return new Draft(request, warning, "", pictures);
   }

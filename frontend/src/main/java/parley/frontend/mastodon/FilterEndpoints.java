@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import parley.frontend.error.ApiError;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.CreateFilterRequest;
 import parley.proto.v1.DeleteFilterRequest;
@@ -157,8 +158,9 @@ final class FilterEndpoints {
       request.field("phrase").ifPresent(change::setTitle);
     } else if (movesContexts || movesExpiry || change.getActionValue() != 0) {
       throw AppErrors.impossible(
-          "This change would affect other keywords of the same filter. Use the web page or a newer"
-              + " app.");
+          Text.of(
+              "This change would affect other keywords of the same filter. Use the web page or a"
+                  + " newer app."));
     }
     return phrase(editKeyword(request, old, "phrase", change));
   }
@@ -203,7 +205,7 @@ final class FilterEndpoints {
     FilterChange.Builder change = FilterChange.newBuilder();
     request.all("context").forEach(name -> change.addContexts(oneOf(CONTEXTS, name)));
     if (request.hasList("context") && change.getContextsCount() == 0) {
-      throw AppErrors.impossible("Choose at least one place where the filter applies.");
+      throw AppErrors.impossible(Text.of("Choose at least one place where the filter applies."));
     }
     return request.names("expires_in")
         ? change.setSeconds(request.number("expires_in", 0))

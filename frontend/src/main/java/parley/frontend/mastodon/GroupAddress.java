@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import parley.frontend.i18n.Text;
 import parley.log.TextLinks;
 import parley.proto.v1.Group;
 import parley.proto.v1.Post;
@@ -62,8 +63,10 @@ final class GroupAddress {
         && request.value("visibility").equals(Entities.DIRECT)
         && ANY_NAME.matcher(address.written).results().count() > 1) {
       throw AppErrors.impossible(
-          "All of @%1$s would read this. For a private message, remove @%1$s. For the group, choose another visibility."
-              .formatted(address.group));
+          Text.of(
+              "All of @{name} would read this. For a private message, remove @{name}. For the"
+                  + " group, choose another visibility.",
+              address.group));
     }
     return address;
   }
@@ -151,14 +154,17 @@ final class GroupAddress {
         && (names.isEmpty() || names.get(0).start() != first.start("name"))
         && !joined.get().isEmpty()) {
       throw AppErrors.impossible(
-          "There is no %.80s here. Correct the name, or write it without @."
-              .formatted(first.group("name")));
+          Text.of(
+              "There is no {name} here. Correct the name, or write it without @.",
+              "%.80s".formatted(first.group("name"))));
     }
     for (TextLinks.Link name : Iterables.concat(names, namesIn(request.value("spoiler_text")))) {
       if (!name.user().equals(group) && !users.contains(name.user())) {
         throw AppErrors.impossible(
-            "This would not go to the group %1$s. Begin a new post with @%1$s, or write the name without @."
-                .formatted(name.user()));
+            Text.of(
+                "This would not go to the group {name}. Begin a new post with @{name}, or write the"
+                    + " name without @.",
+                name.user()));
       }
     }
   }

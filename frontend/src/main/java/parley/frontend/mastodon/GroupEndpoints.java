@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.Group;
 import parley.proto.v1.JoinGroupRequest;
@@ -84,8 +85,10 @@ final class GroupEndpoints {
   @SuppressWarnings("DoNotCallSuggester") // A handler refuses by throwing.
   static Response refuse(AppRequest request, Group group) {
     throw AppErrors.impossible(
-        "@%s is a group. Unfollow it to leave. Its members and settings are on the web page."
-            .formatted(group.getName()));
+        Text.of(
+            "@{name} is a group. Unfollow it to leave. Its members and settings are on the web"
+                + " page.",
+            group.getName()));
   }
 
   /** Joins or asks to join. Apps repeat this request to change {@code notify}. */

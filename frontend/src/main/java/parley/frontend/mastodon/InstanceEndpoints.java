@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.common.PictureFormats;
+import parley.frontend.i18n.Text;
 import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSize;
 import parley.frontend.web.Response;
@@ -33,7 +34,7 @@ final class InstanceEndpoints {
    */
   private static final String VERSION = "4.2.0 (compatible; Parley)";
 
-  private static final String ABOUT = "Follow people, and read what they write.";
+  private static final Text ABOUT = Text.of("Follow people, and read what they write.");
 
   /**
    * The most bytes that a usual character takes. So a post that an app counts as short enough is
@@ -47,7 +48,7 @@ final class InstanceEndpoints {
    */
   private static final int API_VERSION = 2;
 
-  private static final String LINK_NEEDED = "<p>You need a link from an administrator to join.</p>";
+  private static final Text LINK_NEEDED = Text.of("You need a link from an administrator to join.");
 
   private static final Pattern E_MAIL = Pattern.compile("[\\w.+-]+@[\\w-]+(\\.[\\w-]+)+");
 
@@ -71,8 +72,8 @@ final class InstanceEndpoints {
     return object(
         "uri", domain(request),
         "title", title(community),
-        "short_description", about(community),
-        "description", Html.escape(about(community)),
+        "short_description", about(request, community),
+        "description", Html.escape(about(request, community)),
         "email", eMail(community),
         "version", VERSION,
         "urls", object("streaming_api", streaming(request)),
@@ -101,14 +102,14 @@ final class InstanceEndpoints {
             "approval_required",
             community.getJoiners() == Community.Who.APPROVED,
             "message",
-            takesSignUps(community) ? null : LINK_NEEDED);
+            takesSignUps(community) ? null : "<p>" + LINK_NEEDED.html(request.language()) + "</p>");
     return object(
         "domain", domain(request),
         "title", title(community),
         "version", VERSION,
         "api_versions", object("mastodon", API_VERSION),
         "source_url", "",
-        "description", about(community),
+        "description", about(request, community),
         "usage", object("users", object("active_month", 0)),
         "thumbnail", object("url", request.http().origin() + "/avatar.png"),
         "languages", List.of("en"),
@@ -122,7 +123,11 @@ final class InstanceEndpoints {
   static Response extendedDescription(AppRequest request) {
     Community community = request.community();
     String contact = community.getContact();
-    String text = about(community) + (contact.isEmpty() ? "" : "\n\nContact: " + contact);
+    String text =
+        about(request, community)
+            + (contact.isEmpty()
+                ? ""
+                : "\n\n" + Text.of("Contact: {contact}", contact).in(request.language()));
     String html = Html.of(text, request.http().origin(), name -> Optional.empty());
     return Response.json(object("updated_at", null, "content", html));
   }
@@ -167,8 +172,8 @@ final class InstanceEndpoints {
     return community.getName().isEmpty() ? "Parley" : community.getName();
   }
 
-  private static String about(Community community) {
-    return community.getAbout().isEmpty() ? ABOUT : community.getAbout();
+  private static String about(AppRequest request, Community community) {
+    return community.getAbout().isEmpty() ? ABOUT.in(request.language()) : community.getAbout();
   }
 
   /** Returns whether people can sign up without a link. */

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.DeleteMessageRequest;
 import parley.proto.v1.ListMessagesRequest;
@@ -64,7 +65,7 @@ final class MessageEndpoints {
    * Makes an attempt that needs a post at the index in the path. Refuses with this text if the user
    * can read a message there.
    */
-  static <T> T refusingMessage(AppRequest request, Supplier<T> attempt, String refusal) {
+  static <T> T refusingMessage(AppRequest request, Supplier<T> attempt, Text refusal) {
     return orMessage(
         request,
         request.id(),

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 
 /**
@@ -56,19 +57,25 @@ final class MissingFeatures {
 
   private static final String ACCEPT = "accept";
 
-  private static final Map<String, String> CHANGES =
+  private static final Map<String, Text> CHANGES =
       Map.ofEntries(
-          Map.entry("/api/v1/accounts/{id}/endorse", "Profiles can't feature other people here."),
-          Map.entry("/api/v1/accounts/{id}/pin", "Profiles can't feature other people here."),
           Map.entry(
-              "/api/v1/conversations/{id}/unread", "Conversations can't be marked as unread here."),
-          Map.entry("/api/v1/domain_blocks", "This server shows no posts of other servers."),
+              "/api/v1/accounts/{id}/endorse",
+              Text.of("Profiles can't feature other people here.")),
+          Map.entry(
+              "/api/v1/accounts/{id}/pin", Text.of("Profiles can't feature other people here.")),
+          Map.entry(
+              "/api/v1/conversations/{id}/unread",
+              Text.of("Conversations can't be marked as unread here.")),
+          Map.entry(
+              "/api/v1/domain_blocks", Text.of("This server shows no posts of other servers.")),
           Map.entry(
               "/api/v1/emails/confirmations",
-              "Parley sends no e-mail. An administrator will look at your request."),
-          Map.entry("/api/v1/featured_tags", "Profiles can't feature hashtags here."),
-          Map.entry("/api/v1/statuses/{id}/translate", "Parley can't translate posts."),
-          Map.entry("/api/v1/tags/{tag}/feature", "Profiles can't feature hashtags here."));
+              Text.of("Parley sends no e-mail. An administrator will look at your request.")),
+          Map.entry("/api/v1/featured_tags", Text.of("Profiles can't feature hashtags here.")),
+          Map.entry("/api/v1/statuses/{id}/translate", Text.of("Parley can't translate posts.")),
+          Map.entry(
+              "/api/v1/tags/{tag}/feature", Text.of("Profiles can't feature hashtags here.")));
 
   private static final Map<String, Routes.Handler> OPPOSITES =
       Map.of(
@@ -77,31 +84,35 @@ final class MissingFeatures {
           "/api/v1/tags/{tag}/unfeature", TagEndpoints::one);
 
   /** Settings that nobody can switch on. */
-  private static final Map<String, String> ALWAYS_OFF =
+  private static final Map<String, Text> ALWAYS_OFF =
       Map.of(
-          "bot", "Accounts can't be marked as automated here.",
-          "hide_collections", "Everyone can see whom you follow here.",
-          "locked", "Anyone can follow you here. You can't approve followers.",
+          "bot", Text.of("Accounts can't be marked as automated here."),
+          "hide_collections", Text.of("Everyone can see whom you follow here."),
+          "locked", Text.of("Anyone can follow you here. You can't approve followers."),
           "source[sensitive]",
-              "Parley can't hide your pictures by default. Choose it for each post.");
+              Text.of("Parley can't hide your pictures by default. Choose it for each post."));
 
   /** Settings that nobody can switch off. */
-  private static final Map<String, String> ALWAYS_ON =
+  private static final Map<String, Text> ALWAYS_ON =
       Map.of(
-          "discoverable", "Everyone can find every account here.",
-          "indexable", "Everyone can search all public posts here.",
-          "notifications", "A muted person sends no notifications either.",
-          "reblogs", "You can't hide the boosts of a person whom you follow. You can mute people.");
+          "discoverable", Text.of("Everyone can find every account here."),
+          "indexable", Text.of("Everyone can search all public posts here."),
+          "notifications", Text.of("A muted person sends no notifications either."),
+          "reblogs",
+              Text.of(
+                  "You can't hide the boosts of a person whom you follow. You can mute people."));
 
   /** Settings that nobody can choose. */
-  private static final Map<String, String> ALWAYS_EMPTY =
+  private static final Map<String, Text> ALWAYS_EMPTY =
       Map.of(
-          "attribution_domains", "Parley can't name you as the author of websites.",
-          "fields_attributes", "Profiles have no extra fields here. Write it into your bio.",
-          "header", "Profiles have no header picture here, only an avatar.",
-          "languages", "You can't choose the languages in which you read a person.",
-          "quoted_status_id", "Posts can't be quoted here. Write the post's address into yours.",
-          "scheduled_at", "Posts can't be scheduled here.");
+          "attribution_domains", Text.of("Parley can't name you as the author of websites."),
+          "fields_attributes",
+              Text.of("Profiles have no extra fields here. Write it into your bio."),
+          "header", Text.of("Profiles have no header picture here, only an avatar."),
+          "languages", Text.of("You can't choose the languages in which you read a person."),
+          "quoted_status_id",
+              Text.of("Posts can't be quoted here. Write the post's address into yours."),
+          "scheduled_at", Text.of("Posts can't be scheduled here."));
 
   private MissingFeatures() {}
 
@@ -129,8 +140,10 @@ final class MissingFeatures {
         "DELETE /api/v1/conversations/{id}",
         request -> {
           throw AppErrors.impossible(
-              "Conversations can't be hidden here. You can leave one for ever at %s/messages."
-                  .formatted(request.http().origin()));
+              Text.of(
+                  "Conversations can't be hidden here. You can leave one for ever at"
+                      + " {address}/messages.",
+                  request.http().origin()));
         });
     OPPOSITES.forEach((path, answer) -> routes.add("POST " + path, answer));
     routes.addImmediate(
@@ -145,7 +158,7 @@ final class MissingFeatures {
     for (String field : POLICY_FIELDS) {
       if (!List.of("", ACCEPT).contains(request.value(field))) {
         throw AppErrors.impossible(
-            "Notifications can't be filtered here. You can mute or block people.");
+            Text.of("Notifications can't be filtered here. You can mute or block people."));
       }
       policy.addProperty(field, ACCEPT);
     }
@@ -165,7 +178,7 @@ final class MissingFeatures {
     refuse(ALWAYS_EMPTY, request::has);
   }
 
-  private static void refuse(Map<String, String> settings, Predicate<String> isWanted) {
+  private static void refuse(Map<String, Text> settings, Predicate<String> isWanted) {
     settings.forEach(
         (setting, why) -> {
           if (isWanted.test(setting)) {

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.UserHandle;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.Community;
 import parley.proto.v1.ParleyGrpc;
@@ -46,9 +47,6 @@ final class OAuth {
   private static final Pattern CODE =
       Pattern.compile(
           "(?<until>\\d{1,18})\n(?<redirect>.*)\n(?<challenge>.*)\n(?<scope>.*)\n(?<token>.*)");
-
-  private static final String NO_PASSWORD =
-      "%s has no password yet, which apps need; ask an administrator to run 'parley account %s'";
 
   private static final Set<Status.Code> TRANSIENT =
       Set.of(
@@ -131,7 +129,9 @@ final class OAuth {
   Response ask(AppRequest request) {
     return SignInPage.showingErrors(
         request,
-        community -> SignInPage.form(request, community, AppAuthorization.of(request.http()), ""));
+        community ->
+            new SignInPage(community, request.language())
+                .form(request, AppAuthorization.of(request.http()), ""));
   }
 
   /** Handles the filled-in page. */
@@ -146,11 +146,12 @@ final class OAuth {
     try {
       token = signIn(request, credentials);
     } catch (StatusRuntimeException e) {
-      return SignInPage.form(
-              request, community, app, AppErrors.sentence(e.getStatus().getDescription()))
+      return new SignInPage(community, request.language())
+          .form(request, app, ErrorTexts.explain(e, request.language()))
           .withStatus(403);
     }
-    return app.handOver(community, token, clusterMs.getAsLong());
+    return app.handOver(
+        new SignInPage(community, request.language()), token, clusterMs.getAsLong());
   }
 
   /** The app that requests a token. It identifies itself in the form, or in a header instead. */
@@ -319,7 +320,15 @@ final class OAuth {
       String name = credentials.getName();
       boolean hasNone =
           AppErrors.hasCode(e, Status.Code.UNAUTHENTICATED) && lacksPassword(request, name);
-      throw hasNone ? AppErrors.unauthenticated(NO_PASSWORD.formatted(name, name)) : e;
+      throw hasNone
+          ? new ErrorTexts.Translatable(
+              Status.UNAUTHENTICATED,
+              Text.of(
+                  "{name} has no password yet, which apps need; ask an administrator to run"
+                      + " {command}",
+                  name,
+                  "'parley account " + name + "'"))
+          : e;
     }
   }
 

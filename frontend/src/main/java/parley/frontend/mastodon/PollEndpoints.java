@@ -3,6 +3,7 @@ package parley.frontend.mastodon;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Ints;
 import java.util.List;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.GetPollRequest;
 import parley.proto.v1.NewPoll;
@@ -71,7 +72,7 @@ final class PollEndpoints {
         || request.flag(MULTIPLE, poll.getMultiple()) != poll.getMultiple()
         || request.flag(HIDE_TOTALS) && !poll.getHideTotals()) {
       throw AppErrors.impossible(
-          "An edit can't add or change a poll. Delete the post, and post it again.");
+          Text.of("An edit can't add or change a poll. Delete the post, and post it again."));
     }
   }
 }

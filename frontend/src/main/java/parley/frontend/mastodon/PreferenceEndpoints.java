@@ -1,7 +1,10 @@
 package parley.frontend.mastodon;
 
 import com.google.common.base.Strings;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.GetPreferencesRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -44,7 +47,7 @@ final class PreferenceEndpoints {
     String privacy = request.value("source[privacy]");
     if (!List.of("", "public", "unlisted").contains(privacy)) {
       throw AppErrors.impossible(
-          "Your posts are public or unlisted here. Choose one of these as the default.");
+          Text.of("Your posts are public or unlisted here. Choose one of these as the default."));
     }
     Preferences old = read(request);
     UpdatePreferencesRequest.Builder change =
@@ -59,6 +62,25 @@ final class PreferenceEndpoints {
         .ifPresent(change::setLanguage);
     if (change.hasUnlisted() || change.hasLanguage()) {
       request.call(ParleyGrpc.getUpdatePreferencesMethod(), change.build());
+    }
+  }
+
+  /**
+   * Stores the app's language for push notifications. They stay as they are if the hosts cannot
+   * store it yet.
+   */
+  static void reportLanguage(AppRequest request) {
+    try {
+      request.call(
+          ParleyGrpc.getUpdatePreferencesMethod(),
+          UpdatePreferencesRequest.newBuilder()
+              .setUser(request.self())
+              .setDeviceLocale(request.language().tag())
+              .build());
+    } catch (StatusRuntimeException e) {
+      if (!AppErrors.hasCode(e, Status.Code.FAILED_PRECONDITION)) {
+        throw e;
+      }
     }
   }
 }

@@ -70,7 +70,11 @@ final class PushEndpoints {
   }
 
   private static Response set(AppRequest request, SetPushRequest.Builder push) {
-    return answer(request.call(ParleyGrpc.getSetPushMethod(), push.build()));
+    Push stored = request.call(ParleyGrpc.getSetPushMethod(), push.build());
+    if (request.http().header("accept-language").isPresent()) {
+      PreferenceEndpoints.reportLanguage(request);
+    }
+    return answer(stored);
   }
 
   static Response one(AppRequest request) {

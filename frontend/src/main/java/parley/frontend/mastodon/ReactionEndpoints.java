@@ -1,6 +1,7 @@
 package parley.frontend.mastodon;
 
 import com.google.gson.JsonArray;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.AddReactionRequest;
 import parley.proto.v1.AddReactionResponse;
@@ -32,7 +33,7 @@ final class ReactionEndpoints {
         MessageEndpoints.refusingMessage(
             request,
             () -> request.call(ParleyGrpc.getAddReactionMethod(), wanted),
-            "Messages can't be liked, boosted or bookmarked.");
+            Text.of("Messages can't be liked, boosted or bookmarked."));
     boolean hasBoost = reaction == Reaction.BOOST && added.getIndex() > 0;
     return StatusEndpoints.answer(
         request, request.post(hasBoost ? added.getIndex() : request.id()));

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiFunction;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.BlockUserRequest;
@@ -166,7 +167,7 @@ final class RelationshipEndpoints {
     String self = request.self();
     User other = request.accountInPath();
     if (other.getName().equals(self)) {
-      throw AppErrors.impossible("This is your own account.");
+      throw AppErrors.impossible(Text.of("This is your own account."));
     }
     request.call(method, change.apply(self, other.getName()));
     return Response.json(entity(request, request.accountOrPlaceholder(request.id(), self)));

@@ -1,22 +1,23 @@
 package parley.frontend.mastodon;
 
 import io.grpc.StatusRuntimeException;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.Community;
 
 /** Renders the sign-in pages outside the web UI. Their title is the community's name. */
-public final class SignInPage {
+public record SignInPage(Community community, Language language) {
 
   private static final String PAGE =
       """
       <!DOCTYPE html>
-      <html lang="en">
+      <html %s>
       <head>
         <meta charset="utf-8">
-        <title>Sign in to %s</title>
+        <title>%s</title>
         <meta name="viewport" content="width=device-width, initial-scale=1">
         <meta name="color-scheme" content="light dark">
         <link rel="stylesheet" href="/style.css">%s
@@ -25,41 +26,34 @@ public final class SignInPage {
       </html>
       """;
 
-  private static final String CONSENT =
-      """
-      <p><b><bdi translate="no">%s</bdi></b> wants to access your account: it can read your timeline, post and follow people as you. %s</p>
-      """;
   private static final String SIGN_ON =
       """
       <div class="sign-on narrow">
-      <a class="button primary" href="%s">Sign in with <bdi translate="no">%s</bdi></a>
+      <a class="button primary" href="%s">%s</a>
       <p class="muted">or</p></div>
       """;
   private static final String FORM =
       """
       <form method="post" action="/oauth/authorize" class="narrow">
         %s
-        <label class="field"><span>Username</span>
+        <label class="field"><span>%s</span>
           <input name="username" value="%s" autocomplete="username" autocapitalize="none" required autofocus></label>
-        <label class="field"><span>Password</span>
+        <label class="field"><span>%s</span>
           <input name="password" type="password" autocomplete="current-password" required></label>
         <p class="problem" role="alert">%s</p>
-        <button class="primary">Sign in</button>
+        <button class="primary">%s</button>
       </form>
       """;
 
-  private static final String PROBLEM =
-      "<h1>This app can’t sign in</h1><p class=\"problem\">%s</p>";
-
-  private SignInPage() {}
-
   /** Shows the code to a user who must copy it to the app. */
-  static Response code(Community community, App app, String code) {
+  Response code(App app, String code) {
     return page(
-        community,
         "",
-        "<h1>Almost done</h1><p>Copy this code to %s:</p><p class=\"text\"><code translate=\"no\">%s</code></p>"
-            .formatted(Html.escape(app.name()), code));
+        "<h1>%s</h1><p>%s</p><p class=\"text\" dir=\"ltr\"><code translate=\"no\">%s</code></p>"
+            .formatted(
+                html(Text.of("Almost done")),
+                html(Text.of("Copy this code to {app}:", app.name())),
+                code));
   }
 
   /** Shows errors as a page, because people read them. */
@@ -69,18 +63,25 @@ public final class SignInPage {
       return answer.apply(community);
     } catch (StatusRuntimeException e) {
 
-      return page(community, "", PROBLEM.formatted(Html.escape(reason(e)))).withStatus(400);
+      SignInPage page = new SignInPage(community, request.language());
+      String content =
+          "<h1>%s</h1><p class=\"problem\" dir=\"auto\">%s</p>"
+              .formatted(page.html(Text.of("This app can’t sign in")), Html.escape(page.reason(e)));
+      return page.page("", content).withStatus(400);
     }
   }
 
   /** Returns an error as a sentence in plain text. */
-  public static String reason(StatusRuntimeException error) {
-    return AppErrors.sentence(
-        Objects.requireNonNullElse(error.getStatus().getDescription(), "try again"));
+  public String reason(StatusRuntimeException error) {
+    return ErrorTexts.explain(error, language);
   }
 
-  static Response form(
-      AppRequest request, Community community, AppAuthorization app, String problem) {
+  /** Translates a text into HTML. */
+  public String html(Text text) {
+    return text.html(language);
+  }
+
+  Response form(AppRequest request, AppAuthorization app, String problem) {
     String hidden =
         app.parameters().entrySet().stream()
             .map(
@@ -92,42 +93,59 @@ public final class SignInPage {
     String signOn =
         provider.isEmpty()
             ? ""
-            : SIGN_ON.formatted(Html.escape(app.signOnAddress()), Html.escape(provider));
+            : SIGN_ON.formatted(
+                Html.escape(app.signOnAddress()),
+                html(Text.of("Sign in with {provider}", provider)));
     return page(
-        community,
         "",
-        heading(community)
+        heading()
             + consent(app)
             + signOn
-            + FORM.formatted(hidden, Html.escape(request.value("username")), Html.escape(problem)));
+            + FORM.formatted(
+                hidden,
+                html(Text.of("Username")),
+                Html.escape(request.value("username")),
+                html(Text.of("Password")),
+                Html.escape(problem),
+                html(Text.of("Sign in"))));
   }
 
   /** Returns the heading of a form as HTML. */
-  public static String heading(Community community) {
-    return "<h1>Sign in to <bdi translate=\"no\">%s</bdi></h1>\n"
-        .formatted(Html.escape(InstanceEndpoints.title(community)));
+  public String heading() {
+    return "<h1>" + html(title()) + "</h1>\n";
+  }
+
+  private Text title() {
+    return Text.of("Sign in to {community}", InstanceEndpoints.title(community));
   }
 
   /** Returns HTML that tells a user which app gets access, and to what. */
-  public static String consent(AppAuthorization app) {
-    return CONSENT.formatted(
-        Html.escape(app.appName()), Html.escape(destination(app.parameters().get("redirect_uri"))));
+  public String consent(AppAuthorization app) {
+    Text access =
+        Text.of(
+            "<b>{app}</b> wants to access your account: it can read your timeline, post and follow"
+                + " people as you.",
+            app.appName());
+    Text destination = destination(app.parameters().get("redirect_uri"));
+    return "<p>" + html(access) + " " + Html.escape(destination.in(language)) + "</p>\n";
   }
 
   /**
    * Names the address to which users will return. An app can choose its name freely, but not this.
    */
-  private static String destination(String redirect) {
+  private static Text destination(String redirect) {
     return redirect.equals(App.BY_HAND)
-        ? "You will get a code to enter there."
-        : "You will return to %s.".formatted(redirect.replaceFirst("(^[^:]+:(//[^/?]*)?).*", "$1"));
+        ? Text.of("You will get a code to enter there.")
+        : Text.of(
+            "You will return to {address}.", redirect.replaceFirst("(^[^:]+:(//[^/?]*)?).*", "$1"));
   }
 
   /** Creates a page that is never cached or framed. Both texts are HTML. */
-  public static Response page(Community community, String head, String content) {
+  public Response page(String head, String content) {
     // Do not limit form-action. Browsers would apply it to the redirect to the app, too.
     return Response.html(
-            PAGE.formatted(Html.escape(InstanceEndpoints.title(community)), head, content))
+            PAGE.formatted(
+                language.htmlAttributes(), Html.escape(title().in(language)), head, content))
         .with(
             "content-security-policy",
             "default-src 'none'; style-src 'self'; base-uri 'none'; frame-ancestors 'none'")

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import parley.common.InvitationCode;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.Community;
 import parley.proto.v1.CreateUserRequest;
@@ -54,11 +56,14 @@ final class SignUpEndpoints {
   static Response create(AppRequest request, OAuth oauth) {
     App app = request.app().orElseThrow(NO_APP::asRuntimeException);
     if (!request.flag("agreement")) {
-      return refusal("agreement", "ERR_ACCEPTED", "Agree to the rules to sign up.");
+      return refusal(
+          "agreement",
+          "ERR_ACCEPTED",
+          Text.of("Agree to the rules to sign up.").in(request.language()));
     }
     // Without a password, parley.v1 would create a name that anybody can use.
     if (request.value("password").isEmpty()) {
-      return refusal("password", "ERR_BLANK", "Choose a password.");
+      return refusal("password", "ERR_BLANK", Text.of("Choose a password.").in(request.language()));
     }
     try {
       request.call(
@@ -71,12 +76,12 @@ final class SignUpEndpoints {
               .build());
       return oauth.welcome(request, app);
     } catch (StatusRuntimeException e) {
-      return refusal(e).orElseThrow(() -> e);
+      return refusal(e, request.language()).orElseThrow(() -> e);
     }
   }
 
   /** Converts an error about a field of the app's form; empty for any other error. */
-  private static Optional<Response> refusal(Throwable why) {
+  private static Optional<Response> refusal(Throwable why, Language language) {
     Status status = Status.fromThrowable(why);
     if (status.getCode() != Status.Code.INVALID_ARGUMENT
         && status.getCode() != Status.Code.ALREADY_EXISTS) {
@@ -84,7 +89,7 @@ final class SignUpEndpoints {
     }
     return AppErrors.detail(why, BadRequest.class)
         .map(wrong -> FIELDS.get(wrong.getFieldViolations(0).getField()))
-        .map(field -> refusal(field, kind(why), AppErrors.sentence(status.getDescription())));
+        .map(field -> refusal(field, kind(why), ErrorTexts.explain(why, language)));
   }
 
   /** Returns Mastodon's word for an error. Some apps show their own text for it. */

@@ -3,6 +3,8 @@ package parley.frontend.mastodon;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.List;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
@@ -42,7 +44,7 @@ final class StatusEndpoints {
     MessageEndpoints.refusingMessage(
         request,
         () -> request.call(ParleyGrpc.getPinPostMethod(), pinRequest(request)),
-        "Messages can't be pinned.");
+        Text.of("Messages can't be pinned."));
     return one(request);
   }
 
@@ -105,7 +107,9 @@ final class StatusEndpoints {
     String visibility = request.value("visibility");
     if (!List.of("", "public", "unlisted").contains(visibility)) {
       throw AppErrors.impossible(
-          "everybody who can read here sees all posts; a post cannot be " + visibility);
+          Text.of(
+              "Everybody who can read here sees all posts; a post cannot be {visibility}.",
+              visibility));
     }
   }
 
@@ -117,8 +121,10 @@ final class StatusEndpoints {
     String present = Entities.visibility(old);
     if (!List.of("", present).contains(request.value("visibility"))) {
       throw AppErrors.impossible(
-          "This post is %s, and an edit can't change that. Delete it, and post it again."
-              .formatted(present));
+          Text.of(
+              "This post is {visibility}, and an edit can't change that. Delete it, and post it"
+                  + " again.",
+              present));
     }
   }
 
@@ -137,12 +143,18 @@ final class StatusEndpoints {
     JsonObject present = Entities.version(status);
     boolean isEdited = !status.get("edited_at").isJsonNull();
     return Response.json(
-        Json.array(isEdited ? List.of(erasedVersion(status), present) : List.of(present)));
+        Json.array(
+            isEdited
+                ? List.of(erasedVersion(status, request.language()), present)
+                : List.of(present)));
   }
 
-  private static JsonObject erasedVersion(JsonObject status) {
+  private static JsonObject erasedVersion(JsonObject status, Language language) {
     return Json.object(
-        "content", "<p>The earlier text was erased when this post was edited.</p>",
+        "content",
+            "<p>"
+                + Text.of("The earlier text was erased when this post was edited.").html(language)
+                + "</p>",
         "spoiler_text", "",
         "sensitive", false,
         "created_at", status.get("created_at"),
@@ -160,7 +172,7 @@ final class StatusEndpoints {
         MessageEndpoints.refusingMessage(
             request,
             () -> request.post(index),
-            "Messages can't be edited. You can delete yours, and write it anew.");
+            Text.of("Messages can't be edited. You can delete yours, and write it anew."));
     checkSameVisibility(request, old);
     String text = GroupAddress.within(request, old).text();
     request.call(
@@ -194,8 +206,9 @@ final class StatusEndpoints {
       if (AddressedText.read(request, address.text()).first().isEmpty()) {
         // Otherwise "@class5b about @dora" would go to Dora.
         throw AppErrors.impossible(
-            "Begin a private reply with the names of its readers. For the group, choose another"
-                + " visibility.");
+            Text.of(
+                "Begin a private reply with the names of its readers. For the group, choose another"
+                    + " visibility."));
       }
       // The recipients need not be members, so the message must not reveal the post.
       return MessageEndpoints.write(request, address.text(), 0);

@@ -94,7 +94,7 @@ final class SignInFlow {
                 case INVALID_CLIENT, OUTAGE -> Failure.UNAVAILABLE;
               });
     } catch (StatusRuntimeException e) {
-      return pages().failure(status(e), SignInPage.reason(e));
+      return pages().failure(status(e), page().reason(e));
     }
   }
 
@@ -189,7 +189,7 @@ final class SignInFlow {
       user = call(LinkedAccountsGrpc.getJoinMethod(), join).getUsername();
     } catch (StatusRuntimeException e) {
       return pages()
-          .askForName(browser.ticket(attempt, tokens), value("username"), SignInPage.reason(e))
+          .askForName(browser.ticket(attempt, tokens), value("username"), page().reason(e))
           .withStatus(status(e));
     }
     return signIn(user, person, tokens);
@@ -256,7 +256,7 @@ final class SignInFlow {
       // A check has just signed the person out, and may have missed this token.
       return pages().failure(Failure.EXPIRED);
     }
-    return app.map(it -> it.handOver(community, token, parts.clusterMs.getAsLong()))
+    return app.map(it -> it.handOver(page(), token, parts.clusterMs.getAsLong()))
         .orElseGet(() -> pages().signedIn(user, token))
         .with("set-cookie", BrowserState.expiredCookie(request));
   }
@@ -267,8 +267,12 @@ final class SignInFlow {
     return status == 401 ? 403 : status;
   }
 
+  private SignInPage page() {
+    return new SignInPage(community, request.language());
+  }
+
   private SignOnPages pages() {
-    return new SignOnPages(community, app);
+    return new SignOnPages(page(), app);
   }
 
   private String value(String name) {

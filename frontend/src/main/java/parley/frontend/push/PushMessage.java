@@ -3,6 +3,8 @@ package parley.frontend.push;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.Text;
 
 /**
  * A notification for a phone, in the form that apps made for Mastodon know.
@@ -18,22 +20,22 @@ import com.google.gson.JsonObject;
 public record PushMessage(
     long id,
     String type,
-    String title,
-    String body,
+    Text title,
+    Text body,
     String icon,
     String url,
     String topic,
     boolean isUrgent) {
 
-  byte[] encode(String origin, String accessToken) {
+  byte[] encode(String origin, String accessToken, Language language) {
     JsonObject json = new JsonObject();
     json.addProperty("access_token", accessToken);
-    json.addProperty("preferred_locale", "en");
+    json.addProperty("preferred_locale", language.tag());
     json.addProperty("notification_id", id);
     json.addProperty("notification_type", type);
     json.addProperty("icon", origin + icon);
-    json.addProperty("title", title);
-    json.addProperty("body", body);
+    json.addProperty("title", title.in(language));
+    json.addProperty("body", body.in(language));
     json.addProperty("url", url);
     return json.toString().getBytes(UTF_8);
   }

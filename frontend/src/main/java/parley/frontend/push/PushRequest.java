@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import parley.frontend.i18n.Language;
 import parley.frontend.outbound.OutboundClient;
 
 /**
@@ -25,6 +26,7 @@ public record PushRequest(
     Subscription subscription,
     String accessToken,
     PushMessage message,
+    Language language,
     long nowMs) {
 
   /** Push services keep a message so long for a phone that is off. */
@@ -64,7 +66,7 @@ public record PushRequest(
     String proof = key.proof(endpoint, contact, nowMs);
     byte[] phone = subscription.p256dh().toByteArray();
     byte[] auth = subscription.auth().toByteArray();
-    byte[] text = message.encode(subscription.origin(), accessToken);
+    byte[] text = message.encode(subscription.origin(), accessToken, language);
     Encryption encryption = Encryption.draw();
     if (subscription.standard()) {
       headers.put("Content-Encoding", "aes128gcm");

@@ -44,6 +44,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import parley.frontend.call.Connections;
 import parley.frontend.error.ApiError;
+import parley.frontend.i18n.Language;
 import parley.proto.v1.AddPictureRequest.Opening;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Picture;
@@ -207,6 +208,19 @@ public final class Request {
    */
   public String origin() {
     return client.origin();
+  }
+
+  /**
+   * Returns the language that the reader has chosen on the page, or else the one that the client
+   * prefers.
+   */
+  public Language language() {
+    return chosenLanguage()
+        .orElseGet(() -> Language.accepted(header("accept-language").orElse("")));
+  }
+
+  Optional<Language> chosenLanguage() {
+    return header("cookie").flatMap(Language::chosen);
   }
 
   /** Returns whether nobody on the network can read what the client sends. */

@@ -1,18 +1,24 @@
 package parley.frontend.web;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import parley.common.PictureFormats;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.Text;
 
 /**
  * Serves the page's files, which are next to this class. Browsers ask each time whether their copy
@@ -34,6 +40,17 @@ final class StaticFiles {
   private static final Pattern NAME =
       Pattern.compile("(?:[\\w-]+/){0,9}[\\w-]+(?:\\.[\\w-]+){0,9}\\.(\\w+)");
 
+  private static final String PAGE = "index.html";
+
+  /** Finds the texts of the page's HTML, as src/test/js/i18n/sources.js does. */
+  private static final Pattern TEXT =
+      Pattern.compile(
+          "(?<before> data-text(?:=\"(?<key>[^\"]*)\")?(?: [^>]*)?>|<noscript>|"
+              + " aria-label=\"|\"description\" content=\")(?<text>[^<\"]+)");
+
+  /** Browsers keep no cookie for longer. */
+  private static final Duration CHOICE_LIFETIME = Duration.ofDays(400);
+
   private final WebSettings settings;
   private final Map<Version, Content> files = new ConcurrentHashMap<>();
 
@@ -42,7 +59,7 @@ final class StaticFiles {
    *
    * @param takesPasswords whether these readers may send passwords
    */
-  private record Version(String path, boolean takesPasswords) {}
+  private record Version(String path, boolean takesPasswords, Language language) {}
 
   private record Content(String type, byte[] plain, byte[] zipped, String tag) {}
 
@@ -52,7 +69,22 @@ final class StaticFiles {
 
   /** Finds a file by its path in the folder, such as {@code index.html}. */
   Optional<Response> find(String path, Request request) {
-    return content(path, request).map(file -> answer(file, request));
+    return content(path, request)
+        .map(file -> answer(file, request))
+        .map(answer -> path.equals(PAGE) ? negotiated(answer, request) : answer);
+  }
+
+  /** Also renews the choice of language, because Safari keeps a script's cookie for only a week. */
+  private static Response negotiated(Response page, Request request) {
+    Response varying = page.with("vary", "accept-encoding, accept-language, cookie");
+    return request
+        .chosenLanguage()
+        .map(
+            chosen ->
+                "%s=%s; Path=/; SameSite=Lax; Max-Age=%d"
+                    .formatted(Language.COOKIE, chosen.tag(), CHOICE_LIFETIME.toSeconds()))
+        .map(cookie -> varying.with("set-cookie", cookie))
+        .orElse(varying);
   }
 
   /** Returns a file that tells people that the address does not exist. */
@@ -61,14 +93,15 @@ final class StaticFiles {
     return whole(content(path, request).orElseThrow(), request)
         .withStatus(404)
         .with("cache-control", "no-cache")
-        .with("vary", "accept, accept-encoding");
+        .with("vary", "accept, accept-encoding, accept-language, cookie");
   }
 
   private Optional<Content> content(String path, Request request) {
     boolean takesPasswords =
         path.endsWith(".html") && (settings.takesPlaintext() || request.isSecret());
+    Language language = path.equals(PAGE) ? request.language() : Language.ENGLISH;
     return Optional.ofNullable(
-        files.computeIfAbsent(new Version(path, takesPasswords), this::read));
+        files.computeIfAbsent(new Version(path, takesPasswords, language), this::read));
   }
 
   private static Response answer(Content file, Request request) {
@@ -90,12 +123,38 @@ final class StaticFiles {
 
   /** Writes this host's settings into the page, so that a form need not wait for them. */
   private byte[] complete(byte[] html, Version version) {
-    return new String(html, StandardCharsets.UTF_8)
+    String source = new String(html, StandardCharsets.UTF_8);
+    return (version.path.equals(PAGE) ? translate(source, version.language) : source)
         .replace("{nameBytesMax}", Integer.toString(settings.nameBytesMax()))
         .replace("{textBytesMax}", Integer.toString(settings.textBytesMax()))
         .replace("{pictureTypes}", String.join(",", PictureFormats.MEDIA_TYPES))
         .replace("{takesPasswords}", Boolean.toString(version.takesPasswords))
         .getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Translates the page's frame, so that the first paint has the right language and direction. */
+  private static String translate(String html, Language language) {
+    String languages = String.join(",", Language.offered());
+    return TEXT.matcher(html)
+        .replaceAll(
+            found -> {
+              String key = Objects.requireNonNullElse(found.group(2), found.group(3));
+              return Matcher.quoteReplacement(
+                  found.group(1) + new Text(key, Map.of()).html(language));
+            })
+        .replaceFirst(
+            "lang=\"en\"", language.htmlAttributes() + " data-languages=\"" + languages + "\"")
+        .replaceFirst("<script ", language.scriptElement() + "$0");
+  }
+
+  /** Returns null if there is no such file. */
+  private static InputStream open(String path) {
+    for (Language language : Language.values()) {
+      if (path.equals(language.scriptPath())) {
+        return new ByteArrayInputStream(language.script().getBytes(StandardCharsets.UTF_8));
+      }
+    }
+    return StaticFiles.class.getResourceAsStream(path);
   }
 
   private Content read(Version version) {
@@ -105,7 +164,7 @@ final class StaticFiles {
     if (type == null) {
       return null;
     }
-    try (InputStream file = StaticFiles.class.getResourceAsStream(path)) {
+    try (InputStream file = open(path)) {
       if (file == null) {
         return null;
       }

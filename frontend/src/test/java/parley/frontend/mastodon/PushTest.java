@@ -205,4 +205,34 @@ class PushTest extends MastodonTest {
       assertThat(next(events, "announcement.delete")).isEqualTo(id);
     }
   }
+
+  @Test
+  void notificationsHaveTheLanguageOfTheAppUntilTheUserChoosesOne() throws Exception {
+    String token = cluster.store().signUp("polyglot");
+    String bearer = "Bearer " + token;
+    http.send(
+        "POST" + SUBSCRIPTION,
+        form(subscription()),
+        "authorization",
+        bearer,
+        "content-type",
+        "application/x-www-form-urlencoded",
+        "accept-language",
+        "en-XA");
+    post(alice, "Hi @polyglot");
+    phone.runUntilRung(1);
+    http.send(
+        "PATCH /v1/users/polyglot/preferences",
+        "{\"locale\": \"en\"}",
+        "authorization",
+        bearer,
+        "content-type",
+        "application/json");
+    post(alice, "Bye @polyglot");
+
+    assertThat(phone.runUntilRung(2))
+        .map(ring -> fields(ring.json(), "preferred_locale", "title", "body"))
+        .containsExactly(
+            "en-XA ⟦alice mentioned you⟧ Hi @polyglot", "en alice mentioned you Bye @polyglot");
+  }
 }

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.PemFiles;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.Text;
 import parley.frontend.outbound.Network;
 import parley.frontend.outbound.OutboundClient;
 import parley.frontend.push.Answer.Kind;
@@ -84,10 +86,13 @@ class PushClientTest {
             "all",
             "https://talk.example.org",
             false);
-    PushMessage message = new PushMessage(1, "mention", "Hello", "", "/", "/", "", true);
+    PushMessage message =
+        new PushMessage(
+            1, "mention", Text.verbatim("Hello"), Text.verbatim(""), "/", "/", "", true);
     CompletableFuture<Answer> answer = new CompletableFuture<>();
     client.send(
-        new PushRequest(key, Optional.empty(), subscription, "", message, 0), answer::complete);
+        new PushRequest(key, Optional.empty(), subscription, "", message, Language.ENGLISH, 0),
+        answer::complete);
     return answer;
   }
 

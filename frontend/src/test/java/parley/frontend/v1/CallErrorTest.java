@@ -239,6 +239,8 @@ class CallErrorTest {
       UpdateFilter       | change.remove_posts  | user: 'ann' id: 1 change { title: 'a' contexts: HOME remove_posts: 0 }
       UpdatePreferences  | user                 | user: ''
       UpdatePreferences  | language             | user: 'ann' language: 'German'
+      UpdatePreferences  | locale               | user: 'ann' locale: 'German'
+      UpdatePreferences  | device_locale        | user: 'ann' device_locale: 'German'
       UpdateRelationship | user                 | user: ''
       UpdateRelationship | other                | user: 'ann'
       UpdateRelationship | note                 | user: 'ann' other: 'bob' note: 'x{2001}'

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import parley.frontend.i18n.Language;
 import parley.frontend.replicas.UserRecord;
 import parley.log.RecordKind;
 import parley.proto.v1.FilterMatch;
@@ -127,6 +128,13 @@ public final class PersonalRules {
         .addAllFiltered(match(content))
         .setThreadMuted(mutedThreads.containsKey(message.getTalk()))
         .build();
+  }
+
+  /** Returns the language of the user's push notifications. */
+  public Language language() {
+    return Language.find(preferences.getLocale())
+        .or(() -> Language.find(preferences.getDeviceLocale()))
+        .orElse(Language.ENGLISH);
   }
 
   public Preferences defaults() {

@@ -15,7 +15,9 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Preferences;
 import parley.proto.v1.UpdatePreferencesRequest;
 
-/** Reads and changes the defaults for a user's new posts. */
+/**
+ * Reads and changes the defaults for a user's new posts, and the language of push notifications.
+ */
 public record PreferenceMethods() {
   public static final List<Rpc<PreferenceMethods>> CALLS =
       List.of(
@@ -41,12 +43,9 @@ public record PreferenceMethods() {
 
   private Preferences update(Call call, UpdatePreferencesRequest request) {
     NamedUser user = call.user("user", request.getUser());
-    if (!request.getLanguage().isEmpty() && !More.isLanguage(request.getLanguage())) {
-      throw new InvalidInput(
-          "language",
-          "the language %s is no code of ISO 639, such as 'de'"
-              .formatted(ApiError.quote(request.getLanguage())));
-    }
+    checkLanguage("language", request.getLanguage());
+    checkLanguage("locale", request.getLocale());
+    checkLanguage("device_locale", request.getDeviceLocale());
     Preferences saved =
         PREFERENCES
             .open(call, user)
@@ -60,10 +59,21 @@ public record PreferenceMethods() {
     return saved;
   }
 
+  private static void checkLanguage(String field, String tag) {
+    if (!tag.isEmpty() && !More.isLanguage(tag)) {
+      throw new InvalidInput(
+          field,
+          "the %s %s is no code of ISO 639, such as 'de'".formatted(field, ApiError.quote(tag)));
+    }
+  }
+
   private static Preferences changed(Preferences old, UpdatePreferencesRequest request) {
     return old.toBuilder()
         .setUnlisted(request.hasUnlisted() ? request.getUnlisted() : old.getUnlisted())
         .setLanguage(request.hasLanguage() ? request.getLanguage() : old.getLanguage())
+        .setLocale(request.hasLocale() ? request.getLocale() : old.getLocale())
+        .setDeviceLocale(
+            request.hasDeviceLocale() ? request.getDeviceLocale() : old.getDeviceLocale())
         .build();
   }
 }

@@ -107,6 +107,7 @@ final class Courier {
         recipient.subscription(),
         recipient.subscribed().accessToken(),
         ring.message(),
+        recipient.language(),
         time.nowMs());
   }
 

@@ -1,6 +1,7 @@
 package parley.frontend.v1.push;
 
 import parley.frontend.call.Principal;
+import parley.frontend.i18n.Language;
 import parley.frontend.push.Subscription;
 import parley.frontend.replicas.PushAccount;
 import parley.log.Command;
@@ -8,7 +9,11 @@ import parley.log.Standing;
 
 /** A phone with its subscription, as one round has read it. */
 record Recipient(
-    String user, PushAccount.Subscribed subscribed, Subscription subscription, Phone phone) {
+    String user,
+    Language language,
+    PushAccount.Subscribed subscribed,
+    Subscription subscription,
+    Phone phone) {
 
   /** Returns the user, signed in with this phone's token. */
   Principal principal(Standing standing) {

@@ -2,6 +2,7 @@ package parley.frontend.v1.push;
 
 import com.google.common.net.UrlEscapers;
 import java.util.Optional;
+import parley.frontend.i18n.Text;
 import parley.frontend.push.PushMessage;
 import parley.frontend.push.Subscription;
 import parley.frontend.replicas.PublicProfile;
@@ -48,39 +49,69 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
    */
   static Ring of(Notification notification, PublicProfile actor) {
     String group = notification.getGroup();
-    Words words = new Words(notification.getIndex(), actor, group);
+    String name = actor.name();
+    Words words = new Words(notification.getIndex(), actor);
     Post post = notification.getPost();
     return switch (notification.getKind()) {
-      case REPLY -> words.mention("replied to you", post);
-      case MENTION -> words.mention("mentioned you", post);
+      case REPLY ->
+          words.mention(
+              group.isEmpty()
+                  ? Text.of("{name} replied to you", name)
+                  : Text.of("{name} replied to you in {group}", name, group),
+              post);
+      case MENTION ->
+          words.mention(
+              group.isEmpty()
+                  ? Text.of("{name} mentioned you", name)
+                  : Text.of("{name} mentioned you in {group}", name, group),
+              post);
       case MESSAGE -> words.message(notification.getMessage());
-      case LIKED -> words.reaction(FAVOURITE, "liked your post", post);
-      case BOOSTED -> words.reaction(REBLOG, "boosted your post", post);
-      case POSTED -> words.ring("status", "posted", body(post), url(post), "");
+      case LIKED ->
+          words.reaction(
+              FAVOURITE,
+              group.isEmpty()
+                  ? Text.of("{name} liked your post", name)
+                  : Text.of("{name} liked your post in {group}", name, group),
+              post);
+      case BOOSTED -> words.reaction(REBLOG, Text.of("{name} boosted your post", name), post);
+      case POSTED ->
+          words.ring(
+              "status",
+              group.isEmpty()
+                  ? Text.of("{name} posted", name)
+                  : Text.of("{name} posted in {group}", name, group),
+              body(post),
+              url(post),
+              "");
       case FOLLOWED -> words.follow();
-      case WAITS -> words.official("admin.sign_up", actor.name() + " wants to join");
+      case WAITS -> words.official("admin.sign_up", Text.of("{name} wants to join", name));
       case REPORTED ->
-          words.official("admin.report", actor.name() + " reported " + notification.getAbout());
+          words.official(
+              "admin.report", Text.of("{name} reported {other}", name, notification.getAbout()));
       case MODERATED ->
           words.official(
               MENTION,
               group.isEmpty()
-                  ? "An administrator deleted a post of yours"
-                  : "A post of yours in " + group + " was deleted");
-      case GROUP_REQUEST -> words.official(MENTION, actor.name() + " wants to join " + group);
+                  ? Text.of("An administrator deleted a post of yours")
+                  : Text.of("A post of yours in {group} was deleted", group));
+      case GROUP_REQUEST ->
+          words.official(MENTION, Text.of("{name} wants to join {group}", name, group));
       case GROUP_JOINED ->
           words.official(
               MENTION,
-              actor.name()
-                  + (notification.getAbout().isEmpty() ? " joined " : " was added to ")
-                  + group);
+              notification.getAbout().isEmpty()
+                  ? Text.of("{name} joined {group}", name, group)
+                  : Text.of("{name} was added to {group}", name, group));
       case KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("notification %d has no kind".formatted(words.index));
     };
   }
 
   static Ring announcement(Post post, PublicProfile author) {
-    String title = "Announcement from " + author.name() + in(post.getGroup());
+    Text title =
+        post.getGroup().isEmpty()
+            ? Text.of("Announcement from {name}", author.name())
+            : Text.of("Announcement from {name} in {group}", author.name(), post.getGroup());
     return always(
         new PushMessage(
             post.getIndex(), MENTION, title, body(post), icon(author), url(post), "", true));
@@ -88,16 +119,21 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
 
   /** Shows that the subscription at this index works. */
   static Ring greeting(long index, String user) {
-    return own(index, user, "Notifications are on", "This device will ring from now on.", "");
+    return own(
+        index,
+        user,
+        Text.of("Notifications are on"),
+        Text.of("This device will ring from now on."),
+        "");
   }
 
   /** Warns that the token of the subscription at this index ends within a day. */
   static Ring farewell(long index, String user) {
-    String body = "Sign in again, or this phone will stay silent from tomorrow on.";
-    return own(index, user, "Your sign-in ends soon", body, "sign-in " + user);
+    Text body = Text.of("Sign in again, or this phone will stay silent from tomorrow on.");
+    return own(index, user, Text.of("Your sign-in ends soon"), body, "sign-in " + user);
   }
 
-  private static Ring own(long index, String user, String title, String body, String topic) {
+  private static Ring own(long index, String user, Text title, Text body, String topic) {
     return always(
         new PushMessage(index, MENTION, title, body, letter(user), "/settings", topic, true));
   }
@@ -107,31 +143,41 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   }
 
   /** Words what one user has done at one index. */
-  private record Words(long index, PublicProfile actor, String group) {
-    Ring mention(String deed, Post post) {
-      return ring(MENTION, deed, body(post), url(post), "");
+  private record Words(long index, PublicProfile actor) {
+    Ring mention(Text title, Post post) {
+      return ring(MENTION, title, body(post), url(post), "");
     }
 
     Ring message(TalkMessage message) {
-      String body =
+      Text body =
           body(
               message.getWarning(),
               message.getText(),
               message.getPicturesCount(),
               message.getDocumentsCount());
-      return ring(MENTION, "sent you a message", body, "/messages/" + message.getTalk(), "");
+      return ring(
+          MENTION,
+          Text.of("{name} sent you a message", actor.name()),
+          body,
+          "/messages/" + message.getTalk(),
+          "");
     }
 
-    Ring reaction(String type, String deed, Post post) {
-      return ring(type, deed, body(post), url(post), topic(post));
+    Ring reaction(String type, Text title, Post post) {
+      return ring(type, title, body(post), url(post), topic(post));
     }
 
     Ring follow() {
-      return ring(FOLLOW, "followed you", cut(actor.own().about()), url(actor.name()), "");
+      return ring(
+          FOLLOW,
+          Text.of("{name} followed you", actor.name()),
+          cut(actor.own().about()),
+          url(actor.name()),
+          "");
     }
 
-    private Ring ring(String type, String deed, String body, String url, String topic) {
-      String title = actor.name() + " " + deed + in(group);
+    private Ring ring(String type, Text title, Text body, String url, String topic) {
+
       return new Ring(
           new PushMessage(index, type, title, body, icon(actor), url, topic, type.equals(MENTION)),
           type,
@@ -139,43 +185,45 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
     }
 
     /** A matter of administration does not depend on who follows whom. */
-    Ring official(String alert, String title) {
+    Ring official(String alert, Text title) {
       return new Ring(
-          new PushMessage(index, MENTION, title, "", icon(actor), "/notifications", "", false),
+          new PushMessage(
+              index, MENTION, title, Text.verbatim(""), icon(actor), "/notifications", "", false),
           alert,
           Optional.empty());
     }
-  }
-
-  private static String in(String group) {
-    return group.isEmpty() ? "" : " in " + group;
   }
 
   private static String topic(Post post) {
     return "post " + post.getIndex();
   }
 
-  private static String body(Post post) {
+  private static Text body(Post post) {
     return body(
         post.getWarning(), post.getText(), post.getPicturesCount(), post.getDocumentsCount());
   }
 
   /** A warning stands in place of the text, because everybody sees a phone's locked screen. */
-  private static String body(String warning, String text, int pictures, int documents) {
+  private static Text body(String warning, String text, int pictures, int documents) {
     if (!warning.isEmpty()) {
       return cut(warning);
     } else if (text.isBlank() && pictures > 0) {
-      return pictures == 1 ? "A picture" : pictures + " pictures";
+      return pictures == 1
+          ? Text.of("A picture")
+          : Text.of("more than one|{count} pictures", pictures);
     } else if (text.isBlank() && documents > 0) {
-      return documents == 1 ? "A document" : documents + " documents";
+      return documents == 1
+          ? Text.of("A document")
+          : Text.of("more than one|{count} documents", documents);
     }
     return cut(text);
   }
 
-  private static String cut(String text) {
-    return text.codePointCount(0, text.length()) <= BODY_CHARS_MAX
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, BODY_CHARS_MAX - 1)) + "…";
+  private static Text cut(String text) {
+    return Text.verbatim(
+        text.codePointCount(0, text.length()) <= BODY_CHARS_MAX
+            ? text
+            : text.substring(0, text.offsetByCodePoints(0, BODY_CHARS_MAX - 1)) + "…");
   }
 
   private static String icon(PublicProfile user) {

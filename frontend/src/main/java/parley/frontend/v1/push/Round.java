@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
+import parley.frontend.i18n.Language;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.Subscription;
 import parley.frontend.replicas.PushAccount;
@@ -63,6 +64,7 @@ final class Round implements PendingCall {
 
   private final Tools tools;
   private final String user;
+  private final Language language;
   private final Map<ByteString, Phone> phones;
   private final Consumer<Rest> then;
   private final long upTo;
@@ -82,9 +84,15 @@ final class Round implements PendingCall {
   /**
    * @param phones those of the user, by the digests of their tokens. The round keeps them current
    */
-  Round(Tools tools, String user, Map<ByteString, Phone> phones, Consumer<Rest> then) {
+  Round(
+      Tools tools,
+      String user,
+      Language language,
+      Map<ByteString, Phone> phones,
+      Consumer<Rest> then) {
     this.tools = tools;
     this.user = user;
+    this.language = language;
     this.phones = phones;
     this.then = then;
     this.upTo = tools.services().timeline().appliedIndex();
@@ -138,7 +146,8 @@ final class Round implements PendingCall {
     for (PushAccount.Subscribed subscribed : account.subscriptions()) {
       Optional<Subscription> subscription = Subscription.decode(subscribed.subscription());
       if (subscription.isPresent() && subscribed.token().expiresMs() > nowMs()) {
-        recipients.add(new Recipient(user, subscribed, subscription.get(), phone(subscribed)));
+        recipients.add(
+            new Recipient(user, language, subscribed, subscription.get(), phone(subscribed)));
       }
     }
     return recipients;

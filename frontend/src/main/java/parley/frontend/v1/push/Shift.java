@@ -273,7 +273,12 @@ final class Shift {
    */
   private void beginRound(Owner owner, PersonalRules rules) {
     alerts.put(owner, rules);
-    new Round(tools.orElseThrow(), owner.name, owner.phones, rest -> onRoundEnded(owner, rest))
+    new Round(
+            tools.orElseThrow(),
+            owner.name,
+            rules.language(),
+            owner.phones,
+            rest -> onRoundEnded(owner, rest))
         .begin(announcedIndex);
   }
 
