@@ -21,7 +21,7 @@ public enum RecordKind {
   FOLLOWED_TAGS(3, 1, 20_480, Readers.OWNER),
   /** A muted thread, by the index of its first post. */
   MUTED_THREAD(4, 1_000, 16, Readers.OWNER),
-  /** The defaults for new posts, under key 0. */
+  /** The defaults for new posts and the language of notifications, under key 0. */
   PREFERENCES(5, 1, 1_024, Readers.OWNER),
   /** A request to be notified of each post of a user or a group, by its id. */
   POST_ALERT(6, 200, 16, Readers.OWNER),

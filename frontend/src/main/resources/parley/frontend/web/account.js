@@ -2,6 +2,7 @@
 import { community, learnCommunity } from './community.js';
 import { field, form, h, say, sure } from './dom.js';
 import { checkNewPassword, explained, signIn, signOut } from './entrance.js';
+import { languageChoice } from './i18n/choice.js';
 import { rich, t } from './i18n/translate.js';
 import { reportSomeoneButton } from './moderation.js';
 import { dataSettings } from './my-data/settings.js';
@@ -266,7 +267,8 @@ async function leave(mine) {
 /** The view of the reader's settings. */
 export async function settingsView() {
   if (!me()) {
-    return { title: t('Settings'), element: h('div', {}, h('h1', { tabindex: '-1' }, t('Settings')), appearance()) };
+    const title = t('Settings');
+    return { title, element: h('div', {}, h('h1', { tabindex: '-1' }, title), languageChoice(), appearance()) };
   }
   const mine = await call('GET', user(me()));
   const out = everywhere => () => signOut(everywhere).catch(error => say(error.message));
@@ -280,6 +282,7 @@ export async function settingsView() {
       pushSettings(),
       postingSettings(),
       home(),
+      languageChoice(),
       appearance(),
       mine.singleSignOn ? signOnSettings() : password(mine),
       token() && devices(mine),
