@@ -22,8 +22,8 @@ interface FindingPeople extends Operated {
       await enter('kz', 'Frau Zöllner');
       await enter('prankster', 'Frau Zöllner (Klasse 3b)');
       await post('/v1/groups', { group: 'zfans', displayName: 'Zöllner fans' });
-      await post('/v1/groups/zfans/posts', { post: { author: 'prankster', text: 'No homework' } });
-      await post('/v1/users/prankster/posts', { text: 'Zöllner says #Zoobesuch' });
+      await post('/v1/groups/zfans/posts', { post: { author: 'prankster', text: 'No homework', requestId: 'a' } });
+      await post('/v1/users/prankster/posts', { text: 'Zöllner says #Zoobesuch', requestId: 'b' });
       await enter('seeker', '');
       return 'done';
       """;

@@ -177,9 +177,10 @@ export const nameLink = (name, { group } = {}) =>
 
 /** Creates a name for a sentence: "Frau Weber @weber", or "ben" without a display name. @param {string} name */
 export const nameLabel = name =>
-  keepCurrent(h('bdi'), name, element =>
+  keepCurrent(h('span'), name, element =>
     element.replaceChildren(
-      ...(displayName(name) === name ? [name] : [h('bdi', {}, displayName(name)), ' ', handle(name)]),
+      h('bdi', {}, displayName(name)),
+      ...(displayName(name) === name ? [] : [' ', handle(name)]),
     ),
   );
 
