@@ -966,8 +966,32 @@ public sealed interface Command {
     }
   }
 
-  /** Closes the {@link Report} at this index, which erases its text and its copy. */
-  record CloseReport(long index) implements Command {
+  /**
+   * Closes the {@link Report} at this index, which erases its text and its copy.
+   *
+   * @param reporter the user to notify; empty before {@link EntryCodec#MODERATION_FORMAT}
+   * @param about the reported user; empty likewise
+   */
+  record CloseReport(long index, String reporter, String about, Result result) implements Command {
+    /** What the administrators decided. The names are those in both .proto files. */
+    public enum Result {
+      RESULT_UNSPECIFIED,
+      ACTION_TAKEN,
+      NO_ACTION
+    }
+
+    /** Creates the command without names and without a result. */
+    public CloseReport(long index) {
+      this(index, "", "", Result.RESULT_UNSPECIFIED);
+    }
+
+    /** Creates the command with as much as this log format can record. */
+    public static CloseReport of(Report report, long index, Result result, int format) {
+      return format < EntryCodec.MODERATION_FORMAT
+          ? new CloseReport(index)
+          : new CloseReport(index, report.name(), report.about(), result);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -3,6 +3,7 @@ package parley.log;
 import com.google.protobuf.ByteString;
 import parley.proto.store.AddPicture;
 import parley.proto.store.AddToken;
+import parley.proto.store.CloseReport;
 import parley.proto.store.CreateUser;
 import parley.proto.store.EditPost;
 import parley.proto.store.Entry;
@@ -99,6 +100,7 @@ final class CommandCodec {
               message.getSetStanding().getName(),
               Standing.of(message.getSetStanding().getStandingValue()));
       case SET_MEMBERSHIP -> membership(message.getSetMembership());
+      case CLOSE_REPORT -> closeReport(message.getCloseReport());
       case EDIT_POST -> edit(message.getEditPost());
       case MESSAGE -> talkMessage(message.getMessage());
       case COMMAND_NOT_SET ->
@@ -131,6 +133,17 @@ final class CommandCodec {
         set.getLink(),
         set.getToldList(),
         set.getTimeMs());
+  }
+
+  private static Command closeReport(CloseReport close) {
+    if (close.getResult() == CloseReport.Result.UNRECOGNIZED) {
+      throw new MalformedEntries("no report result has number " + close.getResultValue());
+    }
+    return new Command.CloseReport(
+        close.getIndex(),
+        close.getReporter(),
+        close.getAbout(),
+        Command.CloseReport.Result.valueOf(close.getResult().name()));
   }
 
   private static Command muteOrBlock(Mute message) {
@@ -188,6 +201,7 @@ final class CommandCodec {
       case SET_COMMUNITY -> of((Command.SetCommunity) command);
       case SET_STANDING -> of((Command.SetStanding) command);
       case SET_MEMBERSHIP -> of((Command.SetMembership) command);
+      case CLOSE_REPORT -> of((Command.CloseReport) command);
       case EDIT_POST -> of((Command.EditPost) command);
       case MESSAGE -> of((Command.TalkMessage) command);
       default -> CommandType.of(command).encode(command, message);
@@ -299,6 +313,15 @@ final class CommandCodec {
   private Entry.Builder of(Command.SetStanding set) {
     return message.setSetStanding(
         SetStanding.newBuilder().setName(set.name()).setStanding(set.standing().message()));
+  }
+
+  private Entry.Builder of(Command.CloseReport close) {
+    return message.setCloseReport(
+        CloseReport.newBuilder()
+            .setIndex(close.index())
+            .setReporter(close.reporter())
+            .setAbout(close.about())
+            .setResult(CloseReport.Result.valueOf(close.result().name())));
   }
 
   private Entry.Builder of(Command.EditPost edit) {

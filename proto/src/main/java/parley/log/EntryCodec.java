@@ -27,7 +27,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 12;
+  public static final int FORMAT = 13;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -75,6 +75,9 @@ public final class EntryCodec {
 
   /** The first format with single sign-on, see {@link Identity}. */
   public static final int SIGN_ON_FORMAT = 12;
+
+  /** The first format that records the result of a report. */
+  public static final int MODERATION_FORMAT = 13;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;

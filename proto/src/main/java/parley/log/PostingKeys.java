@@ -148,13 +148,18 @@ public final class PostingKeys {
     return moderated.isEmpty() ? noticed(entry.command()) : moderated;
   }
 
-  /** Returns the author of a post that somebody else has removed. */
+  /**
+   * Returns the user whose post somebody else has removed, or whose report somebody else has
+   * closed.
+   */
   private static List<String> moderated(Entry entry) {
-    return !entry.deed().isNone()
-            && entry.command() instanceof Command.RemovePost remove
-            && !remove.author().equals(entry.deed().by())
-        ? List.of(remove.author())
-        : List.of();
+    String user = "";
+    if (entry.command() instanceof Command.RemovePost remove) {
+      user = remove.author();
+    } else if (entry.command() instanceof Command.CloseReport close) {
+      user = close.reporter();
+    }
+    return user.isEmpty() || user.equals(entry.sender()) ? List.of() : List.of(user);
   }
 
   private static List<String> noticed(Command command) {

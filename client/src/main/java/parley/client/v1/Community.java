@@ -219,6 +219,12 @@ public interface Community {
     }
   }
 
+  /** What the administrators decided about a report. Later releases may add values. */
+  enum ReportResult {
+    ACTION_TAKEN,
+    NO_ACTION
+  }
+
   /**
    * Something that an administrator or an operator did.
    *
@@ -337,6 +343,14 @@ public interface Community {
    * not open, perhaps after an earlier attempt of this call.
    */
   CompletableFuture<Boolean> closeReport(long report);
+
+  /**
+   * Does the same with a result for the audit log and the reporter. During an upgrade to log format
+   * 13, the report is closed without it.
+   */
+  default CompletableFuture<Boolean> closeReport(long report, ReportResult result) {
+    throw new UnsupportedOperationException("this community records no results of reports");
+  }
 
   /**
    * Deletes any user's post, as {@link ParleyClient#deletePost} does. For administrators. The

@@ -283,6 +283,16 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   }
 
   @Override
+  public CompletableFuture<Boolean> closeReport(long report, ReportResult result) {
+    return client.remove(
+        ParleyGrpc.getCloseReportMethod(),
+        CloseReportRequest.newBuilder()
+            .setIndex(report)
+            .setResult(parley.proto.v1.Report.Result.valueOf(result.name()))
+            .build());
+  }
+
+  @Override
   public CompletableFuture<Boolean> deletePost(String author, long index, int rule) {
     return client.remove(
         ParleyGrpc.getDeletePostMethod(),

@@ -678,7 +678,7 @@ record Entities(String origin, Map<String, User> users) {
         "action_taken_at",
         null,
         "category",
-        "other",
+        report.getRulesCount() == 0 ? "other" : "violation",
         "comment",
         report.getText(),
         "forwarded",
@@ -688,7 +688,9 @@ record Entities(String origin, Map<String, User> users) {
         "status_ids",
         report.getPostsList().stream().map(post -> id(post.getIndex())).toList(),
         "rule_ids",
-        null,
+        report.getRulesCount() == 0
+            ? null
+            : report.getRulesList().stream().map(String::valueOf).toList(),
         "target_account",
         account(reported));
   }
@@ -755,7 +757,7 @@ record Entities(String origin, Map<String, User> users) {
       case FOLLOWED -> "follow";
       case WAITS -> "admin.sign_up";
       case REPORTED -> "admin.report";
-      case MODERATED, GROUP_REQUEST, GROUP_JOINED, KIND_UNSPECIFIED, UNRECOGNIZED ->
+      case MODERATED, REPORT_CLOSED, GROUP_REQUEST, GROUP_JOINED, KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("Mastodon has no such notifications: " + kind);
     };
   }

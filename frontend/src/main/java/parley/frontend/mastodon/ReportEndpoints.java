@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
 import parley.log.Command;
+import parley.log.ReportText;
 import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.Community;
 import parley.proto.v1.ListReportsRequest;
@@ -15,7 +16,7 @@ import parley.proto.v1.Report;
 
 /**
  * Tells administrators about a user. A report has only a text. So the category and the rules that
- * an app sends become its first line, such as "Breaks rules 1, 3."
+ * an app sends become its first line, see {@link ReportText}.
  */
 final class ReportEndpoints {
   private static final Map<String, String> CATEGORIES =
@@ -54,12 +55,11 @@ final class ReportEndpoints {
         throw AppErrors.impossible("there is no rule " + rule);
       }
     }
-    String reason =
+    String comment = request.value("comment");
+    String text =
         rules.isEmpty()
-            ? CATEGORIES.getOrDefault(category(request), "")
-            : "Breaks %s %s."
-                .formatted(rules.size() == 1 ? "rule" : "rules", String.join(", ", rules));
-    String text = (reason + "\n" + request.value("comment")).strip();
+            ? (CATEGORIES.getOrDefault(category(request), "") + "\n" + comment).strip()
+            : new ReportText(rules.stream().map(Integer::valueOf).toList(), comment).format();
     int excess = text.length() - Command.Report.TEXT_CHARS_MAX;
     if (excess > 0) {
       throw AppErrors.impossible(
@@ -72,9 +72,7 @@ final class ReportEndpoints {
   private static Response answer(AppRequest request, JsonObject report) {
     report.addProperty("category", category(request));
     report.addProperty("comment", request.value("comment"));
-    if (!rules(request).isEmpty()) {
-      report.add("rule_ids", Json.array(rules(request)));
-    }
+
     return Response.json(report);
   }
 

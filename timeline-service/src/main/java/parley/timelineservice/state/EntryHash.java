@@ -158,7 +158,9 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.CloseReport close) {
-    return of(31, "", close.index());
+    return withIfSet(
+        withIfSet(of(31, close.reporter(), close.index()), hash(close.about())),
+        close.result().ordinal());
   }
 
   @Override

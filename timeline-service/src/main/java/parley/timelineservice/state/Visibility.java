@@ -188,7 +188,7 @@ public final class Visibility {
       // Managers also read whom an administrator has added.
       return command instanceof Command.SetMembership
           ? role(entry.group().id()) == GroupRole.MANAGER
-          : isRemovalOfOwnPost(command) && isIn(entry.group());
+          : isRemovalOfOwnPost(command) && isIn(entry.group()) || closesOwnReport(command);
     }
     if (scope.equals(Scope.ADMINISTRATORS)) {
       return !isWithheld(command);
@@ -215,12 +215,20 @@ public final class Visibility {
         && (isOwn(remove.author()) || isViewerOwn && viewer.equals(remove.author()));
   }
 
+  /** Needs a password. Without one, the reported user could read the reporter's notifications. */
+  private boolean closesOwnReport(Command command) {
+    return command instanceof Command.CloseReport close
+        && close.reporter().equals(caller)
+        && graph.account(callerFacts.id).isProtected();
+  }
+
   /**
    * Administrators do not learn who has reported them. They need a sign-up only as the notification
    * that its user waits.
    */
   private boolean isWithheld(Command command) {
     return command instanceof Command.Report report && report.about().equals(caller)
+        || command instanceof Command.CloseReport close && close.about().equals(caller)
         || command instanceof Command.CreateUser create
             && community.standing(create.name()) != Standing.WAITING;
   }

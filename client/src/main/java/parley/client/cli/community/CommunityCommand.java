@@ -118,6 +118,12 @@ public final class CommunityCommand implements Callable<Integer> {
   private Long closedReport;
 
   @Option(
+      names = "--result",
+      paramLabel = "RESULT",
+      description = "With --close-report: action_taken or no_action, for the log and the reporter.")
+  private Community.ReportResult result;
+
+  @Option(
       names = "--json",
       description = "Print an object, or one for each report or line of the log.")
   private boolean json;
@@ -133,6 +139,9 @@ public final class CommunityCommand implements Callable<Integer> {
     }
     if (newest != null && (!log || newest < 0)) {
       throw new ParameterException(spec.commandLine(), "-n needs --log, and must be 0 or more");
+    }
+    if (result != null && closedReport == null) {
+      throw new ParameterException(spec.commandLine(), "--result needs --close-report");
     }
     if (log) {
       showLog();
@@ -220,7 +229,7 @@ public final class CommunityCommand implements Callable<Integer> {
       if (reports) {
         open.show();
       } else {
-        open.close(closedReport);
+        open.close(closedReport, Optional.ofNullable(result));
       }
     }
   }

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
 import parley.client.cli.shared.UserError;
@@ -83,8 +84,12 @@ record OpenReports(Community community, PrintWriter out, PrintWriter err, boolea
     posts.forEach(post -> out.println(Printable.of(post.line())));
   }
 
-  void close(long index) throws InterruptedException, ParleyException, UserError {
-    if (!ParleyClient.await(community.closeReport(index))) {
+  void close(long index, Optional<Community.ReportResult> result)
+      throws InterruptedException, ParleyException, UserError {
+    if (!ParleyClient.await(
+        result.isPresent()
+            ? community.closeReport(index, result.get())
+            : community.closeReport(index))) {
       throw new UserError(
           "there is no open report %d; see parley community --reports".formatted(index));
     }

@@ -13,10 +13,14 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.PostingKind;
+import parley.proto.v1.Community.Who;
 import parley.proto.v1.Deed;
+import parley.proto.v1.Deed.Action;
+import parley.proto.v1.Invitation;
 import parley.proto.v1.ListDeedsRequest;
 import parley.proto.v1.ListDeedsResponse;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Report;
 
 /**
  * Answers ListDeeds: the entries of the log that administrators and operators have sent, in plain
@@ -40,62 +44,104 @@ public record DeedsMethod(Pages pages) {
   }
 
   private static Deed encode(Posting posting) {
-    String user =
-        posting.command() instanceof Command.AddLinks add ? add.forUser() : posting.user();
+    String user = subject(posting.command());
     Deed.Builder deed =
-        Deed.newBuilder()
+        describe(posting.command(), user)
             .setIndex(posting.index())
             .setBy(posting.deed().by())
-            .setText(
-                text(posting.command(), user)
-                    + (posting.group().isNone()
-                        ? ""
-                        : " (group %s)".formatted(posting.group().name())))
             .setUser(user)
             .setRule(posting.deed().rule());
+    if (!posting.group().isNone()) {
+      deed.setGroup(posting.group().name())
+          .setText("%s (group %s)".formatted(deed.getText(), posting.group().name()));
+    }
     if (posting.deed().timeMs() != 0) {
       deed.setTime(PostMapping.time(posting.deed().timeMs()));
     }
     return deed.build();
   }
 
-  private static String text(Command command, String user) {
+  private static String subject(Command command) {
+    if (command instanceof Command.AddLinks add) {
+      return add.forUser();
+    }
+    return command instanceof Command.CloseReport close ? close.about() : command.user();
+  }
+
+  private static Deed.Builder describe(Command command, String user) {
     if (command instanceof Command.SetCommunity set) {
-      return text(set.settings());
+      return describe(set.settings());
     } else if (command instanceof Command.SetStanding set) {
       return switch (set.standing()) {
-        case SUSPENDED -> "suspended " + user;
-        case ADMINISTRATOR -> "made %s an administrator".formatted(user);
-        case MEMBER, WAITING -> "made %s a member".formatted(user);
+        case SUSPENDED -> deed(Action.SUSPEND, "suspended " + user);
+        case ADMINISTRATOR ->
+            deed(Action.MAKE_ADMINISTRATOR, "made %s an administrator".formatted(user));
+        case MEMBER, WAITING -> deed(Action.MAKE_MEMBER, "made %s a member".formatted(user));
       };
     } else if (command instanceof Command.AddLinks add) {
       return user.isEmpty()
-          ? text(add)
-          : "made a link that gives %s a new password".formatted(user);
+          ? deed(Action.INVITE, text(add))
+              .setInvitation(
+                  Invitation.newBuilder()
+                      .setLinks(add.digests().size())
+                      .setPeople(add.people())
+                      .addAllGroups(add.groups()))
+          : deed(
+              Action.CREATE_PASSWORD_LINK,
+              "made a link that gives %s a new password".formatted(user));
     } else if (command instanceof Command.RemoveLinks remove) {
-      return "withdrew invitation " + remove.index();
+      return deed(Action.WITHDRAW_INVITATION, "withdrew invitation " + remove.index());
     } else if (command instanceof Command.CloseReport close) {
-      return "closed report " + close.index();
+      return describe(close);
     } else if (command instanceof Command.RemovePost) {
-      return "deleted a post by " + user;
+      return deed(Action.DELETE_POST, "deleted a post by " + user);
     } else if (command instanceof Command.RemoveMessage) {
-      return "deleted a message by " + user;
+      return deed(Action.DELETE_MESSAGE, "deleted a message by " + user);
     } else if (command instanceof Command.RemovePicture) {
-      return "deleted a picture by " + user;
+      return deed(Action.DELETE_PICTURE, "deleted a picture by " + user);
     } else if (command instanceof Command.RemoveUser) {
-      return "deleted the account of " + user;
+      return deed(Action.DELETE_USER, "deleted the account of " + user);
     } else if (command instanceof Command.SetProfile) {
-      return "changed the profile of " + user;
+      return deed(Action.UPDATE_PROFILE, "changed the profile of " + user);
     } else if (command instanceof Command.SetGroup set) {
-      return set.deleted() ? "deleted the group" : "changed the settings";
+      return set.deleted()
+          ? deed(Action.DELETE_GROUP, "deleted the group")
+          : deed(Action.UPDATE_GROUP, "changed the settings");
     } else if (command instanceof Command.SetMembership set) {
       return switch (set.role()) {
-        case NONE, REQUESTED -> "removed " + user;
-        case MEMBER -> "made %s a member".formatted(user);
-        case MANAGER -> "made %s a manager".formatted(user);
+        case NONE, REQUESTED -> deed(Action.REMOVE_GROUP_MEMBER, "removed " + user);
+        case MEMBER -> deed(Action.MAKE_GROUP_MEMBER, "made %s a member".formatted(user));
+        case MANAGER -> deed(Action.MAKE_MANAGER, "made %s a manager".formatted(user));
       };
     }
-    return "posted an announcement";
+    return deed(Action.ANNOUNCE, "posted an announcement");
+  }
+
+  private static Deed.Builder describe(Command.CloseReport close) {
+    String about = close.about().isEmpty() ? "" : " about " + close.about();
+    String result =
+        switch (close.result()) {
+          case RESULT_UNSPECIFIED -> "";
+          case ACTION_TAKEN -> " and took action";
+          case NO_ACTION -> " and took no action";
+        };
+    return deed(Action.CLOSE_REPORT, "closed report " + close.index() + about + result)
+        .setReportResult(Report.Result.valueOf(close.result().name()));
+  }
+
+  private static Deed.Builder describe(CommunitySettings settings) {
+    return deed(Action.UPDATE_COMMUNITY, text(settings))
+        .setReaders(settings.closed() ? Who.MEMBERS : Who.EVERYBODY)
+        .setJoiners(
+            switch (settings.joiners()) {
+              case ANYBODY -> Who.EVERYBODY;
+              case APPROVED -> Who.APPROVED;
+              case INVITED -> Who.INVITED;
+            });
+  }
+
+  private static Deed.Builder deed(Action action, String text) {
+    return Deed.newBuilder().setAction(action).setText(text);
   }
 
   private static String text(CommunitySettings settings) {

@@ -33,6 +33,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.log.PostingKind;
+import parley.log.ReportText;
 import parley.log.Standing;
 import parley.proto.v1.AddReportRequest;
 import parley.proto.v1.CloseReportRequest;
@@ -78,13 +79,19 @@ public record ReportMethods(Pages pages, TalkReader talks) {
     if (!request.getAbout().isEmpty() || request.getAboutId() < 1) {
       user.checkDiffers(call.user("about", request.getAbout()), "report");
     }
-    String text = request.getText();
+    String text = new ReportText(request.getRulesList(), request.getText()).format();
     InputRules.checkChars("text", text, Command.Report.TEXT_CHARS_MAX);
     List<Long> named = request.getPostsList().stream().distinct().sorted().toList();
     InputRules.checkCount("posts", named.size(), Command.Report.POSTS_MAX, "posts", "for a report");
     named.forEach(index -> InputRules.checkIndex("posts", index));
     call.requireRoom("blocks, reports or links");
     call.sync();
+    for (int rule : request.getRulesList()) {
+      if (call.services().settings().rule(rule).isEmpty()) {
+        throw new InvalidInput(
+            "rules", ErrorReason.UNKNOWN_RULE, "the community has no rule {rule}", rule);
+      }
+    }
     ReportEvidence evidence = findEvidence(call, request, user, named);
     String about = evidence.author();
     List<String> told = CommunityReader.toTell(CommunityReader.readAsHost(call, ""), about);
@@ -118,7 +125,10 @@ public record ReportMethods(Pages pages, TalkReader talks) {
     found.putAll(messages);
     ReportEvidence evidence = ReportEvidence.of(reported.name(), named, found);
     boolean hasOnlyIndexes =
-        !named.isEmpty() && request.getText().isEmpty() && !request.getWithNewestMessages();
+        !named.isEmpty()
+            && request.getText().isEmpty()
+            && request.getRulesCount() == 0
+            && !request.getWithNewestMessages();
     if (hasOnlyIndexes && evidence.indexes().isEmpty()) {
       throw request.getAbout().isEmpty()
           ? CallError.nothingAt(ErrorReason.POST_NOT_FOUND, "post by this user", named.get(0))
@@ -195,12 +205,25 @@ public record ReportMethods(Pages pages, TalkReader talks) {
   private CloseReportResponse close(Call call, CloseReportRequest request) {
     long index = request.getIndex();
     InputRules.checkIndex("index", index);
+    if (request.getResult() == Report.Result.UNRECOGNIZED) {
+      throw new InvalidInput("result", "the result can be ACTION_TAKEN or NO_ACTION");
+    }
     ApiError gone = CallError.nothingAt(ErrorReason.REPORT_NOT_FOUND, "open report", index);
-    call.submit(new Command.CloseReport(index))
-        .asAdministrator()
-        .failWith(gone, Outcome.NO_SUCH_POST)
-        .check();
-    return CloseReportResponse.getDefaultInstance();
+    call.sync();
+    if (!(call.commands(call.reader(), List.of(index)).get(index)
+        instanceof Command.Report report)) {
+      throw gone;
+    }
+    Command.CloseReport close =
+        Command.CloseReport.of(
+            report,
+            index,
+            Command.CloseReport.Result.valueOf(request.getResult().name()),
+            call.services().logFormat().getAsInt());
+    call.submit(close).asAdministrator().failWith(gone, Outcome.NO_SUCH_POST).check();
+    return CloseReportResponse.newBuilder()
+        .setResult(Report.Result.valueOf(close.result().name()))
+        .build();
   }
 
   private static Report encode(long index, Command.Report report) {
@@ -222,6 +245,10 @@ public record ReportMethods(Pages pages, TalkReader talks) {
             .setUser(report.name())
             .setAbout(report.about())
             .setText(report.text());
+    ReportText text = ReportText.parse(report.text());
+    if (!text.rules().isEmpty()) {
+      encoded.addAllRules(text.rules()).setComment(text.comment());
+    }
     return report.timeMs() == 0
         ? encoded
         : encoded.setCreateTime(PostMapping.time(report.timeMs()));

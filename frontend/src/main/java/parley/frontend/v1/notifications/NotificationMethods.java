@@ -6,11 +6,13 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -37,6 +39,7 @@ import parley.proto.v1.Notification;
 import parley.proto.v1.Notification.Kind;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
+import parley.proto.v1.Report;
 
 /** Answers ListNotifications, and reads the same for phones. */
 public record NotificationMethods(
@@ -63,7 +66,7 @@ public record NotificationMethods(
       throw new InvalidInput(
           "kinds",
           "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED, MODERATED,"
-              + " MESSAGE, POSTED, GROUP_REQUEST and GROUP_JOINED");
+              + " MESSAGE, POSTED, REPORT_CLOSED, GROUP_REQUEST and GROUP_JOINED");
     }
     Stretch range =
         pages.range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange());
@@ -84,7 +87,9 @@ public record NotificationMethods(
                   others.add(Posting.other(one.index(), one.group(), one.command(), one.post())));
     }
     PersonalRules own = call.await(then -> personal.read(user.name(), call::isPending, then));
-    NotificationRules rules = new NotificationRules(user.name(), own, request.getWithPostAlerts());
+    NotificationRules rules =
+        new NotificationRules(
+            user.name(), own, request.getWithPostAlerts(), request.getWithReportResults());
     UnreadCount.Unread unread =
         call.await(then -> unreadCount.read(reader, account, rules, call::isPending, then));
     Viewer viewer = new Viewer(user.name(), account.id(), true);
@@ -99,14 +104,34 @@ public record NotificationMethods(
     UnaryOperator<Post> detailed = pages.details(call, viewer, PostingPage.posts(page.entries()));
     return ListNotificationsResponse.newBuilder()
         .addAllNotifications(
-            page.entries().stream()
-                .map(one -> encode(one, user.name(), detailed, news))
-                .filter(rules::keeps)
-                .toList())
+            withoutHiddenNames(
+                call,
+                reader,
+                page.entries().stream()
+                    .map(one -> encode(one, user.name(), detailed, news))
+                    .filter(rules::keeps)
+                    .toList()))
         .setNextPageToken(page.nextPageToken())
         .setUnread(unread.count())
         .setReadIndex(unread.readIndex())
         .build();
+  }
+
+  /** A user can report somebody by id whose name a block hides. The result must not reveal it. */
+  private static List<Notification> withoutHiddenNames(
+      Call call, Reader reader, List<Notification> page) {
+    Predicate<Notification> isResult = one -> one.getKind() == Kind.REPORT_CLOSED;
+    List<String> reported =
+        page.stream().filter(isResult).map(Notification::getAbout).distinct().toList();
+    List<String> known =
+        call.profiles(reader, reported, List.of(), "").stream().map(PublicProfile::name).toList();
+    return page.stream()
+        .map(
+            one ->
+                isResult.test(one) && !known.contains(one.getAbout())
+                    ? one.toBuilder().clearAbout().build()
+                    : one)
+        .toList();
   }
 
   /** See {@link NotificationPages#read}. */
@@ -140,7 +165,7 @@ public record NotificationMethods(
             personal.read(
                 user,
                 call::isPending,
-                own -> read.accept(news, new NotificationRules(user, own, true))));
+                own -> read.accept(news, new NotificationRules(user, own, true, true))));
   }
 
   private static List<Posting> postings(TalkNews.Page news) {
@@ -163,6 +188,10 @@ public record NotificationMethods(
     }
     if (posting.command() instanceof Command.Report report) {
       notification.setAbout(report.about());
+    } else if (posting.command() instanceof Command.CloseReport close) {
+      notification
+          .setAbout(close.about())
+          .setReportResult(Report.Result.valueOf(close.result().name()));
     } else if (posting.command() instanceof Command.SetMembership set) {
       notification.setUser(set.member()).setAbout(posting.deed().by());
     }
@@ -186,6 +215,8 @@ public record NotificationMethods(
       return set.role() == GroupRole.REQUESTED ? Kind.GROUP_REQUEST : Kind.GROUP_JOINED;
     } else if (posting.command() instanceof Command.Report) {
       return Kind.REPORTED;
+    } else if (posting.command() instanceof Command.CloseReport) {
+      return Kind.REPORT_CLOSED;
     } else if (posting.command() instanceof Command.RemovePost) {
       return Kind.MODERATED;
     } else if (posting.command() instanceof Command.TalkMessage) {

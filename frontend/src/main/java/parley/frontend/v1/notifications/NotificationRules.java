@@ -7,6 +7,7 @@ import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.personal.PersonalRules;
+import parley.log.Command;
 import parley.log.PostingKind;
 import parley.proto.v1.Filter;
 import parley.proto.v1.FilterMatch;
@@ -18,7 +19,8 @@ import parley.proto.v1.TalkMessage;
  * Applies a user's filters, muted threads and post alerts alike to lists, unread counts and push
  * notifications.
  */
-record NotificationRules(String user, PersonalRules rules, boolean withPostAlerts) {
+record NotificationRules(
+    String user, PersonalRules rules, boolean withPostAlerts, boolean withReportResults) {
 
   /** Selects the user's notifications, as far as they pass a further test. */
   PostingPage.Selection select(
@@ -35,6 +37,9 @@ record NotificationRules(String user, PersonalRules rules, boolean withPostAlert
   }
 
   private boolean isListed(Posting posting) {
+    if (posting.command() instanceof Command.CloseReport) {
+      return withReportResults;
+    }
     // A post from elsewhere is an announcement, which nothing hides.
     if (posting.post().isEmpty() || posting.source() == PostingPage.Source.OTHERS) {
       return true;

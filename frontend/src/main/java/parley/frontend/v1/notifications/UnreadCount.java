@@ -51,6 +51,7 @@ public final class UnreadCount {
       String user,
       PersonalRules own,
       boolean withPostAlerts,
+      boolean withReportResults,
       boolean withGroups,
       BooleanSupplier isWanted,
       Consumer<Unread> then) {
@@ -64,7 +65,7 @@ public final class UnreadCount {
                 read(
                     withGroups ? reader.withGroups() : reader,
                     privateAccount,
-                    new NotificationRules(user, own, withPostAlerts),
+                    new NotificationRules(user, own, withPostAlerts, withReportResults),
                     isWanted,
                     then),
             () -> {});

@@ -82,7 +82,12 @@ final class PictureDeletion {
         }
       } else if (use instanceof Command.Report report
           && report.copied().stream().anyMatch(copy -> UploadedPictures.isPostWith(copy, file))) {
-        removals.add(new Command.CloseReport(index));
+        removals.add(
+            Command.CloseReport.of(
+                report,
+                index,
+                Command.CloseReport.Result.ACTION_TAKEN,
+                call.services().logFormat().getAsInt()));
         others++;
       } else if (use instanceof Command.TalkMessage message
           && UploadedPictures.isPostWith(message.asPost(), file)) {

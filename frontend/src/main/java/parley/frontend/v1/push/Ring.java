@@ -88,6 +88,8 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
       case REPORTED ->
           words.official(
               "admin.report", Text.of("{name} reported {other}", name, notification.getAbout()));
+      // Apps could not load this notification, so it has an alert that they do not subscribe to.
+      case REPORT_CLOSED -> words.official("report_closed", Text.of("Your report was reviewed"));
       case MODERATED ->
           words.official(
               MENTION,

@@ -111,6 +111,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             user.name(),
             request.getWithMessages(),
             request.getWithPostAlerts(),
+            request.getWithReportResults(),
             readerAs(user.name()).readsGroups());
     withFilters = request.getWithFilters();
     withAnnouncements = request.getWithAnnouncements();

@@ -50,7 +50,12 @@ public final class Inboxes implements NoticeListener, AccessListener {
    * @param withMessages only for home timelines that have proved this user
    * @param withGroups likewise
    */
-  record Owner(String user, boolean withMessages, boolean withPostAlerts, boolean withGroups) {}
+  record Owner(
+      String user,
+      boolean withMessages,
+      boolean withPostAlerts,
+      boolean withReportResults,
+      boolean withGroups) {}
 
   private enum State {
     IDLE,
@@ -220,6 +225,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
                 owner.user(),
                 rules,
                 owner.withPostAlerts(),
+                owner.withReportResults(),
                 owner.withGroups(),
                 this::isWanted,
                 this::countTalks);

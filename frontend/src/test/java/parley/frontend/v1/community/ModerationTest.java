@@ -262,7 +262,7 @@ class ModerationTest {
             "ann suspended bob [bob] 2",
             "ann deleted a post by bob [bob] 0",
             "ann changed the profile of bob [bob] 0",
-            "ann closed report %d [] 0".formatted(report),
+            "ann closed report %d about bob [bob] 0".formatted(report),
             "ann made a link that gives cy a new password [cy] 0",
             "ann withdrew invitation %d [] 0".formatted(links),
             "ann made 30 links, each for one person [] 0",
