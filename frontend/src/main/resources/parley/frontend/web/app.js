@@ -160,7 +160,7 @@ function settingsKnown(url) {
 
 /** Shows the welcome above a new member's first view. */
 function drawWelcome(view) {
-  const isFirst = isNewcomer() && madeFor === 'reader' && !isEntrance(location) && !view.passing && !document.hidden;
+  const isFirst = isNewcomer() && madeFor === 'reader' && !isEntrance(location) && reading && !document.hidden;
   if (!isFirst && welcomedAt !== view.address) {
     welcomedAt = undefined;
     return;
