@@ -1,6 +1,7 @@
 /** Lets administrators change the community. It asks first where a change locks people out, or publishes posts. */
 import { community, isClosed, learnCommunity } from './community.js';
 import { ask, choice, field, form, h, say } from './dom.js';
+import { rich, t } from './i18n/translate.js';
 import { passwordOffer, withoutPassword } from './invitations.js';
 import { call } from './net.js';
 import { tell } from './session.js';
@@ -24,20 +25,20 @@ function description() {
   const limited = name => ({ name, dir: 'auto', maxlength: CHARACTERS_MAX[name], autocomplete: 'off' });
   return form(
     [
-      h('p', { class: 'muted' }, 'Everybody can read these and the rules, also without signing in.'),
-      field('Name', h('input', { ...limited('name'), value: shown.name })),
-      field('About', h('textarea', { ...limited('about'), rows: '3' }, shown.about)),
+      h('p', { class: 'muted' }, t('Everybody can read these and the rules, also without signing in.')),
+      field(t('Name'), h('input', { ...limited('name'), value: shown.name })),
+      field(t('About'), h('textarea', { ...limited('about'), rows: '3' }, shown.about)),
       field(
-        'Contact',
+        t('Contact'),
         h('input', { ...limited('contact'), value: shown.contact }),
-        'How people reach you if they can’t sign in.',
+        t('How people reach you if they can’t sign in.'),
       ),
     ],
-    'Save',
+    t('Save'),
     async values => {
       await save(changesOf(values, shown));
       shown = values;
-      say('Saved');
+      say(t('Saved'));
     },
   );
 }
@@ -49,7 +50,7 @@ function rules() {
   const add = h(
     'button',
     { type: 'button', 'data-action': 'add-rule', onclick: () => addRule('').focus() },
-    'Add a rule',
+    t('Add a rule'),
   );
 
   function addRule(value) {
@@ -58,8 +59,8 @@ function rules() {
       value,
       dir: 'auto',
       maxlength: CHARACTERS_MAX.rule,
-      placeholder: number <= shown.length ? 'Given up' : null,
-      'aria-label': `Rule ${number}`,
+      placeholder: number <= shown.length ? t('rule|Given up') : null,
+      'aria-label': t('Rule {number}', { number }),
     });
     list.append(h('li', {}, input));
     add.hidden = number >= RULES_MAX;
@@ -85,51 +86,56 @@ function rules() {
     const reworded = now
       .map(
         (text, i) =>
-          texts[i] && texts[i] !== text && h('li', { value: i + 1 }, h('del', {}, text), ' ', h('ins', {}, texts[i])),
+          texts[i] &&
+          texts[i] !== text &&
+          h('li', { value: i + 1 }, h('del', { dir: 'auto' }, text), ' ', h('ins', { dir: 'auto' }, texts[i])),
       )
       .filter(Boolean);
     const send = () => save({ rules: { texts } });
     if (!reworded.length) {
       await send();
-    } else if (!(await ask('Change what earlier reasons say?', rewording(reworded), 'Change rules', send))) {
+    } else if (!(await ask(t('Change what earlier reasons say?'), rewording(reworded), t('Change rules'), send))) {
       return;
     }
     draw();
-    say('Rules saved');
+    say(t('Rules saved'));
   }
 
   draw();
-  const hint = 'To give up a rule, empty it. The others keep their numbers.';
-  return form([h('p', { class: 'muted' }, hint), list, h('p', {}, add)], 'Save', saveRules);
+  const hint = t('To give up a rule, empty it. The others keep their numbers.');
+  return form([h('p', { class: 'muted' }, hint), list, h('p', {}, add)], t('Save'), saveRules);
 }
 
 const rewording = items => [
-  h('p', {}, 'Suspensions, notifications and the log name a rule by its number. They will show the new text:'),
+  h('p', {}, t('Suspensions, notifications and the log name a rule by its number. They will show the new text:')),
   h('ol', { class: 'rules' }, items),
-  h('p', {}, 'If the meaning changes, empty the old rule and add a new one instead.'),
+  h('p', {}, t('If the meaning changes, empty the old rule and add a new one instead.')),
 ];
 
 /** Creates what the answering host lacks to keep a closed community secret. */
-export const warnings = () => (community.warnings ?? []).map(text => h('p', { class: 'caution sentence' }, text));
+export const warnings = () =>
+  (community.warnings ?? []).map(text => h('p', { class: 'caution sentence', lang: 'en', dir: 'auto' }, text));
 
-const ANYONE_READS = 'Anyone can sign up, and then read everything that members have written.';
+const ANYONE_READS = t('Anyone can sign up, and then read everything that members have written.');
 
 async function close(changes, joiners) {
   const lockedOut = await withoutPassword();
   return ask(
-    'Close the community?',
+    t('Close the community?'),
     [
       h(
         'p',
         {},
-        'Only members can read from now on. Only an operator can open it again. ',
-        'Programs that don’t sign in stop working.',
+        t(
+          'Only members can read from now on. Only an operator can open it again. Programs that don’t sign in stop working.',
+        ),
       ),
-      (lockedOut.names.length > 0 || lockedOut.isPart) && passwordOffer(lockedOut, ', and can’t sign in any more'),
-      joiners === 'EVERYBODY' && h('p', { class: 'caution' }, `${ANYONE_READS} Choose who can join to prevent that.`),
+      (lockedOut.names.length > 0 || lockedOut.isPart) && passwordOffer(lockedOut, true),
+      joiners === 'EVERYBODY' &&
+        h('p', { class: 'caution' }, ANYONE_READS, ' ', t('Choose who can join to prevent that.')),
       ...warnings(),
     ],
-    'Close community',
+    t('Close community'),
     () => save(changes),
   );
 }
@@ -142,31 +148,37 @@ function admission() {
   const readers = () =>
     isClosed()
       ? group(
-          'Who can read',
+          t('Who can read'),
           h(
             'p',
             {},
-            'Only members. Opening would publish what they wrote, so only an operator can do it: ',
-            h('code', {}, 'parley community --readers everybody'),
+            rich('Only members. Opening would publish what they wrote, so only an operator can do it: {command}', {
+              command: h('code', {}, 'parley community --readers everybody'),
+            }),
           ),
         )
       : group(
-          'Who can read',
-          option('readers', 'EVERYBODY', 'Everybody'),
-          option('readers', 'MEMBERS', 'Only members'),
+          t('Who can read'),
+          option('readers', 'EVERYBODY', t('Everybody')),
+          option('readers', 'MEMBERS', t('Only members')),
         );
   const place = h('div', {}, readers());
   return form(
     [
       place,
       group(
-        'Who can join',
-        option('joiners', 'EVERYBODY', 'Everybody'),
-        option('joiners', 'APPROVED', 'People whom an administrator approves', 'People with a link needn’t wait.'),
-        option('joiners', 'INVITED', 'Only people with a link'),
+        t('Who can join'),
+        option('joiners', 'EVERYBODY', t('Everybody')),
+        option(
+          'joiners',
+          'APPROVED',
+          t('People whom an administrator approves'),
+          t('People with a link needn’t wait.'),
+        ),
+        option('joiners', 'INVITED', t('Only people with a link')),
       ),
     ],
-    'Save',
+    t('Save'),
     async values => {
       const changes = changesOf(values, shown);
       await learnCommunity();
@@ -174,15 +186,15 @@ function admission() {
       if (changes.readers === 'MEMBERS') {
         isSaved = await close(changes, changes.joiners ?? community.joiners);
       } else if (changes.joiners === 'EVERYBODY' && isClosed()) {
-        const effect = h('p', { class: 'caution' }, `This publishes the community. ${ANYONE_READS}`);
-        isSaved = await ask('Let everybody join?', [effect], 'Let everybody join', () => save(changes));
+        const effect = h('p', { class: 'caution' }, t('This publishes the community.'), ' ', ANYONE_READS);
+        isSaved = await ask(t('Let everybody join?'), [effect], t('Let everybody join'), () => save(changes));
       } else {
         await save(changes);
       }
       if (isSaved) {
         shown = values;
         place.replaceChildren(isClosed() ? readers() : place.firstChild);
-        say('Saved');
+        say(t('Saved'));
       }
     },
   );
@@ -195,9 +207,9 @@ export function settingsPart() {
     content: h(
       'div',
       { class: 'settings' },
-      section('admission', 'Readers and members', admission()),
-      section('description', 'Description', description()),
-      section('rules', 'Rules', rules()),
+      section('admission', t('Readers and members'), admission()),
+      section('description', t('Description'), description()),
+      section('rules', t('Rules'), rules()),
     ),
   };
 }

@@ -5,31 +5,27 @@ import {
   community,
   introduction,
   isClosed,
-  isOperator,
   learnCommunity,
   refreshCommunity,
-  ruleWords,
   toDecide,
 } from './community.js';
 import { settingsPart, warnings } from './community-settings.js';
 import { markCopies } from './document/list.js';
-import { actionButton, ask, h, say } from './dom.js';
+import { actionButton, h } from './dom.js';
 import { pagedFeed, settle } from './feed.js';
 import { groupMark } from './group/labels.js';
+import { rich, t } from './i18n/translate.js';
 import { linksPart } from './invitations.js';
 import { manageButton, removeAccount, removeMessage, removePost, setStanding, standingTag } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
-import { avatar, meet, nameLink, userLink } from './people.js';
+import { avatar, called, meet, nameLink, userLink } from './people.js';
 import { contentOf } from './post.js';
+import { auditRow, JOINERS } from './report/audit.js';
+import { closeReport } from './report/close.js';
+import { ruleList } from './report/rules.js';
 import { bus, tell } from './session.js';
 import { dayOf, timeOf } from './text.js';
 import { searchForm } from './timelines.js';
-
-const JOINERS = {
-  EVERYBODY: 'Everybody can join.',
-  APPROVED: 'An administrator approves new members.',
-  INVITED: 'New members need a link from an administrator.',
-};
 
 function aboutPart() {
   const { administrators = [], joiners } = community;
@@ -42,7 +38,7 @@ function aboutPart() {
       h(
         'section',
         {},
-        h('h2', {}, 'Administrators'),
+        h('h2', {}, t('Administrators')),
         administrators.length
           ? h(
               'ul',
@@ -52,8 +48,9 @@ function aboutPart() {
           : h(
               'p',
               {},
-              'There are none yet. An operator names the first one: ',
-              h('code', {}, 'parley member NAME --administrator'),
+              rich('There are none yet. An operator names the first one: {command}', {
+                command: h('code', {}, 'parley member NAME --administrator'),
+              }),
             ),
       ),
     ),
@@ -75,81 +72,81 @@ function requestRow(user) {
     if (waits) {
       await setStanding(user, 'MEMBER');
     }
-    settle(user, buttons, waits ? 'Approved' : 'Decided already');
+    settle(user, buttons, waits ? t('Approved') : t('Decided already'));
   };
-  const decline = async () => (await removeAccount(user)) && settle(user, buttons, 'Declined');
+  const decline = async () => (await removeAccount(user)) && settle(user, buttons, t('Declined'));
   const buttons = h(
     'div',
     { class: 'buttons' },
-    actionButton('decline', 'Decline', decline, { 'aria-label': `Decline ${user.name}` }),
-    actionButton('approve', 'Approve', approve, { 'aria-label': `Approve ${user.name}`, class: 'primary' }),
+    actionButton('decline', t('Decline'), decline, { 'aria-label': t('Decline {name}', { name: user.name }) }),
+    actionButton('approve', t('Approve'), approve, {
+      'aria-label': t('Approve {name}', { name: user.name }),
+      class: 'primary',
+    }),
   );
   return h(
     'article',
     { class: 'case', 'data-user': user.name, tabindex: '-1' },
     h('header', {}, nameLink(user.name), user.createTime && timeOf(user.createTime)),
-    words.length ? words.flatMap(text => contentOf({ text })) : h('p', { class: 'muted' }, 'They gave no reason.'),
+    words.length ? words.flatMap(text => contentOf({ text })) : h('p', { class: 'muted' }, t('They gave no reason.')),
     user.outcome ?? buttons,
   );
 }
 
 /** Shows the copy of a reported post. */
 function copyOf(post) {
-  const remove = async () => (await removePost(post)) && settle(post, button, 'Deleted');
-  const button = actionButton('remove-post', 'Delete post', remove, { class: 'link' });
+  const remove = async () => (await removePost(post)) && settle(post, button, t('Deleted'));
+  const button = actionButton('remove-post', t('Delete post'), remove, { class: 'link danger' });
   // Administrators cannot open a post in a group of which they are not members.
-  const source = groupMark(post.group) ?? h('a', { href: `/@${post.author}/${post.index}` }, 'Open post');
-  return h(
-    'blockquote',
-    {},
-    contentOf(post),
-    h('footer', {}, source, post.outcome ?? button),
-  );
+  const source = groupMark(post.group) ?? h('a', { href: `/@${post.author}/${post.index}` }, t('Open post'));
+  return h('blockquote', {}, contentOf(post), h('footer', {}, source, post.outcome ?? button));
 }
 
 /** Shows the copy of a reported message. Administrators cannot open its conversation. */
 function copyOfMessage(message) {
-  const remove = async () => (await removeMessage(message)) && settle(message, button, 'Deleted');
-  const button = actionButton('remove-message', 'Delete message', remove, { class: 'link' });
+  const remove = async () => (await removeMessage(message)) && settle(message, button, t('Deleted'));
+  const button = actionButton('remove-message', t('Delete message'), remove, { class: 'link danger' });
   return h(
     'blockquote',
     {},
     contentOf(message),
-    h('footer', {}, h('span', { class: 'tag' }, 'private message'), message.outcome ?? button),
+    h('footer', {}, h('span', { class: 'tag' }, t('private message')), message.outcome ?? button),
   );
 }
 
 function reportRow(report) {
-  const { index, user, about, text, posts = [], messages = [], createTime } = report;
+  const { index, user, about, rules = [], posts = [], messages = [], createTime } = report;
+  const text = rules.length ? report.comment : report.text;
   markCopies(report);
   const close = async () => {
-    const effect = h(
-      'p',
-      {},
-      'This erases the report and its copies. It deletes no post or message, and nobody is told.',
-    );
-    const send = () => unlessGone(call('DELETE', path`/v1/reports/${index}`));
-    if (await ask('Close this report?', [effect], 'Close report', send)) {
-      settle(report, buttons, 'Closed');
+    const outcome = await closeReport(index, report.isActedOn || posts.some(post => post.outcome));
+    if (outcome) {
+      settle(report, buttons, outcome);
       refreshCommunity();
     }
   };
-  const showDeleted = () => manage.replaceWith(h('span', { class: 'tag' }, 'account deleted'));
-  const manage = manageButton(about, ({ isRemoved }) => isRemoved && showDeleted(), {
-    label: ['Manage ', h('bdi', {}, about)],
-  });
+  const showDeleted = () => manage.replaceWith(h('span', { class: 'tag' }, t('account deleted')));
+  const changed = ({ isRemoved }) => {
+    report.isActedOn = true;
+    if (isRemoved) {
+      showDeleted();
+    }
+  };
+  const manage = manageButton(about, changed, { label: rich('Manage {name}', { name: called(about) }) });
+  const title = rich('{user} reported {about}', { user: userLink(user), about: userLink(about) });
   const buttons = h(
     'div',
     { class: 'buttons' },
     manage,
-    actionButton('close-report', 'Close report', close, { class: 'primary' }),
+    actionButton('close-report', t('Close report'), close, { class: 'primary' }),
   );
   // Without an answer the button stays, and tells why it fails.
   call('GET', path`/v1/users/${about}`).catch(error => error.status === 404 && showDeleted());
   return h(
     'article',
     { class: 'case', 'data-report': index, tabindex: '-1' },
-    h('header', {}, h('span', {}, userLink(user), ' reported ', userLink(about)), createTime && timeOf(createTime)),
+    h('header', {}, h('span', {}, title), createTime && timeOf(createTime)),
+    ruleList(rules),
     text && contentOf({ text }),
     posts.map(post => (messages.includes(post.index) ? copyOfMessage(post) : copyOf(post))),
     report.outcome ?? buttons,
@@ -158,18 +155,23 @@ function reportRow(report) {
 
 function decisionsPart() {
   const reports = pagedFeed('/v1/reports', 'reports', {
-    label: 'Reports',
-    nothing: 'No open reports.',
+    label: t('Reports'),
+    nothing: t('No open reports.'),
     render: reportRow,
   });
   const requests = pagedFeed('/v1/users', 'users', {
-    label: 'Requests to join',
-    nothing: 'Nobody is waiting.',
+    label: t('Requests to join'),
+    nothing: t('Nobody is waiting.'),
     render: requestRow,
     key: user => user.name,
     parameters: { standing: 'WAITING' },
   });
-  const fresh = h('button', { 'data-new-posts': '1', hidden: true, onclick: () => tell('redraw') }, '↑ More to decide');
+  const fresh = h(
+    'button',
+    { 'data-new-posts': '1', hidden: true, onclick: () => tell('redraw') },
+    '↑ ',
+    t('More to decide'),
+  );
   let listed = toDecide();
   return {
     ready: Promise.all([reports.ready, requests.ready]),
@@ -181,9 +183,9 @@ function decisionsPart() {
       'div',
       { class: 'decisions' },
       h('div', { class: 'fresh' }, fresh),
-      h('h2', {}, 'Reports'),
+      h('h2', {}, t('Reports')),
       reports.element,
-      h('h2', {}, 'Requests to join'),
+      h('h2', {}, t('Requests to join')),
       requests.element,
     ),
   };
@@ -198,13 +200,18 @@ function memberRow(user) {
     who.replaceChildren(
       nameLink(user.name),
       standingTag(user) || '',
-      h('small', {}, user.createTime && `Joined ${dayOf(user.createTime)}. `, !user.hasPassword && 'No password.'),
+      h(
+        'small',
+        {},
+        user.createTime && [t('Joined {day}.', { day: dayOf(user.createTime) }), ' '],
+        !user.hasPassword && t('No password.'),
+      ),
     );
   const button = manageButton(user.name, changed => {
     Object.assign(user, changed);
     draw();
     if (user.isRemoved) {
-      settle(user, button, 'Deleted');
+      settle(user, button, t('Deleted'));
     }
   });
   draw();
@@ -219,8 +226,8 @@ function memberRow(user) {
 
 function membersPart({ q = '', standing }) {
   const feed = pagedFeed('/v1/users', 'users', {
-    label: 'Members',
-    nothing: 'Nobody found.',
+    label: t('Members'),
+    nothing: t('Nobody found.'),
     render: memberRow,
     key: user => user.name,
     parameters: { query: q, standing },
@@ -237,36 +244,22 @@ function membersPart({ q = '', standing }) {
   return {
     ready: feed.ready,
     content: [
-      searchForm(q, 'Find members', h('input', { type: 'hidden', name: 'show', value: 'members' }), '/community'),
+      searchForm(q, t('Find members'), h('input', { type: 'hidden', name: 'show', value: 'members' }), '/community'),
       h(
         'nav',
-        { class: 'views', 'aria-label': 'Members' },
-        filter('All'),
-        filter('Administrators', 'ADMINISTRATOR'),
-        filter('Suspended', 'SUSPENDED'),
+        { class: 'views', 'aria-label': t('Members') },
+        filter(t('All')),
+        filter(t('Administrators'), 'ADMINISTRATOR'),
+        filter(t('Suspended'), 'SUSPENDED'),
       ),
       feed.element,
     ],
   };
 }
 
-function deedRow({ by, text, rule, time }) {
-  return h(
-    'article',
-    { class: 'case', tabindex: '-1' },
-    h(
-      'header',
-      {},
-      h('span', {}, isOperator(by) ? `An operator ${by}` : userLink(by), ' ', h('bdi', {}, text)),
-      time && timeOf(time),
-    ),
-    rule > 0 && h('small', {}, 'Because of ', ruleWords(rule)),
-  );
-}
-
 function logPart() {
-  const feed = pagedFeed('/v1/community/deeds', 'deeds', { label: 'Log', render: deedRow });
-  const explanation = h('p', { class: 'muted' }, 'What administrators and operators did. Only they can read this.');
+  const feed = pagedFeed('/v1/community/deeds', 'deeds', { label: t('audit|Log'), render: auditRow });
+  const explanation = h('p', { class: 'muted' }, t('What administrators and operators did. Only they can read this.'));
   return { ready: feed.ready, content: [explanation, feed.element] };
 }
 
@@ -274,12 +267,12 @@ function logPart() {
 
 /** The parts of the view, by the `show` in its address. Each returns `content`, and perhaps `ready` and `update`. */
 const PARTS = new Map([
-  [undefined, ['About', aboutPart]],
-  ['decide', ['To decide', decisionsPart]],
-  ['members', ['Members', membersPart]],
-  ['links', ['Links', () => linksPart()]],
-  ['settings', ['Settings', settingsPart]],
-  ['log', ['Log', logPart]],
+  [undefined, [t('About'), aboutPart]],
+  ['decide', [t('To decide'), decisionsPart]],
+  ['members', [t('Members'), membersPart]],
+  ['links', [t('Links'), () => linksPart()]],
+  ['settings', [t('Settings'), settingsPart]],
+  ['log', [t('audit|Log'), logPart]],
 ]);
 
 export async function communityView(parameters) {
@@ -296,17 +289,17 @@ export async function communityView(parameters) {
       value === 'decide' && h('b', { class: 'number', 'data-to-decide': true }),
     ),
   );
-  const heading = h('bdi', {}, community.name || 'Community');
+  const heading = h('bdi', {}, community.name || t('Community'));
   const element = h(
     'div',
     {},
     h('h1', { tabindex: '-1', class: 'community-name' }, heading),
-    manages && h('nav', { class: 'views', 'aria-label': 'Community' }, tabs),
+    manages && h('nav', { class: 'views', 'aria-label': t('Community') }, tabs),
     isClosed() && (!show || show === 'settings') && warnings(),
     content,
   );
   const onCommunity = () => {
-    heading.textContent = community.name || 'Community';
+    heading.textContent = community.name || t('Community');
     update?.();
     if (administers() !== manages) {
       tell(element.isConnected ? 'redraw' : 'outdated');
@@ -314,7 +307,7 @@ export async function communityView(parameters) {
   };
   bus.addEventListener('community', onCommunity);
   return {
-    title: show ? title : 'Community',
+    title: show ? title : t('Community'),
     element,
     ready,
     feed: show === 'decide' ? { reveal: () => tell('redraw') } : undefined,

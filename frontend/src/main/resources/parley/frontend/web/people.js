@@ -284,6 +284,13 @@ export function muteButton(user) {
   return button;
 }
 
+/** @param {string} name @param {boolean} isBlocked */
+export async function setBlocked(name, isBlocked) {
+  await call(isBlocked ? 'PUT' : 'DELETE', path`/v1/users/${me()}/blocked/${name}`);
+  changed.delete(name); // a block ends the follows
+  tell('outdated');
+}
+
 function askToBlock(name, block) {
   const effect = h(
     'p',
@@ -301,20 +308,17 @@ function askToBlock(name, block) {
 export function blockButton(user, done = () => {}) {
   const { name } = user;
   const label = () => (user.blockedByViewer ? t('Unblock') : t('verb|Block'));
-  const send = method => call(method, path`/v1/users/${me()}/blocked/${name}`);
   async function toggle() {
     const blocks = !user.blockedByViewer;
     if (!blocks) {
-      await send('DELETE');
-    } else if (!(await askToBlock(name, () => send('PUT')))) {
+      await setBlocked(name, false);
+    } else if (!(await askToBlock(name, () => setBlocked(name, true)))) {
       return;
     }
     user.blockedByViewer = blocks;
-    changed.delete(name); // a block ends the follows
     button.textContent = label();
     const values = { user: nameLabel(name) };
     say(blocks ? rich('You blocked {user}', values) : rich('You unblocked {user}', values));
-    tell('outdated');
     done();
   }
   const onclick = () => toggle().catch(error => say(error.message));

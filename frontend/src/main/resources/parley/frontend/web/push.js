@@ -15,7 +15,7 @@ import { call, path, query, unlessGone } from './net.js';
 import { bus, me, tell, token } from './session.js';
 import { onElsewhere, recall, remember } from './storage.js';
 
-const ALERTS = ['mention', 'favourite', 'reblog', 'follow', 'status', 'admin.sign_up', 'admin.report'];
+const ALERTS = ['mention', 'favourite', 'reblog', 'follow', 'status', 'admin.sign_up', 'admin.report', 'report_closed'];
 const SUBSCRIBING_MS = 30_000;
 const BLOCKED = t('Your browser blocks notifications from this page. Allow them in its settings.');
 
@@ -87,7 +87,11 @@ async function renew(ring) {
   const registration = await navigator.serviceWorker.ready;
   const used = token();
   const present = await registration.pushManager.getSubscription();
-  if (present && !ring && present.endpoint === (await unlessGone(call('GET', address())))?.endpoint) {
+  const stored = present && !ring && (await unlessGone(call('GET', address())));
+  if (stored && stored.endpoint === present.endpoint) {
+    if (!ALERTS.every(alert => stored.alerts?.includes(alert))) {
+      await call('PUT', address(), { body: { alerts: ALERTS } }); // an older release has subscribed
+    }
     return;
   }
   await unsubscribe(registration); // it may be another user's, or the push service may have ended it

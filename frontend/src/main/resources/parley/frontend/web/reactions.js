@@ -1,9 +1,10 @@
 /** The buttons below each post. They change at once, and `outbox.js` tells the cluster. */
 import { h, icon } from './dom.js';
+import { t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
 import { wish, wished } from './outbox.js';
 import { bus, me, tell } from './session.js';
-import { count, shortly } from './text.js';
+import { shortly } from './text.js';
 
 const KNOWN_MAX = 5_000;
 
@@ -11,9 +12,9 @@ const KNOWN_MAX = 5_000;
 const REPLIES_MAX = 1_000;
 
 const REACTIONS = {
-  boost: { label: 'Boost', number: 'boostCount', key: 'b' },
-  like: { label: 'Like', number: 'likeCount', key: 'l' },
-  bookmark: { label: 'Bookmark', key: 's' },
+  boost: { label: t('verb|Boost'), number: 'boostCount', key: 'b' },
+  like: { label: t('verb|Like'), number: 'likeCount', key: 'l' },
+  bookmark: { label: t('verb|Bookmark'), key: 's' },
 };
 
 /** The latest numbers of each post. Lists that were loaded earlier have older ones. */
@@ -62,17 +63,22 @@ export function numbersOf(index) {
   };
 }
 
-function drawNumber(row, action, label, number, one, many) {
+function drawNumber(row, action, number, label) {
   const button = row.querySelector(`[data-action=${action}]`);
-  button.setAttribute('aria-label', number ? `${label}, ${count(number, one, many)}` : label);
+  button.setAttribute('aria-label', number ? label : button.title);
   button.querySelector('span').textContent = shortly(number);
 }
 
 function drawReplies(row, number) {
   if (number < REPLIES_MAX) {
-    drawNumber(row, 'reply', 'Reply', number, 'reply', 'replies');
+    drawNumber(
+      row,
+      'reply',
+      number,
+      t('{count, plural, one {Reply, # reply} other {Reply, # replies}}', { count: number }),
+    );
   } else {
-    drawNumber(row, 'reply', 'Reply', REPLIES_MAX, '', 'replies or more');
+    drawNumber(row, 'reply', REPLIES_MAX, t('Reply, {count} replies or more', { count: REPLIES_MAX }));
     row.querySelector('[data-action=reply] span').append('+');
   }
 }
@@ -82,9 +88,14 @@ function draw(row) {
   const { replies, boosts, likes } = numbersOf(index);
   drawReplies(row, replies);
   if (row.querySelector('[data-action=boost]')) {
-    drawNumber(row, 'boost', 'Boost', boosts, 'boost');
+    drawNumber(
+      row,
+      'boost',
+      boosts,
+      t('{count, plural, one {Boost, # boost} other {Boost, # boosts}}', { count: boosts }),
+    );
   }
-  drawNumber(row, 'like', 'Like', likes, 'like');
+  drawNumber(row, 'like', likes, t('{count, plural, one {Like, # like} other {Like, # likes}}', { count: likes }));
   for (const reaction of Object.keys(REACTIONS)) {
     row.querySelector(`[data-action=${reaction}]`)?.setAttribute('aria-pressed', isOn(reaction, index));
   }
@@ -131,7 +142,7 @@ export function reactionsTo(post, reply) {
   const row = h(
     'div',
     { class: 'reactions', 'data-reactions': post.index },
-    button('reply', 'Reply', 'r', reply, { 'aria-expanded': 'false' }),
+    button('reply', t('verb|Reply'), 'r', reply, { 'aria-expanded': 'false' }),
     Object.entries(REACTIONS)
       .filter(([reaction]) => !(post.group && reaction === 'boost'))
       .map(([reaction, { label, key }]) => button(reaction, label, key, toggle)),

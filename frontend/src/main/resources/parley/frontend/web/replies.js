@@ -3,6 +3,7 @@
  * however deep the conversation goes.
  */
 import { h } from './dom.js';
+import { t } from './i18n/translate.js';
 import { postElement } from './post.js';
 
 const DRAWN_AT_ONCE = 200;
@@ -12,8 +13,8 @@ export class Replies {
   #replies = [];
   #items = new Map();
   #drawn = DRAWN_AT_ONCE;
-  #nothing = h('p', { class: 'nothing' }, 'No replies yet.');
-  #list = h('ol', { class: 'list', 'aria-label': 'Replies' });
+  #nothing = h('p', { class: 'nothing' }, t('No replies yet.'));
+  #list = h('ol', { class: 'list', 'aria-label': t('Replies') });
   element = h('div', { class: 'replies' }, this.#nothing, this.#list);
 
   /** @param post the index of the answered post */
@@ -86,7 +87,7 @@ export class Replies {
 }
 
 /** Replaces a post that was deleted, or whose author was deleted or muted. */
-export const missingPost = () => h('p', { class: 'missing' }, 'This post is no longer available.');
+export const missingPost = () => h('p', { class: 'missing' }, t('This post is no longer available.'));
 
 /** Replaces an article by {@link missingPost}. It stays while its author edits it. */
 export async function showMissing(article) {

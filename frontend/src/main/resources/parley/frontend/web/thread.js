@@ -1,12 +1,13 @@
 /** Shows a post with its conversation: the posts that it answers above, and its replies below. */
 import { h } from './dom.js';
+import { rich, t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
 import { threadMuteChoice } from './personal/controls.js';
 import { meetPosts, postElement } from './post.js';
 import { drawReactions, numbersOf } from './reactions.js';
 import { missingPost, Replies, showMissing } from './replies.js';
 import { bus, me } from './session.js';
-import { count, exactly } from './text.js';
+import { exactly } from './text.js';
 import { unsentList } from './unsent.js';
 
 const IN_THREAD = { inThread: true, context: 'THREAD' };
@@ -16,12 +17,12 @@ const REPLIES_PER_POLL = 100; // longer threads are polled less often
 /** Shows when a post was written, and how many people boost and like it. */
 function drawFacts(element, { author, index, createTime }) {
   const { boosts, likes } = numbersOf(index);
-  const people = (number, one, show) =>
-    number > 0 ? [' · ', h('a', { href: `/@${author}/${index}?show=${show}` }, count(number, one))] : [];
+  const people = (number, text, show) =>
+    number > 0 ? [' · ', h('a', { href: `/@${author}/${index}?show=${show}` }, text)] : [];
   element.replaceChildren(
     createTime ? h('time', { datetime: createTime }, exactly(createTime)) : '',
-    ...people(boosts, 'boost', 'boosts'),
-    ...people(likes, 'like', 'likes'),
+    ...people(boosts, t('{count, plural, one {# boost} other {# boosts}}', { count: boosts }), 'boosts'),
+    ...people(likes, t('{count, plural, one {# like} other {# likes}}', { count: likes }), 'likes'),
   );
 }
 
@@ -64,14 +65,14 @@ export async function threadView({ name, index }) {
   article.querySelector('.reactions').before(facts);
 
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
-  const more = h('button', { 'data-action': 'more', onclick: showMore }, 'Show more replies');
+  const more = h('button', { 'data-action': 'more', onclick: showMore }, t('Show more replies'));
   const outbox = unsentList(entry => entry.replyTo === post.index || replies.has(entry.replyTo));
 
   function draw() {
     drawFacts(facts, post);
     waiting = waiting.filter(reply => !replies.has(reply.index));
     const number = waiting.filter(reply => !reply.isGap).length;
-    fresh.textContent = `↓ ${count(number, 'new reply', 'new replies')}`;
+    fresh.textContent = `↓ ${t('{count, plural, one {# new reply} other {# new replies}}', { count: number })}`;
     fresh.dataset.newPosts = number;
     fresh.hidden = !number;
     more.hidden = !replies.hasMore && !next;
@@ -152,18 +153,18 @@ export async function threadView({ name, index }) {
     h('div', { class: 'fresh' }, fresh),
     h(
       'ol',
-      { class: 'list above', 'aria-label': 'Conversation up to this post' },
+      { class: 'list above', 'aria-label': t('Conversation up to this post') },
       ancestors.flatMap((above, at) => [gapBefore(above, at), h('li', {}, postElement(above, IN_THREAD))]),
       gapBefore(post, ancestors.length),
       h(
         'li',
         { 'aria-current': 'true' },
-        h('h1', { tabindex: '-1', class: 'unseen' }, 'Post by ', h('bdi', {}, name)),
+        h('h1', { tabindex: '-1', class: 'unseen' }, rich('Post by {name}', { name })),
         article,
       ),
     ),
     me() && threadMuteChoice(post),
-    h('h2', {}, 'Replies'),
+    h('h2', {}, t('Replies')),
     outbox,
     replies.element,
     more,
@@ -171,7 +172,7 @@ export async function threadView({ name, index }) {
   replies.append(first.replies);
   draw();
   return {
-    title: `Post by ${name}`,
+    title: t('Post by {name}', { name }),
     group: post.group,
     element,
     feed: { reveal },

@@ -1,5 +1,6 @@
 /** Fetches documents with the reader's token, and saves them. The page never opens or embeds one. */
 import { h } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 
 /** A blob has the page's origin, so its type must be one that no browser renders. */
@@ -9,7 +10,7 @@ const BLOB_LIFETIME_MS = 60_000;
 /** Longer than for other calls, because one attempt over a slow connection can take a minute. */
 const RETRY_MS = 120_000;
 
-export const UNAVAILABLE = 'This document was deleted, or you don’t have access to it.';
+export const UNAVAILABLE = t('This document was deleted, or you don’t have access to it.');
 
 /** @param {Headers} headers */
 function fileName(headers) {

@@ -1,5 +1,6 @@
 /** Shows the documents of a post or a direct message. */
 import { h, icon, say } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { formatNumber } from '../text.js';
 import { fetchDocument, save, UNAVAILABLE } from './download.js';
 
@@ -35,12 +36,17 @@ export function downloadButton(info, load) {
     if (progress.hidden) {
       progress.removeAttribute('value');
       progress.hidden = false;
-      say('The download has started.', true);
+      say(t('The download has started.'), true);
       await load(progress).then(save, error => say(error.status === 404 ? UNAVAILABLE : error.message));
       progress.hidden = true;
     }
   }
-  const attributes = { class: 'document', 'data-action': 'download', title: `Download ${info.name}`, onclick };
+  const attributes = {
+    class: 'document',
+    'data-action': 'download',
+    title: t('Download {name}', { name: info.name }),
+    onclick,
+  };
   return h('button', attributes, documentLabel(info), icon('download'), progress);
 }
 
@@ -56,7 +62,7 @@ export function documentList(post) {
         )
       : h('li', { class: 'document' }, documentLabel(info)),
   );
-  return rows?.length ? h('ul', { class: 'documents', 'aria-label': 'Documents' }, rows) : null;
+  return rows?.length ? h('ul', { class: 'documents', 'aria-label': t('Documents') }, rows) : null;
 }
 
 /**

@@ -1,8 +1,8 @@
 /** The documents of a post or direct message that is being written. They upload in the meantime. */
 import { h, icon, say } from '../dom.js';
+import { locale, rich, t } from '../i18n/translate.js';
 import { path, query, upload } from '../net.js';
 import { me, token } from '../session.js';
-import { formatNumber, LANGUAGE, sentence } from '../text.js';
 import { FILE_BYTES_MAX, isExpired } from '../upload.js';
 import { documentLabel, formatSize } from './list.js';
 
@@ -26,19 +26,22 @@ export const isDocument = file => EXTENSIONS.some(extension => file.name.toLower
 /** Returns why a host would refuse a file, as far as that is known without an upload. @param {File} file */
 function problemOf(file) {
   if (!token()) {
-    return 'Only accounts with a password can add documents.';
+    return t('Only accounts with a password can add documents.');
   }
   if (!isDocument(file)) {
-    return `Choose a file whose name ends in ${new Intl.ListFormat(LANGUAGE, { type: 'disjunction' }).format(EXTENSIONS)}.`;
+    const extensions = new Intl.ListFormat(locale, { type: 'disjunction' }).format(EXTENSIONS);
+    return t('Choose a file whose name ends in {extensions}.', { extensions });
   }
-  return file.size > FILE_BYTES_MAX ? `This file is too large. The limit is ${formatSize(FILE_BYTES_MAX)}.` : '';
+  return file.size > FILE_BYTES_MAX
+    ? t('This file is too large. The limit is {size}.', { size: formatSize(FILE_BYTES_MAX) })
+    : '';
 }
 
 export class DocumentUploads {
   /** @type {Item[]} */
   #items = [];
   #onchange;
-  #list = h('ul', { class: 'documents', 'aria-label': 'Documents' });
+  #list = h('ul', { class: 'documents', 'aria-label': t('Documents') });
   #files = h('input', {
     type: 'file',
     accept: EXTENSIONS.join(),
@@ -54,7 +57,7 @@ export class DocumentUploads {
     'div',
     { class: 'document-uploads' },
     this.#list,
-    h('small', {}, 'Documents are shared as they are, including any author names and comments in them.'),
+    h('small', {}, t('Documents are shared as they are, including any author names and comments in them.')),
     this.#files,
   );
 
@@ -89,7 +92,7 @@ export class DocumentUploads {
     for (const uploaded of documents ?? []) {
       const item = Object.assign(this.#append(uploaded), { uploaded });
       if (isExpired(uploaded)) {
-        item.problem.append('This upload has expired. Remove the document, and add it again.');
+        item.problem.append(t('This upload has expired. Remove the document, and add it again.'));
       }
     }
   }
@@ -102,7 +105,7 @@ export class DocumentUploads {
   add(files) {
     const room = DOCUMENTS_MAX - this.count;
     if (files.length > room) {
-      say(`You can add up to ${formatNumber(DOCUMENTS_MAX)} documents.`);
+      say(t('You can add up to {limit} documents.', { limit: DOCUMENTS_MAX }));
     }
     for (const file of files.slice(0, room)) {
       this.#upload(this.#append({ name: file.name, sizeBytes: file.size }), file);
@@ -125,7 +128,7 @@ export class DocumentUploads {
       await upload(address, body, { progress, signal: item.controller.signal }).then(
         uploaded => {
           item.uploaded = { ...uploaded, time: Date.now() };
-          say(sentence('{name} was uploaded.', { name: file.name }), true);
+          say(rich('{name} was uploaded.', { name: file.name }), true);
         },
         error => this.#showFailure(item, file, error),
       );
@@ -141,16 +144,16 @@ export class DocumentUploads {
    */
   #showFailure(item, file, { status, reason, outdated, message }) {
     if (reason === 'DOCUMENT_TYPE') {
-      item.problem.append('The content of this file doesn’t match its name. Save it as a PDF, and add that.');
+      item.problem.append(t('The content of this file doesn’t match its name. Save it as a PDF, and add that.'));
       return;
     }
-    item.problem.append(outdated ? 'You can add documents once all hosts are upgraded.' : message);
+    item.problem.append(outdated ? t('You can add documents once all hosts are upgraded.') : message);
     if (status !== 400 && status !== 403) {
       const onclick = () => {
         item.remove.focus();
         this.#upload(item, file);
       };
-      item.problem.append(' ', h('button', { type: 'button', class: 'link', onclick }, 'Try again'));
+      item.problem.append(' ', h('button', { type: 'button', class: 'link', onclick }, t('Try again')));
     }
   }
 
@@ -167,9 +170,9 @@ export class DocumentUploads {
       row.remove();
       this.#onchange();
     };
-    const label = `Remove ${info.name}`;
+    const label = t('Remove {name}', { name: info.name });
     const item = {
-      progress: h('progress', { 'aria-label': `Upload of ${info.name}`, hidden: true }),
+      progress: h('progress', { 'aria-label': t('Upload of {name}', { name: info.name }), hidden: true }),
       problem: h('span', { class: 'problem', role: 'alert' }),
       remove: h(
         'button',

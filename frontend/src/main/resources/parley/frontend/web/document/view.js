@@ -1,5 +1,6 @@
 /** The view at /documents/INDEX/N/file, to which apps link. */
 import { h } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { me } from '../session.js';
 import { fetchDocument, UNAVAILABLE } from './download.js';
 import { downloadButton } from './list.js';
@@ -11,7 +12,7 @@ import { downloadButton } from './list.js';
  * @param {{index: string, position: number, signIn: () => {element: Element}}} options
  */
 export function documentView({ index, position, signIn }) {
-  const title = 'Document';
+  const title = t('Document');
   const heading = h('h1', { tabindex: '-1' }, title);
   const body = h('div', { 'aria-live': 'polite' });
   const element = h('div', { class: 'document-view' }, heading, body);
@@ -19,9 +20,9 @@ export function documentView({ index, position, signIn }) {
   /** @param {File} file */
   function offer(file) {
     body.replaceChildren(
-      h('p', {}, 'Select the document to save it on this device.'),
+      h('p', {}, t('Select the document to save it on this device.')),
       downloadButton({ name: file.name, sizeBytes: file.size }, async () => file),
-      h('small', {}, 'Parley doesn’t scan documents for viruses. Open it only if you trust the sender.'),
+      h('small', {}, t('Parley doesn’t scan documents for viruses. Open it only if you trust the sender.')),
     );
   }
 
@@ -29,19 +30,19 @@ export function documentView({ index, position, signIn }) {
   function explain({ status, message }) {
     if (!me() && (status === 401 || status === 404)) {
       element.replaceChildren(signIn().element);
-      element.querySelector('h1').after(h('p', { class: 'notice' }, 'Sign in to download this document.'));
+      element.querySelector('h1').after(h('p', { class: 'notice' }, t('Sign in to download this document.')));
       element.querySelector('h1').focus();
     } else if (status === 404) {
-      body.replaceChildren(h('p', {}, UNAVAILABLE), h('a', { class: 'button', href: '/' }, 'Go to Home'));
+      body.replaceChildren(h('p', {}, UNAVAILABLE), h('a', { class: 'button', href: '/' }, t('Go to Home')));
     } else {
-      body.replaceChildren(h('p', { class: 'problem' }, message), h('button', { onclick: load }, 'Try again'));
+      body.replaceChildren(h('p', { class: 'problem' }, message), h('button', { onclick: load }, t('Try again')));
     }
   }
 
   function load() {
-    const progress = h('progress', { 'aria-label': 'Download' });
+    const progress = h('progress', { 'aria-label': t('noun|Download') });
     heading.focus();
-    body.replaceChildren(h('p', {}, 'The document is loading.'), progress);
+    body.replaceChildren(h('p', {}, t('The document is loading.')), progress);
     return fetchDocument(index, position, progress).then(offer, explain);
   }
 

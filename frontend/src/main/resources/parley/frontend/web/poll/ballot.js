@@ -1,4 +1,5 @@
 /** Loads the results of a poll, and sends the reader's vote. */
+import { t } from '../i18n/translate.js';
 import { call, path, query, Refused } from '../net.js';
 import { me } from '../session.js';
 
@@ -15,8 +16,8 @@ import { me } from '../session.js';
 
 /** @type {Record<string, string>} */
 const REFUSALS = {
-  ALREADY_VOTED: 'You have already voted, and a vote can’t be changed.',
-  POLL_ENDED: 'The poll ended before your vote arrived.',
+  ALREADY_VOTED: t('You have already voted, and a vote can’t be changed.'),
+  POLL_ENDED: t('The poll ended before your vote arrived.'),
 };
 
 /** One reader's state of one poll. Only the cluster decides when the poll ends: the device's clock may be wrong. */
@@ -62,7 +63,7 @@ export class Ballot {
   async vote() {
     const choices = this.selected;
     if (!choices.length) {
-      throw new Error('Choose an option first.');
+      throw new Error(t('Choose an option first.'));
     }
     try {
       this.#accept(await this.#call('POST', '/votes', { user: this.#reader, choices }));

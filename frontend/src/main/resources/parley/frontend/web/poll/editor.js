@@ -1,5 +1,6 @@
 /** The part of the composer in which the author writes a poll. */
 import { choice, h, icon } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { formatNumber, isBlank } from '../text.js';
 
 /** @typedef {{options: string[], durationSeconds: number, multiple?: boolean, hideTotals?: boolean}} NewPoll */
@@ -31,15 +32,15 @@ const durationOptions = () =>
  */
 function problemOf(options, hasQuestion) {
   if (options.some(option => [...option].length > OPTION_CHARACTERS_MAX)) {
-    return `An option can have up to ${formatNumber(OPTION_CHARACTERS_MAX)} characters.`;
+    return t('An option can have up to {limit} characters.', { limit: OPTION_CHARACTERS_MAX });
   }
   if (new Set(options).size < options.length) {
-    return 'Two options are the same. Change one of them.';
+    return t('Two options are the same. Change one of them.');
   }
   if (options.length < OPTIONS_MIN) {
-    return 'Enter at least two options.';
+    return t('Enter at least two options.');
   }
-  return hasQuestion ? '' : 'Write your question above the options.';
+  return hasQuestion ? '' : t('Write your question above the options.');
 }
 
 /** Reports each change to the surrounding form as an `input` event. */
@@ -48,18 +49,18 @@ export class PollEditor {
   #add = h(
     'button',
     { type: 'button', class: 'link', 'data-action': 'add-option', onclick: () => this.#addOption() },
-    'Add option',
+    t('Add option'),
   );
   #duration = h('select', { name: 'duration' }, durationOptions());
-  #multiple = choice({ type: 'checkbox', name: 'multiple' }, 'Allow several choices');
-  #hideTotals = choice({ type: 'checkbox', name: 'hideTotals' }, 'Hide the results until the poll ends');
+  #multiple = choice({ type: 'checkbox', name: 'multiple' }, t('Allow several choices'));
+  #hideTotals = choice({ type: 'checkbox', name: 'hideTotals' }, t('Hide the results until the poll ends'));
   #problem = h('p', { class: 'reminder', role: 'status' });
 
   element = h(
     'fieldset',
-    { class: 'poll-editor', 'aria-label': 'Poll', onkeydown: this.#onKey.bind(this) },
+    { class: 'poll-editor', 'aria-label': t('Poll'), onkeydown: this.#onKey.bind(this) },
     this.#list,
-    h('div', {}, this.#add, h('label', {}, 'Duration', this.#duration)),
+    h('div', {}, this.#add, h('label', {}, t('Duration'), this.#duration)),
     this.#multiple,
     this.#hideTotals,
     this.#problem,
@@ -68,7 +69,7 @@ export class PollEditor {
   /** Adds the poll to the post, or removes it. */
   button = h(
     'button',
-    { type: 'button', class: 'quiet', 'data-action': 'poll', 'aria-label': 'Poll', onclick: () => this.#toggle() },
+    { type: 'button', class: 'quiet', 'data-action': 'poll', 'aria-label': t('Poll'), onclick: () => this.#toggle() },
     icon('poll'),
   );
 
@@ -177,12 +178,12 @@ export class PollEditor {
   #draw() {
     const rows = [...this.#list.children];
     rows.forEach(({ children: [input, remove] }, i) => {
-      input.placeholder = input.ariaLabel = `Option ${formatNumber(i + 1)}`;
-      remove.title = remove.ariaLabel = `Remove option ${formatNumber(i + 1)}`;
+      input.placeholder = input.ariaLabel = t('Option {number}', { number: i + 1 });
+      remove.title = remove.ariaLabel = t('Remove option {number}', { number: i + 1 });
       remove.hidden = rows.length <= OPTIONS_MIN;
     });
     this.#add.disabled = rows.length >= OPTIONS_MAX;
-    this.button.title = this.element.hidden ? 'Add a poll' : 'Remove the poll';
+    this.button.title = this.element.hidden ? t('Add a poll') : t('Remove the poll');
     this.button.setAttribute('aria-expanded', !this.element.hidden);
   }
 }

@@ -1,13 +1,14 @@
 /** Shows the poll of a post. Results change in place, so a refresh keeps the focus and the selection. */
 import { h, icon, say } from '../dom.js';
+import { locale, t } from '../i18n/translate.js';
 import { me, tell, token } from '../session.js';
-import { count, exactly, formatNumber, LANGUAGE } from '../text.js';
+import { exactly, formatNumber } from '../text.js';
 import { Ballot } from './ballot.js';
 
 /** @typedef {import('./ballot.js').Poll} Poll */
 
 const REFRESH_MS = 2_000;
-const relativeTime = new Intl.RelativeTimeFormat(LANGUAGE);
+const relativeTime = new Intl.RelativeTimeFormat(locale);
 
 /** @type {WeakMap<object, Ballot>} by post, because edits and scrolling replace a post's elements */
 const ballots = new WeakMap();
@@ -17,30 +18,31 @@ const refreshers = new WeakMap();
 /** @param {Ballot} ballot */
 function endText({ poll, isGone }) {
   if (isGone || poll.ended) {
-    return isGone ? 'The poll is no longer available.' : 'The poll has ended.';
+    return isGone ? t('The poll is no longer available.') : t('The poll has ended.');
   }
   const minutes = Math.round((Date.parse(poll.endTime) - Date.now()) / 60_000);
   const hours = Math.round(minutes / 60);
   /** @type {[number, Intl.RelativeTimeFormatUnit]} */
   const left = minutes < 60 ? [minutes, 'minute'] : hours < 48 ? [hours, 'hour'] : [Math.round(hours / 24), 'day'];
-  return minutes < 1 ? 'The poll ends soon.' : `The poll ends ${relativeTime.format(...left)}.`;
+  return minutes < 1
+    ? t('The poll ends soon.')
+    : t('The poll ends {inSomeTime}.', { inSomeTime: relativeTime.format(...left) });
 }
 
 /** @param {Poll} poll */
 function votersText({ voterCount = 0 }) {
-  const number = formatNumber(voterCount);
-  return voterCount === 1 ? `${number} person has voted.` : `${number} people have voted.`;
+  return t('{count, plural, one {# person has voted.} other {# people have voted.}}', { count: voterCount });
 }
 
 /** @param {Ballot} ballot */
 function hintText({ hasVoted, acceptsVote, poll }) {
   if (!acceptsVote) {
-    return hasVoted ? 'Your vote was counted.' : '';
+    return hasVoted ? t('Your vote was counted.') : '';
   }
   if (me() && !token()) {
-    return 'Only accounts with a password can vote.';
+    return t('Only accounts with a password can vote.');
   }
-  return poll.multiple ? 'Choose one or more. Your vote is final.' : 'Choose one. Your vote is final.';
+  return poll.multiple ? t('Choose one or more. Your vote is final.') : t('Choose one. Your vote is final.');
 }
 
 /**
@@ -64,7 +66,7 @@ function optionRow(ballot, position, lang) {
   const { multiple, options } = ballot.poll;
   const checked = ballot.selected.includes(position);
   const input = h('input', { type: multiple ? 'checkbox' : 'radio', name: 'choice', value: position, checked });
-  const own = h('span', { role: 'img', 'aria-label': 'Your choice', title: 'Your choice' }, icon('check'));
+  const own = h('span', { role: 'img', 'aria-label': t('Your choice'), title: t('Your choice') }, icon('check'));
   const votes = h('small');
   const percent = h('b');
   const element = h(
@@ -81,7 +83,7 @@ function optionRow(ballot, position, lang) {
     const share = voterCount ? voteCount / voterCount : 0;
     input.hidden = input.disabled = !(ballot.acceptsVote && token());
     own.hidden = !ownChoices.includes(position);
-    setText(votes, totalsHidden ? '' : count(voteCount, 'vote'));
+    setText(votes, totalsHidden ? '' : t('{count, plural, one {# vote} other {# votes}}', { count: voteCount }));
     setText(percent, totalsHidden ? '' : formatNumber(share, { style: 'percent' }));
     element.style.setProperty('--share', share);
   }
@@ -98,7 +100,7 @@ function votingForm(ballot, language) {
   const hint = h('span');
   const voters = h('span');
   const end = h('span', { title: exactly(ballot.poll.endTime) });
-  const withheld = h('small', {}, 'The results are hidden until the end.');
+  const withheld = h('small', {}, t('The results are hidden until the end.'));
   const summary = h('p', { tabindex: '-1' }, hint, ' ', h('small', {}, voters, ' ', end), ' ', withheld);
   let isSending = false;
 
@@ -109,7 +111,7 @@ function votingForm(ballot, language) {
     }
     button.hidden = !ballot.acceptsVote || Boolean(me() && !token());
     button.setAttribute('aria-disabled', isSending); // a disabled button would lose the focus
-    setText(button, isSending ? 'Voting…' : me() ? 'Vote' : 'Sign in to vote');
+    setText(button, isSending ? t('Voting…') : me() ? t('verb|Vote') : t('Sign in to vote'));
     setText(hint, hintText(ballot));
     setText(voters, votersText(ballot.poll));
     setText(end, endText(ballot));
@@ -140,7 +142,7 @@ function votingForm(ballot, language) {
   const form = h(
     'form',
     { class: 'poll', onsubmit, onchange },
-    h('fieldset', { 'aria-label': 'Poll' }, ...rows.map(row => row.element)),
+    h('fieldset', { 'aria-label': t('Poll') }, ...rows.map(row => row.element)),
     h('div', { class: 'poll-summary' }, summary, button),
   );
   refreshers.set(form, () => ballot.refresh().then(draw));
@@ -166,7 +168,7 @@ export function pollOf(post) {
   const rows = poll.options.map(option =>
     h('li', { class: 'poll-option', dir: 'auto' }, typeof option === 'string' ? option : option.text),
   );
-  return h('ul', { class: 'poll', 'aria-label': 'Poll' }, rows);
+  return h('ul', { class: 'poll', 'aria-label': t('Poll') }, rows);
 }
 
 setInterval(() => {

@@ -1,0 +1,99 @@
+/** Shows an entry of the audit log in the reader's language. */
+import { isOperator } from '../community.js';
+import { h } from '../dom.js';
+import { list, rich, t } from '../i18n/translate.js';
+import { userLink } from '../people.js';
+import { timeOf } from '../text.js';
+import { ruleList } from './rules.js';
+
+/**
+ * @typedef {object} AuditEntry
+ * @property {string} by
+ * @property {string} text in English
+ * @property {string} [action] older hosts send none
+ * @property {string} [user]
+ * @property {string} [group]
+ * @property {string} [reportResult]
+ * @property {string} [readers]
+ * @property {string} [joiners]
+ * @property {{links: number, people?: number, groups?: string[]}} [invitation]
+ * @property {number} [rule]
+ * @property {string} [time]
+ */
+/** @typedef {{by: Node, user: Node | string, count: number}} Values */
+
+/** @type {Record<string, string>} */
+export const JOINERS = {
+  EVERYBODY: t('Everybody can join.'),
+  APPROVED: t('An administrator approves new members.'),
+  INVITED: t('New members need a link from an administrator.'),
+};
+
+/** @type {Record<string, (values: Values, entry: AuditEntry) => (Node | string)[]>} */
+const SENTENCES = {
+  UPDATE_COMMUNITY: ({ by }) => rich('{by} changed the settings', { by }),
+  SUSPEND: ({ by, user }) => rich('{by} suspended {user}', { by, user }),
+  MAKE_ADMINISTRATOR: ({ by, user }) => rich('{by} made {user} an administrator', { by, user }),
+  MAKE_MEMBER: ({ by, user }) => rich('{by} made {user} a member', { by, user }),
+  CREATE_PASSWORD_LINK: ({ by, user }) => rich('{by} made a link that gives {user} a new password', { by, user }),
+  WITHDRAW_INVITATION: ({ by }) => rich('{by} withdrew an invitation', { by }),
+  DELETE_POST: ({ by, user }) => rich('{by} deleted a post by {user}', { by, user }),
+  DELETE_MESSAGE: ({ by, user }) => rich('{by} deleted a message by {user}', { by, user }),
+  DELETE_PICTURE: ({ by, user }) => rich('{by} deleted a picture by {user}', { by, user }),
+  DELETE_USER: ({ by, user }) => rich('{by} deleted the account of {user}', { by, user }),
+  UPDATE_PROFILE: ({ by, user }) => rich('{by} changed the profile of {user}', { by, user }),
+  UPDATE_GROUP: ({ by }) => rich('{by} changed the settings of a group', { by }),
+  DELETE_GROUP: ({ by }) => rich('{by} deleted a group', { by }),
+  REMOVE_GROUP_MEMBER: ({ by, user }) => rich('{by} removed {user} from a group', { by, user }),
+  MAKE_GROUP_MEMBER: ({ by, user }) => rich('{by} made {user} a member of a group', { by, user }),
+  MAKE_MANAGER: ({ by, user }) => rich('{by} made {user} a manager of a group', { by, user }),
+  ANNOUNCE: ({ by }) => rich('{by} posted an announcement', { by }),
+  INVITE: ({ by, count }) => rich('{count, plural, one {{by} made # link} other {{by} made # links}}', { by, count }),
+  CLOSE_REPORT: ({ by, user }, { reportResult }) => {
+    if (reportResult === 'ACTION_TAKEN') {
+      return rich('{by} closed a report about {user} and took action', { by, user });
+    }
+    if (reportResult === 'NO_ACTION') {
+      return rich('{by} closed a report about {user} and took no action', { by, user });
+    }
+    return user ? rich('{by} closed a report about {user}', { by, user }) : rich('{by} closed a report', { by });
+  },
+};
+
+/** @param {number} [count] */
+const usesText = count =>
+  count
+    ? t('{count, plural, one {Each link is for # person.} other {Each link is for # people.}}', { count })
+    : t('Each link is for any number of people.');
+
+/** @param {AuditEntry} entry */
+function details({ readers, joiners, invitation, group }) {
+  const names = (group ? [group] : (invitation?.groups ?? [])).map(name => h('bdi', {}, name));
+  return [
+    readers && (readers === 'MEMBERS' ? t('Only members can read.') : t('Everybody can read.')),
+    joiners && JOINERS[joiners],
+    invitation && usesText(invitation.people),
+    names.length &&
+      rich('{count, plural, one {Group: {groups}} other {Groups: {groups}}}', {
+        count: names.length,
+        groups: list(names),
+      }),
+  ]
+    .filter(Boolean)
+    .map(text => h('small', {}, text, ' '));
+}
+
+/** @param {AuditEntry} entry */
+export function auditRow(entry) {
+  const { action = '', user, invitation, text, rule, time } = entry;
+  const by = isOperator(entry.by) ? h('span', {}, rich('An operator {host}', { host: entry.by })) : userLink(entry.by);
+  const values = { by, user: user ? userLink(user) : '', count: invitation?.links ?? 0 };
+  const sentence = SENTENCES[action]?.(values, entry) ?? [by, ' ', h('bdi', { lang: 'en' }, text)];
+  return h(
+    'article',
+    { class: 'case', 'data-deed': action, tabindex: '-1' },
+    h('header', {}, h('span', {}, sentence), time && timeOf(time)),
+    details(entry),
+    ruleList(rule ? [rule] : []),
+  );
+}
