@@ -53,7 +53,7 @@ public enum PostingKind {
   DEEDS,
   /**
    * Under {@link #EVERYBODY}: the posts that administrators have sent to everybody. Under a group's
-   * id: those of its managers.
+   * id: those of its managers. Both include their {@link #CORRECTIONS}.
    */
   ANNOUNCEMENTS,
   /** The messages of the talk that begins at an index, and who has left it. */
@@ -77,7 +77,7 @@ public enum PostingKind {
    * removed one.
    */
   REPLY_REMOVALS,
-  /** The dismissals of one announcement by one user. The id is {@link #mine}. */
+  /** The dismissals of one version of an announcement by one user. The id is {@link #mine}. */
   DISMISSALS,
   /** The posts of a group. */
   GROUP,
@@ -86,7 +86,9 @@ public enum PostingKind {
   /** The votes for one option of a poll. See {@link #optionVotes}. */
   OPTION_VOTES,
   /** The vote of one user in one poll. The id is {@link #mine}. */
-  MY_VOTES;
+  MY_VOTES,
+/** The corrections of the announcement at an index. See {@link Entry#isCorrection}. */
+CORRECTIONS;
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;
@@ -198,7 +200,6 @@ public enum PostingKind {
             || LIKES_ENDED.has(key)
             || BOOSTS.has(key)
             || BOOSTS_ENDED.has(key)
-            || VOTES.has(key);
-    return isOfPost ? key & (1L << ID_BITS) - 1 : 0;
+            || VOTES.has(key) || CORRECTIONS.has(key); return isOfPost ? key & (1L << ID_BITS) - 1 : 0;
   }
 }

@@ -33,7 +33,7 @@ public final class News {
       }
     } else if (entry.command() instanceof Command.SetPush set) {
       withPush.add(set.name());
-    } else if (entry.isAnnouncement()) {
+    } else if (entry.isAnnouncement() || entry.isCorrection()) {
       announcements.put(index, entry.group());
     } else if (entry.command() instanceof Command.SetMembership set) {
       withNewRoles.add(set.member());

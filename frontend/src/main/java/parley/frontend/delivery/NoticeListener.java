@@ -35,7 +35,7 @@ public interface NoticeListener {
   default void onTalkRead(String user) {}
 
   /**
-   * The post at this index is an announcement, and so is new for everybody, or for the members of
+   * The entry at this index is an announcement or its correction, and so is new for everybody, or for the members of
    * its group.
    */
   default void onAnnounced(long index, GroupRef group) {}

@@ -102,7 +102,7 @@ public final class EventDecoder {
   }
 
   private TimelineEvent event(long index, Entry entry, Iterator<Integer> users) {
-    Command command = entry.command();
+    Command command = entry.shownCommand();
     GroupRef group = entry.group();
     int[] ids = new int[command.users().size()];
     Arrays.setAll(ids, any -> users.next());

@@ -159,7 +159,7 @@ public final class Lookup {
     return this;
   }
 
-  /** Asks for the posts behind the reactions in the lists. */
+  /** Asks for the posts behind the reactions and corrections in the lists. */
   public Lookup withPosts() {
     request.setWithPosts(true);
     return this;
@@ -214,7 +214,7 @@ public final class Lookup {
     Map<Long, GroupRef> groups = new HashMap<>();
     for (var found : reply.getCommandsList()) {
       Entry entry = EntryCodec.entry(found.getEntry());
-      commands.put(found.getIndex(), entry.command());
+      commands.put(found.getIndex(), entry.shownCommand());
       if (!entry.deed().isNone()) {
         deeds.put(found.getIndex(), entry.deed());
       }

@@ -1,4 +1,5 @@
 package parley.frontend.v1;
+import parley.frontend.v1.notifications.ReadReceiptsMethod;
 
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
@@ -138,7 +139,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(TagMethods.CALLS, s -> new TagMethods()),
           new Feature<>(SearchMethods.CALLS, s -> new SearchMethods(s.services, s.pages)),
           new Feature<>(NotificationMethods.CALLS, s -> s.notifications),
-          new Feature<>(AnnouncementsMethod.CALLS, s -> new AnnouncementsMethod(s.pages)),
+          new Feature<>(AnnouncementsMethod.CALLS, s -> new AnnouncementsMethod(s.pages)), new Feature<>(ReadReceiptsMethod.CALLS, s -> new ReadReceiptsMethod(s.pages)),
           new Feature<>(PushMethods.CALLS, s -> new PushMethods(s.pushKeys, s.pushSettings)),
           new Feature<>(SendMessageMethod.CALLS, s -> new SendMessageMethod(s.talks, s.sender)),
           new Feature<>(DeleteMessageMethod.CALLS, s -> new DeleteMessageMethod(s.talks)),

@@ -45,7 +45,7 @@ public final class Web implements AutoCloseable {
           "/groups/{group}",
           "/lists",
           "/lists/{id}",
-          "/notifications",
+          "/notifications", "/announcements",
           "/messages",
           "/messages/{talk}",
           "/documents/{index}/{position}/file",

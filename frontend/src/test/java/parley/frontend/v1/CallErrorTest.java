@@ -426,6 +426,13 @@ class CallErrorTest {
       UpdatePost         | pictures.description | author: 'ann' index: 1 pictures { id: 1 description: 'x{1501}' }
       UpdatePost         | language             | author: 'ann' index: 1 language: 'German'
       ListAnnouncements  | viewer               | viewer: 'x{65}'
+      ListAnnouncements  | page_size            | page_size: -1
+      ListAnnouncements  | page_token           | page_token: 'x'
+      GetReadReceipts    | author               | index: 1
+      GetReadReceipts    | index                | author: 'ann'
+      GetReadReceipts    | page_size            | author: 'ann' index: 1 page_size: -1
+      GetReadReceipts    | page_token           | author: 'ann' index: 1 page_token: 'x'
+      MarkRead           | announcement_version | user: 'ann' announcement: 1 announcement_version: -1
       MarkRead           | talk                 | user: 'ann' talk: -1 talk_index: 1
       MarkRead           | talk_index           | user: 'ann' talk: 1 talk_index: -1
       SendMessage        | author               | talk: 1 request_id: 'id'

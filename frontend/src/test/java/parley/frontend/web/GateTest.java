@@ -105,6 +105,7 @@ class GateTest {
       401 401 403 200 200 DELETE /v1/users/{author}/posts/{index}
       401 401 403 200 200 PUT /v1/users/{author}/posts/{index} {"text":"x"}
       200 401 403 200 200 GET /v1/announcements
+      401 401 403 404 404 GET /v1/users/{author}/posts/{index}/receipts
       401 401 403 200 200 PUT /v1/users/{user}/reactions/{reaction}/{index}
       401 401 403 200 200 DELETE /v1/users/{user}/reactions/{reaction}/{index}
       200 401 403 200 200 GET /v1/users/{user}/reactions/{reaction}
@@ -420,7 +421,7 @@ class GateTest {
           PinPost UnpinPost ListPinnedPosts
           GetPreferences UpdatePreferences ListRelationships UpdateRelationship
           UnfollowUser RemoveFollower ListFollowees ListFollowers CreatePost StreamPosts DeletePost AddPicture
-          UpdatePost ListAnnouncements AddDocument DownloadDocument
+          UpdatePost ListAnnouncements GetReadReceipts AddDocument DownloadDocument
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           GetPoll Vote

@@ -138,7 +138,7 @@ final class PostSearch {
         }
         Entry entry = commands.entryAt(index);
         if (entry != null) {
-          offer(index, entry.command(), entry.group());
+          offer(index, entry.shownCommand(), entry.group());
         }
         behind = up ? index : behind;
         upTo = up ? upTo : index - 1;
@@ -168,7 +168,7 @@ final class PostSearch {
       Entry original = boosted.entryAt(boost.index());
       if (original != null
           && original.group().isNone()
-          && original.command() instanceof Command.Post post) {
+          && original.shownCommand() instanceof Command.Post post) {
         offer(new IndexedPost(index, post, Optional.of(boost)));
       }
     }

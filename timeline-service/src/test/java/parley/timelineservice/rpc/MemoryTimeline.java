@@ -273,8 +273,7 @@ public final class MemoryTimeline {
    * Returns the post at an index, or the one that is boosted there. It does not ask {@link
    * LastingCommands}, so that a comparison with the real storage checks that rule.
    */
-  private Optional<TimelineReads.IndexedPost> post(long index, boolean withBoosts) {
-    if (entry(index).command() instanceof Command.Post post) {
+  private Optional<TimelineReads.IndexedPost> post(long index, boolean withBoosts) { if (entry(index).shownCommand() instanceof Command.Post post) {
       return Optional.of(
           new TimelineReads.IndexedPost(index, post, Optional.empty(), entry(index).group()));
     }
@@ -285,7 +284,7 @@ public final class MemoryTimeline {
             && !state.removals().hasText(index)
             && Stream.of(boost.name(), boost.author())
                 .allMatch(name -> state.graph().id(name) != SocialGraph.UNKNOWN)
-            && entry(boost.index()).command() instanceof Command.Post post
+            && entry(boost.index()).shownCommand() instanceof Command.Post post
         ? Optional.of(new TimelineReads.IndexedPost(index, post, Optional.of(boost)))
         : Optional.empty();
   }

@@ -1,4 +1,7 @@
 package parley.frontend.v1.notifications;
+import parley.frontend.v1.pages.PageSize;
+import java.util.Comparator;
+import java.util.Set;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,47 +34,43 @@ public record AnnouncementsMethod(Pages pages) {
               "GET /v1/announcements",
               AnnouncementsMethod::list));
 
-  private static final long SHOWN_MS = TimeUnit.DAYS.toMillis(7);
-  private static final int LISTED_MAX = 100;
 
-  private ListAnnouncementsResponse list(Call call, ListAnnouncementsRequest request) {
-    Viewer.check(call.rules(), request.getViewer());
-    Stretch all = pages.range(call, ResumeToken.NOTIFICATIONS, "");
-    List<Post> posts = PostingPage.posts(read(call, call.reader(), all));
-    Viewer viewer = Viewer.find(call, request.getViewer());
-    return ListAnnouncementsResponse.newBuilder()
-        .addAllPosts(pages.detailed(call, viewer, posts))
-        .addAllDismissed(dismissed(call, viewer, posts))
-        .build();
-  }
+private static final int LISTED_MAX = 100;
 
-  /** Reads the current announcements in a range, newest first. */
-  List<Posting> read(Call call, Reader reader, Stretch range) {
-    if (!call.knows(EntryCodec.TALK_FORMAT)) {
-      return List.of();
-    }
-    AnnouncementReader newest =
-        new AnnouncementReader(call.services(), call::isPending, reader, LISTED_MAX);
-    // A page that left out the old ones would read on through all of them.
-    List<Posting> postings = call.await(then -> newest.read(range.behind(), range.upTo(), then));
-    long sinceMs = call.services().time().nowMs() - SHOWN_MS;
-    return postings.stream().filter(posting -> posting.command().timeMs() > sinceMs).toList();
-  }
+private ListAnnouncementsResponse list(Call call, ListAnnouncementsRequest request) {
+ Viewer.check(call.rules(), request.getViewer());
+ int size = PageSize.of(request.getPageSize());
+ Stretch range = pages.range(call, ResumeToken.ANNOUNCEMENTS, request.getPageToken());
+ Pages.Postings page = request.getWithPast() ? readPast(call, range, size) : new Pages.Postings(read(call, call.reader(), range), "");
+ Viewer viewer = Viewer.find(call, request.getViewer());
+ Set<Long> dismissed = dismissed(call, viewer, page.entries());
+ List<Posting> listed = new ArrayList<>(page.entries());
+ if (!request.getWithPast()) { listed.sort(Comparator.comparingLong(AnnouncementsMethod::postIndex).reversed()); }
+ return ListAnnouncementsResponse.newBuilder()
+  .addAllPosts(pages.detailed(call, viewer, PostingPage.posts(listed)))
+  .addAllVersions(listed.stream().map(Posting::index).toList())
+  .addAllDismissed(listed.stream().filter(one -> dismissed.contains(one.index())).map(AnnouncementsMethod::postIndex).toList())
+  .setNextPageToken(page.nextPageToken()).build();
+}
 
-  private static List<Long> dismissed(Call call, Viewer viewer, List<Post> posts) {
-    if (posts.isEmpty() || !viewer.mayActAs() || !call.knows(EntryCodec.SAFEGUARD_FORMAT)) {
-      return List.of();
-    }
-    long asOf = call.asOf();
-    Lookup lookup = new Lookup(asOf).part(posts.get(posts.size() - 1).getIndex(), asOf, false, 1);
-    posts.forEach(post -> lookup.list(PostingKind.DISMISSALS.mine(viewer.id(), post.getIndex())));
-    // The keys are hashes, so check the commands themselves.
-    List<Long> dismissed = new ArrayList<>();
-    for (Command command : call.lookUp(call.readerAs(viewer.name()), lookup).commands().values()) {
-      if (command instanceof Command.MarkRead read && read.name().equals(viewer.name())) {
-        dismissed.add(read.announcement());
-      }
-    }
-    return dismissed;
-  }
+/** Reads the current announcements in a range, newest first. */
+List<Posting> read(Call call, Reader reader, Stretch range) {
+ return call.await(then -> reader(call, reader, LISTED_MAX).readCurrent(range.behind(), range.upTo(), then));
+}
+
+private static Pages.Postings readPast(Call call, Stretch range, int size) {
+ AnnouncementReader reader = reader(call, call.reader(), size);
+ return call.await(then -> reader.readPage(range, (found, next) -> then.accept(new Pages.Postings(found, range.token(next)))));
+}
+
+private static Set<Long> dismissed(Call call, Viewer viewer, List<Posting> listed) {
+ AnnouncementReader own = reader(call, call.readerAs(viewer.name()), LISTED_MAX);
+ return viewer.mayActAs() ? call.await(then -> own.readDismissed(viewer.id(), listed, then)) : Set.of();
+}
+
+private static AnnouncementReader reader(Call call, Reader reader, int limit) {
+ return new AnnouncementReader(call.services(), call::isPending, reader, limit);
+}
+
+private static long postIndex(Posting announcement) { return announcement.post().orElseThrow().getIndex(); }
 }

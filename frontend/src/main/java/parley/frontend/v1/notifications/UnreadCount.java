@@ -1,4 +1,9 @@
 package parley.frontend.v1.notifications;
+import parley.frontend.v1.pages.AnnouncementReader;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.Comparator;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -35,6 +40,13 @@ public final class UnreadCount {
     public long newestIndex() {
       return postings.isEmpty() ? 0 : postings.get(0).index();
     }
+
+/** Adds notifications. An announcement that also mentions the user counts once. */
+private Unread with(Stream<Posting> more) {
+ Map<Long, Posting> all = new TreeMap<>(Comparator.reverseOrder());
+ Stream.concat(postings.stream(), more).forEach(one -> all.put(one.index(), one));
+ return new Unread(all.values().stream().limit(MAX).toList(), readIndex);
+}
   }
 
   public UnreadCount(FrontendServices services) {
@@ -46,30 +58,32 @@ public final class UnreadCount {
    * user, or if the user is out: all streams in this name end then.
    *
    * @param withGroups only for a caller who has proved to be this user, and has asked for groups
+   * @param withAnnouncements whether the announcements of others count until they are dismissed
    */
   public void read(
       String user,
       PersonalRules own,
       boolean withPostAlerts,
-      boolean withReportResults,
-      boolean withGroups,
+      boolean withReportResults, boolean withGroups, boolean withAnnouncements,
       BooleanSupplier isWanted,
       Consumer<Unread> then) {
-    Reader reader = Reader.of(user, () -> {});
-    services
-        .access()
-        .read(
-            user,
-            isWanted,
-            privateAccount ->
-                read(
-                    withGroups ? reader.withGroups() : reader,
-                    privateAccount,
-                    new NotificationRules(user, own, withPostAlerts, withReportResults),
-                    isWanted,
-                    then),
-            () -> {});
-  }
+    Reader plain = Reader.of(user, () -> {});
+Reader reader = withGroups ? plain.withGroups() : plain;
+NotificationRules rules = new NotificationRules(user, own, withPostAlerts, withReportResults);
+AnnouncementReader announcements = new AnnouncementReader(services, isWanted, reader, MAX);
+Consumer<PrivateAccount> count = account -> read(reader, account, rules, isWanted, withAnnouncements ? unread -> addAnnouncements(announcements, account, unread, then) : then);
+services.access().read(user, isWanted, count, () -> {});
+}
+
+private void addAnnouncements(AnnouncementReader announcements, PrivateAccount account, Unread unread, Consumer<Unread> then) {
+ String user = announcements.reader().caller();
+ announcements.readCurrent(seenIndex(account), services.timeline().appliedIndex(), current ->
+  announcements.readDismissed(account.id(), current, dismissed ->
+   then.accept(unread.with(current.stream().filter(one -> !one.user().equals(user) && !dismissed.contains(one.index()))))));
+}
+
+private static long seenIndex(PrivateAccount account) { return Math.max(account.notificationsIndex(), account.clearedIndex()); }
+
 
   /** Does the same for an account that is already known. */
   void read(
@@ -85,7 +99,7 @@ public final class UnreadCount {
             rules.select(privateAccount.id(), user, posting -> true, MAX, Integer.MAX_VALUE),
             (postings, next) -> then.accept(new Unread(postings, readIndex)))
         .read(
-            Math.max(readIndex, privateAccount.clearedIndex()),
+            seenIndex(privateAccount),
             services.timeline().appliedIndex(),
             false);
   }

@@ -1,4 +1,6 @@
 package parley.frontend.v1.posts;
+import parley.frontend.replicas.GroupView;
+import parley.log.Standing;
 
 import com.google.common.base.CharMatcher;
 import com.google.protobuf.util.Timestamps;
@@ -87,7 +89,7 @@ public record EditMethod(Pages pages, PostSender sender) {
           UploadedPictures.findShown(call, author, request.getPicturesList(), before.pictures());
       More more = wanted.withPictures(shown).withPlaceOf(before);
       // The command's lane adds the mentions later.
-      if (post.text().equals(text) && before.withMentions(List.of()).equals(more)) {
+      if (post.text().equals(text) && before.withMentions(List.of()).withAnnouncement(false, false).equals(more)) {
         return new IndexedPost(index, post, group);
       }
       checkVersion(request, post);
@@ -97,7 +99,10 @@ public record EditMethod(Pages pages, PostSender sender) {
         String why = "the post would be empty: write something, add a picture, or delete the post";
         throw new InvalidInput("text", ErrorReason.FIELD_EMPTY, why);
       }
-      CommandResult edit =
+      if (before.isAnnouncement() && call.knows(EntryCodec.MODERATION_FORMAT)) {
+ more = more.withAnnouncement(true, mayAnnounce(call, author, group));
+}
+CommandResult edit =
           sender.submit(
               call,
               Destination.of(group),
@@ -105,13 +110,19 @@ public record EditMethod(Pages pages, PostSender sender) {
       if (edit.failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
           .in(group)
           .check(Outcome.OUT_OF_SEQUENCE)) {
-        return new IndexedPost(index, post.after((Command.EditPost) edit.command()), group);
+        Command.Post after = post.after((Command.EditPost) edit.command()); return new IndexedPost(index, before.isAnnouncement() ? after.asAnnouncement() : after, group);
       }
       call.sync();
     }
   }
 
-  private static void checkVersion(UpdatePostRequest request, Command.Post post) {
+  /** A former administrator or manager may still edit, but no longer notifies everybody. */
+private static boolean mayAnnounce(Call call, NamedUser author, GroupRef group) {
+ return group.isNone() ? call.actAs(author).standing() == Standing.ADMINISTRATOR
+   : call.groups(call.reader(), List.of(), List.of(group.id())).stream().anyMatch(GroupView::isManager);
+}
+
+private static void checkVersion(UpdatePostRequest request, Command.Post post) {
     long versionMs = post.editedMs() == 0 ? post.timeMs() : post.editedMs();
     if (request.hasReplaces() && !request.getReplaces().equals(PostMapping.time(versionMs))) {
       String text = "post {index} was edited in the meantime: read it again before you replace it";

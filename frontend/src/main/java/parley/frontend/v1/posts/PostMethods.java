@@ -163,7 +163,7 @@ public record PostMethods(
       readings.whenCurrent(call, EntryCodec.TALK_FORMAT, () -> announce(call, to, post));
     } else {
       OutcomeListener answer =
-          (sent, outcome, index) -> onOutcome(call, to.group(), sent, outcome, index);
+          (sent, outcome, index) -> onOutcome(call, to, sent, outcome, index);
       readings.whenKnown(call, more.format(), () -> sender.send(call, to, post, answer));
     }
   }
@@ -174,15 +174,14 @@ public record PostMethods(
           if (outcome == Outcome.NOT_PROVEN) {
             call.fail(mayNotAnnounce(call.caller(), post.author()));
           } else {
-            onOutcome(call, to.group(), sent, outcome, index);
+            onOutcome(call, to, sent, outcome, index);
           }
         };
     sender.send(call, to, post, answer);
   }
 
   private void onOutcome(
-      UnaryCall<?, Post> call, GroupRef group, Command sent, Outcome outcome, long index) {
-    IndexedPost post = new IndexedPost(index, (Command.Post) sent, group);
+      UnaryCall<?, Post> call, Destination to, Command sent, Outcome outcome, long index) { GroupRef group = to.group(); Command.Post command = (Command.Post) sent; IndexedPost post = new IndexedPost(index, to.isDeed() ? command.asAnnouncement() : command, group);
     if (outcome == Outcome.INVALID_USER) {
       call.fail(CallError.noUser(new NamedUser("author", post.post().author())));
     } else if (outcome == Outcome.NOT_PROVEN) {

@@ -1,4 +1,5 @@
 package parley.frontend.v1.push;
+import parley.frontend.v1.pages.PostMapping;
 
 import com.google.common.collect.Maps;
 import com.google.protobuf.Timestamp;
@@ -40,7 +41,7 @@ record NewsReader(
   /** Reads the newest announcements between two indexes, newest first. */
   void announcements(long behind, long upTo, Consumer<List<Ring>> then) {
     new AnnouncementReader(services, call::isPending, call.reader(), Phone.URGENT_MAX)
-        .read(behind, upTo, all -> sinceJoining(all, kept -> word(PostingPage.posts(kept), then)));
+        .readCurrent(behind, upTo, all -> sinceJoining(all, kept -> word(kept, then)));
   }
 
   /** A new member can read a group's earlier announcements, but they are no news. */
@@ -70,17 +71,11 @@ record NewsReader(
         .find(List.of(), ids, call.callback(found));
   }
 
-  private void word(List<Post> announcements, Consumer<List<Ring>> then) {
-    List<Post> fresh = announcements.stream().filter(it -> isFresh(it.getCreateTime())).toList();
-    profiles(
-        fresh.stream().map(Post::getAuthor),
-        known ->
-            then.accept(
-                fresh.stream()
-                    .filter(post -> known.containsKey(post.getAuthor()))
-                    .map(post -> Ring.announcement(post, known.get(post.getAuthor())))
-                    .toList()));
-  }
+private void word(List<Posting> announcements, Consumer<List<Ring>> then) {
+ List<Posting> fresh = announcements.stream().filter(one -> isFresh(PostMapping.time(one.command().timeMs()))).toList();
+ profiles(fresh.stream().map(Posting::user), known -> then.accept(fresh.stream().filter(one -> known.containsKey(one.user()))
+  .map(one -> Ring.announcement(one.index(), one.post().orElseThrow(), known.get(one.user()))).toList()));
+}
 
   /**
    * Reads the newest page of notifications between two indexes.

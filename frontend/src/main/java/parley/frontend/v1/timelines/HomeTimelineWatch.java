@@ -111,8 +111,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             user.name(),
             request.getWithMessages(),
             request.getWithPostAlerts(),
-            request.getWithReportResults(),
-            readerAs(user.name()).readsGroups());
+            request.getWithReportResults(), readerAs(user.name()).readsGroups(), request.getCountAnnouncements());
     withFilters = request.getWithFilters();
     withAnnouncements = request.getWithAnnouncements();
     withHiddenGroups = request.getWithHiddenGroups();
@@ -238,13 +237,16 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   /** Reports a new announcement as soon as the client can take it, if the client has asked. */
   void deliverAnnouncement(long index, GroupRef group) {
-    if (withAnnouncements && (group.isNone() || subscription.isIn(group.id()))) {
+    if (withAnnouncements && isIn(group)) {
       announcementIndex = index;
       maybeSendInbox();
     }
   }
 
-  private void maybeSendInbox() {
+  /** Returns whether the client reads in a group, or outside groups. */
+boolean isIn(GroupRef group) { return group.isNone() || subscription.isIn(group.id()); }
+
+private void maybeSendInbox() {
     if (isReady()) {
       filters.reportChange(client()::send);
     }

@@ -1,4 +1,5 @@
 package parley.frontend.v1.timelines;
+import parley.proto.v1.Post;
 
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
@@ -50,12 +51,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
    * @param withMessages only for home timelines that have proved this user
    * @param withGroups likewise
    */
-  record Owner(
-      String user,
-      boolean withMessages,
-      boolean withPostAlerts,
-      boolean withReportResults,
-      boolean withGroups) {}
+  record Owner(String user, boolean withMessages, boolean withPostAlerts, boolean withReportResults, boolean withGroups, boolean withAnnouncements) {}
 
   private enum State {
     IDLE,
@@ -132,6 +128,9 @@ public final class Inboxes implements NoticeListener, AccessListener {
         .flatMap(inbox -> inbox.watches.stream())
         .toList()
         .forEach(watch -> watch.deliverAnnouncement(index, group));
+for (UserInbox inbox : byOwner.values()) {
+ if (inbox.owner.withAnnouncements() && inbox.watches.stream().anyMatch(watch -> watch.isIn(group))) { inbox.onChange(); }
+}
   }
 
   private void forEach(String user, boolean withMessages, Consumer<UserInbox> action) {
@@ -181,7 +180,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
     /** Whether something has changed since the last question. */
     private boolean changed;
 
-    /** The indexes of the counted notifications, and keys of the users in them; ascending. */
+    /** The indexes of the counted notifications and their posts, and keys of the users in them; ascending. */
     private long[] counted = {};
 
     /** The encoded count for clients; empty before the first answer. */
@@ -225,9 +224,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
                 owner.user(),
                 rules,
                 owner.withPostAlerts(),
-                owner.withReportResults(),
-                owner.withGroups(),
-                this::isWanted,
+                owner.withReportResults(), owner.withGroups(), owner.withAnnouncements(), this::isWanted,
                 this::countTalks);
           });
     }
@@ -251,7 +248,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
               .flatMapToLong(
                   one ->
                       LongStream.concat(
-                          LongStream.of(one.index()),
+                          LongStream.of(one.index(), one.post().map(Post::getIndex).orElse(one.index())),
                           one.command().users().stream().mapToLong(Inboxes::key)))
               .sorted()
               .toArray();

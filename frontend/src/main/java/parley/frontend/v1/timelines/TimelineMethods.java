@@ -1,4 +1,5 @@
 package parley.frontend.v1.timelines;
+import parley.frontend.v1.pages.AnnouncementReader;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -233,9 +234,11 @@ public record TimelineMethods(
     MarkReadRequest.Builder marks = request.toBuilder();
     if (request.getTalk() != 0) {
       marks.setTalk(talks.findId(call, talks.currentReader(call, user), request.getTalk()));
-    } else if (request.getAnnouncement() != 0) {
-      // A frontend that has just started learns the log's format with the newest index.
-      call.sync();
+    }
+if (request.getAnnouncement() != 0) {
+// A frontend that has just started learns the log's format with the newest index.
+call.sync();
+marks.setAnnouncement(request.getAnnouncementVersion() != 0 ? request.getAnnouncementVersion() : AnnouncementReader.version(call, call.reader(), request.getAnnouncement()));
     }
     call.submit(read(user.name(), marks.build()))
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
@@ -247,7 +250,7 @@ public record TimelineMethods(
     InputRules.checkIndexIfAny("notifications_index", request.getNotificationsIndex());
     InputRules.checkIndexIfAny("cleared_index", request.getClearedIndex());
     InputRules.checkIndexIfAny("talk_index", request.getTalkIndex());
-    InputRules.checkIndexIfAny("announcement", request.getAnnouncement());
+    InputRules.checkIndexIfAny("announcement", request.getAnnouncement()); InputRules.checkIndexIfAny("announcement_version", request.getAnnouncementVersion());
     if (request.getTalk() != 0 || request.getTalkIndex() != 0) {
       InputRules.checkIndex("talk", request.getTalk());
     } else if (request.getNotificationsIndex() == 0
