@@ -390,11 +390,11 @@ public sealed interface Command {
           author, text, seconds, nanos, hasTime, key, timeMs, other.encode(), editedMs, parent);
     }
 
-/** Returns the same post with the mark of an announcement. */
-public Post asAnnouncement() {
- More before = More.decode(more);
- return with(before.withAnnouncement(true, before.isCorrected()));
-}
+    /** Returns the same post with the mark of an announcement. */
+    public Post asAnnouncement() {
+      More before = More.decode(more);
+      return with(before.withAnnouncement(true, before.isCorrected()));
+    }
 
     /** Returns the same post with a {@code parent}. */
     public Post withParent(long index) {

@@ -43,15 +43,22 @@ public record Entry(
     return isPost() && !deed.isNone() && command.user().equals(deed.by());
   }
 
-/** Returns whether this edit announces its post again. That ends when a later edit or a deletion erases its text. */
-public boolean isCorrection() {
- return command instanceof Command.EditPost edit && !edit.removed() && More.decode(edit.more()).isCorrected();
-}
+  /**
+   * Returns whether this edit announces its post again. That ends when a later edit or a deletion
+   * erases its text.
+   */
+  public boolean isCorrection() {
+    return command instanceof Command.EditPost edit
+        && !edit.removed()
+        && More.decode(edit.more()).isCorrected();
+  }
 
-/** Returns the command for readers, to whom an announcement shows as one without its entry. */
-public Command shownCommand() {
- return isAnnouncement() && command instanceof Command.Post post ? post.asAnnouncement() : command;
-}
+  /** Returns the command for readers, to whom an announcement shows as one without its entry. */
+  public Command shownCommand() {
+    return isAnnouncement() && command instanceof Command.Post post
+        ? post.asAnnouncement()
+        : command;
+  }
 
   /** Returns whether an administrator, a manager or a host has sent the entry for others. */
   public boolean isAdministration() {

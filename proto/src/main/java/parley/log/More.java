@@ -118,16 +118,21 @@ public record More(parley.proto.store.More message) {
     return message.getUnlisted();
   }
 
-/** Tells whether the post is an announcement. See {@link Entry#shownCommand}. */
-public boolean isAnnouncement() { return message.getAnnouncement(); }
+  /** Tells whether the post is an announcement. See {@link Entry#shownCommand}. */
+  public boolean isAnnouncement() {
+    return message.getAnnouncement();
+  }
 
-/** Tells whether the edit with these additions announces its post again. */
-public boolean isCorrected() { return message.getCorrected(); }
+  /** Tells whether the edit with these additions announces its post again. */
+  public boolean isCorrected() {
+    return message.getCorrected();
+  }
 
-/** Returns the same additions with other marks of an announcement. */
-public More withAnnouncement(boolean isAnnouncement, boolean isCorrected) {
- return new More(message.toBuilder().setAnnouncement(isAnnouncement).setCorrected(isCorrected).build());
-}
+  /** Returns the same additions with other marks of an announcement. */
+  public More withAnnouncement(boolean isAnnouncement, boolean isCorrected) {
+    return new More(
+        message.toBuilder().setAnnouncement(isAnnouncement).setCorrected(isCorrected).build());
+  }
 
   /**
    * Returns the oldest format of the log whose hosts show the post as its author wants. A warning

@@ -228,15 +228,19 @@ public final class PostingKeys {
     return keys.build().distinct().toArray();
   }
 
-  /** Only a correction notifies. An edit stands in the lists of its pictures, so that their files stay. */
+  /**
+   * Only a correction notifies. An edit stands in the lists of its pictures, so that their files
+   * stay.
+   */
   private static long[] ofEdit(Command.EditPost edit, GroupRef group, ToIntFunction<String> ids) {
     Command.Post post = new Command.Post(edit.author(), "", 0, 0, false).after(edit);
     LongStream.Builder keys = LongStream.builder();
     keys.add(PostingKind.EDITED.key(ids.applyAsInt(edit.author())));
     picturesOf(edit).forEach(keys);
-if (More.decode(edit.more()).isCorrected()) {
- keys.add(PostingKind.ANNOUNCEMENTS.key(group.isNone() ? PostingKind.EVERYBODY : group.id())).add(PostingKind.CORRECTIONS.key(edit.index()));
-}
+    if (More.decode(edit.more()).isCorrected()) {
+      keys.add(PostingKind.ANNOUNCEMENTS.key(group.isNone() ? PostingKind.EVERYBODY : group.id()))
+          .add(PostingKind.CORRECTIONS.key(edit.index()));
+    }
     Arrays.stream(ofPost(post, group, ids))
         .filter(PostingKind::followsText)
         .map(PostingKind::edits)

@@ -87,8 +87,8 @@ public enum PostingKind {
   OPTION_VOTES,
   /** The vote of one user in one poll. The id is {@link #mine}. */
   MY_VOTES,
-/** The corrections of the announcement at an index. See {@link Entry#isCorrection}. */
-CORRECTIONS;
+  /** The corrections of the announcement at an index. See {@link Entry#isCorrection}. */
+  CORRECTIONS;
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;
@@ -200,6 +200,8 @@ CORRECTIONS;
             || LIKES_ENDED.has(key)
             || BOOSTS.has(key)
             || BOOSTS_ENDED.has(key)
-            || VOTES.has(key) || CORRECTIONS.has(key); return isOfPost ? key & (1L << ID_BITS) - 1 : 0;
+            || VOTES.has(key)
+            || CORRECTIONS.has(key);
+    return isOfPost ? key & (1L << ID_BITS) - 1 : 0;
   }
 }

@@ -43,7 +43,10 @@ public record Scope(Kind kind, long id) {
   public static Scope of(long index, Entry entry) {
     if (entry.isAdministration()) {
       return ADMINISTRATORS;
-    } if (entry.isCorrection()) { return entry.group().scope(); }
+    }
+    if (entry.isCorrection()) {
+      return entry.group().scope();
+    }
     return switch (CommandType.of(entry.command()).readers) {
       case PUBLIC -> entry.group().scope();
       case MANAGERS -> new Scope(Kind.MANAGERS, entry.group().id());

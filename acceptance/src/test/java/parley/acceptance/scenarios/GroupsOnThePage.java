@@ -61,10 +61,11 @@ interface GroupsOnThePage extends Operated {
     father.await(".group-chips a");
     tutor.choose("main [href='/groups/class5b']");
     tutor.fill(
-        "[data-composer=class5b] textarea", "We hike on Friday" + Keys.TAB + " " + SUBMIT_POST);
+        "[data-composer=class5b] textarea", "We hike on Monday" + Keys.TAB + " " + SUBMIT_POST);
     father.await(".announcement [data-group-mark=class5b]");
     father.await("[data-unread-groups]:not(:empty)");
     father.assertAccessible();
+    confirmAndCorrect(tutor, father);
     father.choose(".group-chips a");
     father.await("[data-unread-groups]:empty");
     father.await("main .post:has([data-group-mark]):not(:has([data-action=boost]))");
@@ -75,6 +76,35 @@ interface GroupsOnThePage extends Operated {
     father.press("With boots?" + SUBMIT_POST);
     tutor.awaitRead(List.of("@tutor With boots?", "We hike on Friday"));
     tutor.assertAccessible();
+  }
+
+  /** Begins and ends with the father at Home, and the tutor in the group. */
+  private static void confirmAndCorrect(Reader tutor, Reader father) throws IOException {
+    tutor.awaitShown("Read by 0 of 1");
+    assertThat(father.shown()).as("the timeline below the announcement").isEmpty();
+    father.awaitShown("The author sees who has marked this as read.");
+    father.click(".announcement [data-action=mark-read]");
+    father.await(".post:has(.announced) [data-read]");
+    father.click(".bar [href='/announcements']");
+    father.await(".bar [aria-current] [data-unread-announcements='0']");
+    tutor.click("[data-action=receipts]");
+    tutor.awaitShown("Everyone has marked it as read.");
+    tutor.click("dialog [data-action=close]");
+
+    tutor.choose("main [data-action=edit]");
+    tutor.type(
+        "[data-edit] textarea", Keys.chord(Keys.CONTROL, "a") + "We hike on Friday" + SUBMIT_POST);
+    father.await(".bar:has([data-unread-announcements='1']) [data-unread='1']");
+    father.awaitRead(List.of("We hike on Friday"));
+    tutor.awaitShown("Read by 0 of 1");
+    tutor.click("[data-action=receipts]");
+    tutor.await("dialog [data-user=father]");
+    tutor.assertAccessible();
+    tutor.click("dialog [data-action=close]");
+    father.click(".bar [href='/notifications']");
+    father.click(".post.new [data-action=mark-read]");
+    father.await("[data-unread-announcements='0']");
+    father.click("#navigation [href='/']");
   }
 
   /** The audience stays with the text: in a draft, in the outbox, and for the next post. */

@@ -35,8 +35,8 @@ public interface NoticeListener {
   default void onTalkRead(String user) {}
 
   /**
-   * The entry at this index is an announcement or its correction, and so is new for everybody, or for the members of
-   * its group.
+   * The entry at this index is an announcement or its correction, and so is new for everybody, or
+   * for the members of its group.
    */
   default void onAnnounced(long index, GroupRef group) {}
 

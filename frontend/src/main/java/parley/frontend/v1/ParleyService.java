@@ -1,5 +1,4 @@
 package parley.frontend.v1;
-import parley.frontend.v1.notifications.ReadReceiptsMethod;
 
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
@@ -26,6 +25,7 @@ import parley.frontend.v1.groups.GroupMethods;
 import parley.frontend.v1.groups.MemberMethods;
 import parley.frontend.v1.notifications.AnnouncementsMethod;
 import parley.frontend.v1.notifications.NotificationMethods;
+import parley.frontend.v1.notifications.ReadReceiptsMethod;
 import parley.frontend.v1.notifications.ThreadMuteMethods;
 import parley.frontend.v1.notifications.UnreadCount;
 import parley.frontend.v1.pages.Pages;
@@ -139,7 +139,8 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(TagMethods.CALLS, s -> new TagMethods()),
           new Feature<>(SearchMethods.CALLS, s -> new SearchMethods(s.services, s.pages)),
           new Feature<>(NotificationMethods.CALLS, s -> s.notifications),
-          new Feature<>(AnnouncementsMethod.CALLS, s -> new AnnouncementsMethod(s.pages)), new Feature<>(ReadReceiptsMethod.CALLS, s -> new ReadReceiptsMethod(s.pages)),
+          new Feature<>(AnnouncementsMethod.CALLS, s -> new AnnouncementsMethod(s.pages)),
+          new Feature<>(ReadReceiptsMethod.CALLS, s -> new ReadReceiptsMethod(s.pages)),
           new Feature<>(PushMethods.CALLS, s -> new PushMethods(s.pushKeys, s.pushSettings)),
           new Feature<>(SendMessageMethod.CALLS, s -> new SendMessageMethod(s.talks, s.sender)),
           new Feature<>(DeleteMessageMethod.CALLS, s -> new DeleteMessageMethod(s.talks)),

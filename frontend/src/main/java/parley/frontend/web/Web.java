@@ -45,7 +45,8 @@ public final class Web implements AutoCloseable {
           "/groups/{group}",
           "/lists",
           "/lists/{id}",
-          "/notifications", "/announcements",
+          "/notifications",
+          "/announcements",
           "/messages",
           "/messages/{talk}",
           "/documents/{index}/{position}/file",
@@ -138,8 +139,8 @@ public final class Web implements AutoCloseable {
   private static String policy(Collection<String> hosts) {
     String others = hosts.stream().map(" "::concat).collect(Collectors.joining());
     return ("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:%1$s;"
-                + " manifest-src 'self'; form-action 'self'%1$s; base-uri 'none'; frame-ancestors"
-                + " 'none'; frame-src 'self'%1$s; connect-src 'self'%1$s")
+            + " manifest-src 'self'; form-action 'self'%1$s; base-uri 'none'; frame-ancestors"
+            + " 'none'; frame-src 'self'%1$s; connect-src 'self'%1$s")
         .formatted(others);
   }
 

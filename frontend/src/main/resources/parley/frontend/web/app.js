@@ -96,6 +96,8 @@ function routeOf(url, place) {
       return me()
         ? ['home', module => module.homeView({ place, onwaiting: drawWaiting })]
         : ['timelines', module => module.publicView({ place })];
+    case '/announcements':
+      return ['announcements', module => module.announcementsView()];
     case '/notifications':
       return me() ? ['notifications', module => module.notificationsView(parameters)] : LOGIN;
     case '/lists':

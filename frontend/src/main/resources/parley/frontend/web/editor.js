@@ -4,20 +4,23 @@
  */
 import { Attachments } from './attachments.js';
 import { postForm } from './composer.js';
+import { administers } from './community.js';
 import { h, say, sure } from './dom.js';
 import { learnEdit } from './edits.js';
 import { groupAudience } from './group/labels.js';
+import { groupNamed, isManager } from './group/memberships.js';
+import { list, rich, t } from './i18n/translate.js';
 import { linksIn } from './links.js';
 import { call, path } from './net.js';
-import { introduce, metNames } from './people.js';
+import { introduce, metNames, nameLabel } from './people.js';
 import { tell } from './session.js';
 
 const PROBLEMS = {
-  404: 'This post was deleted.',
-  405: 'Not all hosts run this release yet: until then you can’t edit posts.', // the answer of an older host
+  404: t('This post was deleted.'),
+  405: t('Not all hosts run this release yet: until then you can’t edit posts.'), // the answer of an older host
 };
 
-const EDITED_MEANWHILE = 'This post was edited in the meantime. Save again to replace that version with yours.';
+const EDITED_MEANWHILE = t('This post was edited in the meantime. Save again to replace that version with yours.');
 
 const requestOf = ({ text = '', warning = '', pictures = [], sensitive }) => ({
   text,
@@ -43,9 +46,11 @@ function newMentions({ author, replyToAuthor = '', mentions = [] }) {
     written = names;
     await introduce(names);
     const users = [...new Set(written.flatMap(name => metNames().find(sameName(name)) ?? []))];
-    const parts = users.flatMap((name, i) => [i ? (i < users.length - 1 ? ', ' : ' and ') : '', h('bdi', {}, name)]);
-    const sees = users.length > 1 ? ' see' : ' sees';
-    element.replaceChildren(...(users.length ? ['To be sure that ', ...parts, `${sees} it, write a reply.`] : []));
+    const advice = rich(
+      '{count, plural, one {To be sure that {names} sees it, write a reply.} other {To be sure that {names} see it, write a reply.}}',
+      { count: users.length, names: list(users.map(nameLabel)) },
+    );
+    element.replaceChildren(...(users.length ? advice : []));
   };
   return element;
 }
@@ -80,10 +85,12 @@ function editor(post, close) {
   attachments.takesDocuments = false;
   const hasDocuments = post.documents?.length > 0;
   const unchanged = [
-    post.poll && h('p', { class: 'reminder' }, 'An edit keeps the poll and its votes.'),
-    hasDocuments && h('p', { class: 'reminder' }, 'An edit keeps the documents. To remove them, delete the post.'),
+    post.poll && h('p', { class: 'reminder' }, t('An edit keeps the poll and its votes.')),
+    hasDocuments && h('p', { class: 'reminder' }, t('An edit keeps the documents. To remove them, delete the post.')),
   ];
   const mentions = newMentions(post);
+  const notifies = post.announcement && (post.group ? isManager(groupNamed(post.group)) : administers());
+  const correction = h('p', { class: 'reminder' }, t('Saving makes this announcement unread again, and notifies its readers.'));
   const problem = h('p', { class: 'problem', role: 'alert' });
   let isDeleted = false;
   let replaces = post.editTime ?? post.createTime;
@@ -106,7 +113,7 @@ function editor(post, close) {
       const body = { ...requestOf(written), language: post.language, replaces };
       learnEdit(await call('PUT', path`/v1/users/${author}/posts/${index}`, { body }));
       close();
-      say('Post saved');
+      say(t('Post saved'));
     } catch (error) {
       isDeleted = error.status === 404;
       const isOutdated = error.status === 412 && (await learnVersion());
@@ -117,7 +124,8 @@ function editor(post, close) {
 
   async function cancel() {
     const isChanged = attachments.isBusy || JSON.stringify(requestOf(form.written())) !== before;
-    if (form.isSending() || (isChanged && !(await sure('Discard your changes?', 'They aren’t saved.', 'Discard')))) {
+    const confirm = () => sure(t('Discard your changes?'), t('They aren’t saved.'), t('Discard'));
+    if (form.isSending() || (isChanged && !(await confirm()))) {
       return;
     }
     attachments.pictures = []; // ends the uploads
@@ -128,14 +136,14 @@ function editor(post, close) {
   }
 
   const form = postForm({
-    label: 'Edit your post',
+    label: t('Edit your post'),
     action: 'save',
-    verb: 'Save',
+    verb: t('Save'),
     attachments,
     mayBeEmpty: hasDocuments && !post.poll,
-    notes: [...unchanged, mentions, problem],
+    notes: [...unchanged, notifies ? correction : mentions, problem],
     footer: post.group ? h('small', {}, groupAudience(post.group)) : undefined,
-    buttons: h('button', { type: 'button', 'data-action': 'cancel', onclick: cancel }, 'Cancel'),
+    buttons: h('button', { type: 'button', 'data-action': 'cancel', onclick: cancel }, t('Cancel')),
     onchange: () => mentions.draw(form.elements.text.value),
     submit: save,
   });

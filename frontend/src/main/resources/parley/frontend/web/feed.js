@@ -205,7 +205,8 @@ export class Feed {
 
   #drawNothing() {
     this.#list.querySelector(':scope > .nothing')?.remove();
-    this.#list.setAttribute('role', this.#parts.length ? 'feed' : 'group'); // a feed needs articles
+    const hasArticles = this.#list.querySelector('article, .gap, .block:empty');
+    this.#list.setAttribute('role', hasArticles ? 'feed' : 'group');
     if (!this.#parts.length) {
       this.#list.append(h('div', { class: 'nothing' }, this.nothing));
     }
@@ -216,6 +217,29 @@ export class Feed {
   /** Adds posts at their places in the order. Ignores posts that are already there. */
   add(posts) {
     this.above(() => posts.toSorted((a, b) => this.key(a) - this.key(b)).forEach(post => this.#add(post)));
+    this.#drawNothing();
+  }
+
+  /** Adds posts, and removes their copies with lower keys, except one in which the reader writes. */
+  replace(posts) {
+    const isOutdated = item => posts.some(post => post.index === item.index && this.key(post) > this.key(item));
+    const isBusy = item => this.#parts.some(part => part.drawn?.get(this.key(item))?.querySelector('textarea'));
+    this.above(() => this.#remove(item => isOutdated(item) && !isBusy(item)));
+    const kept = this.#parts.flatMap(part => part.items ?? []).map(item => item.index);
+    this.add(posts.filter(post => !kept.includes(post.index)));
+  }
+
+  /** Renders the items that pass a test again, except one in which the reader writes. */
+  redraw(test) {
+    for (const { items, drawn } of this.#parts.filter(part => part.drawn)) {
+      for (const item of items.filter(test)) {
+        const old = drawn.get(this.key(item));
+        if (!old.querySelector('textarea')) {
+          drawn.set(this.key(item), this.render(item));
+          old.replaceWith(drawn.get(this.key(item)));
+        }
+      }
+    }
     this.#drawNothing();
   }
 

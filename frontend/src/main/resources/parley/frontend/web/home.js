@@ -1,9 +1,11 @@
 /** The home timeline: posts of the reader and of followed users. New posts appear by themselves. */
+import { refreshAnnouncements } from './announcement/unread.js';
 import { Announcements } from './announcements.js';
 import { composer } from './composer.js';
 import { h } from './dom.js';
 import { Feed, placeOf } from './feed.js';
 import { groupNamed } from './group/memberships.js';
+import { rich, t } from './i18n/translate.js';
 import { listen, wanted } from './inbox.js';
 import { call, path, query } from './net.js';
 import { recognize } from './outbox.js';
@@ -11,13 +13,27 @@ import { isFilteredOut } from './personal/matches.js';
 import { postElement, postsFrom, refreshNumbers } from './post.js';
 import { bus, me } from './session.js';
 import { recall, remember } from './storage.js';
-import { count, moment } from './text.js';
+import { moment } from './text.js';
 import { unsentList } from './unsent.js';
 
 const LONG_ABSENCE_POSTS = 10;
 const COUNTED_PAGES = 4;
 const TOGETHER_MS = 300;
 const VISIT_MS = 30 * 60_000;
+
+/** Everybody gets an announcement anyway, so its boost would show it twice. */
+const isRepeated = post => post.announcement && post.boost;
+
+function missedPosts(count, areMore, time) {
+  if (areMore) {
+    return time
+      ? t('{count, plural, one {More than # post since {time}} other {More than # posts since {time}}}', { count, time })
+      : t('{count, plural, one {More than # post since your last visit} other {More than # posts since your last visit}}', { count });
+  }
+  return time
+    ? t('{count, plural, one {# post since {time}} other {# posts since {time}}}', { count, time })
+    : t('{count, plural, one {# post since your last visit} other {# posts since your last visit}}', { count });
+}
 
 /** The home view. `onwaiting` gets the number of posts that wait to be shown. */
 export function homeView({ place, onwaiting }) {
@@ -30,20 +46,18 @@ export function homeView({ place, onwaiting }) {
   let readIndex = 0;
 
   const feed = new Feed({
-    label: 'Home timeline',
-    render: postElement,
-    nothing: [
-      'Nothing here yet. ',
-      h('a', { href: '/people' }, 'Find people to follow'),
-      ', or write your first post.',
-    ],
+    label: t('Home timeline'),
+    render: post => (announcements.has(post) || isRepeated(post) ? h('div', { hidden: true }) : postElement(post)),
+    nothing: rich('Nothing here yet. <link>Find people to follow</link>, or write your first post.', {
+      link: parts => h('a', { href: '/people' }, parts),
+    }),
     load: postsFrom(address, wanted(), answer => {
       recognize(answer.posts ?? []);
       return cursor ?? begin(answer);
     }),
   });
   feed.onwaiting = onwaiting;
-  const announcements = new Announcements(change => feed.above(change));
+  const announcements = new Announcements(feed);
 
   const isKeptOut = post => groupNamed(post.group).hideFromHome;
   const isOwn = post => (post.boost?.user ?? post.author) === name;
@@ -61,17 +75,16 @@ export function homeView({ place, onwaiting }) {
     const arrived = [];
     const arrive = () => feed.arrive(arrived.splice(0));
     listen(cursor, {
-      event: ({ post, removed, announcementIndex }) => {
-        if (Number(announcementIndex)) {
-          announcements.refresh();
-        }
-        announcements.notice(post ?? removed ?? {});
-        if (post && isKeptOut(post)) {
+      event: ({ post, removed }) => {
+        if (post && (isKeptOut(post) || isRepeated(post))) {
           return;
         }
         if (post && isOwn(post)) {
           recognize([post]);
           feed.add([post]); // the reader wrote it, perhaps on another device
+        } else if (post?.announcement) {
+          // It appears above the timeline first, so it does not count as a waiting post.
+          refreshAnnouncements().then(() => feed.add([post]));
         } else if (post && !isFilteredOut(post, 'HOME')) {
           // Many posts arrive at once after a break. Add them together, so that none slips in above the line where the
           // reader stopped.
@@ -119,14 +132,14 @@ export function homeView({ place, onwaiting }) {
   }
 
   function drawNotice(stopped, number, more, last) {
-    const since = last?.createTime ? `since ${moment(last.createTime)}` : 'since your last visit';
     const goThere = () => {
       notice.hidden = true;
       feed.goTo(stopped);
     };
     notice.replaceChildren(
-      `${more ? 'More than ' : ''}${count(number, 'post')} ${since} `,
-      h('button', { class: 'link', 'data-action': 'stopped', onclick: goThere }, 'Go to where you left off'),
+      missedPosts(number, more, last?.createTime && moment(last.createTime)),
+      ' ',
+      h('button', { class: 'link', 'data-action': 'stopped', onclick: goThere }, t('Go to where you left off')),
     );
     notice.hidden = false;
   }
@@ -151,18 +164,18 @@ export function homeView({ place, onwaiting }) {
 
   feed.start(place);
   return {
-    title: 'Home',
+    title: t('Home'),
     element: h(
       'div',
       {},
-      h('h1', { tabindex: '-1', class: 'unseen' }, 'Home'),
+      h('h1', { tabindex: '-1', class: 'unseen' }, t('Home')),
       h(
         'nav',
-        { class: 'views timelines', 'aria-label': 'Your timelines' },
-        h('a', { href: '/lists' }, 'Lists'),
-        h('a', { href: '/tags' }, 'Followed hashtags'),
+        { class: 'views timelines', 'aria-label': t('Your timelines') },
+        h('a', { href: '/lists' }, t('Lists')),
+        h('a', { href: '/tags' }, t('Followed hashtags')),
       ),
-      h('nav', { class: 'group-chips', 'aria-label': 'Your groups', 'data-my-groups': true }),
+      h('nav', { class: 'group-chips', 'aria-label': t('Your groups'), 'data-my-groups': true }),
       form,
       announcements.element,
       notice,
@@ -173,7 +186,7 @@ export function homeView({ place, onwaiting }) {
     ready: feed.ready && Promise.all([feed.ready, announcements.ready]),
     shown: () => {
       form.resume();
-      announcements.refresh();
+      refreshAnnouncements();
     },
     end: () => {
       announcements.end();

@@ -5,6 +5,7 @@
  * The event `message` announces a TalkMessage. The event `listening` says that a connection has begun at a new cursor.
  * Messages from before that cursor may not have come, so their views read them again.
  * `groupPost` has a new post of a group, `withdrawn` a deletion, and `groupsChanged` means that a role has changed.
+ * `livePost` has any new post, and `announced` means that an announcement was posted or corrected.
  */
 import { call, hasGroups, path, watch } from './net.js';
 import { bus, me, tell, token } from './session.js';
@@ -50,6 +51,8 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
       receive(data.inbox);
     } else if (data.message) {
       tell('message', data.message);
+    } else if (Number(data.announcementIndex)) {
+      tell('announced');
     } else if (data.filtersChanged) {
       tell('outdated');
     } else if (data.edited) {
@@ -57,6 +60,9 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
     } else {
       if (data.removed && !Number(data.removed.index)) {
         tell('deletedUser', data.removed.author);
+      }
+      if (data.post) {
+        tell('livePost', data.post);
       }
       if (data.post?.group) {
         tell('groupPost', data.post);
@@ -71,7 +77,7 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
     ? watch(
         path`/v1/users/${me()}/home/events`,
         { ...wanted(), cursor, withHiddenGroups, withInbox: true, withMessages: Boolean(token()) },
-        { event: take, lost, optional: { withFilters: true, withPostAlerts: true, withAnnouncements: true } },
+        { event: take, lost, optional: { withFilters: true, withPostAlerts: true, withAnnouncements: true, countAnnouncements: true } },
       )
     : () => {};
 }

@@ -1,79 +1,86 @@
 /** Shows notifications. Many likes of one post are one line: "bob, carol and 98 others like your post". */
-import { communityKnown, isOperator, ruleWords } from './community.js';
+import { headline } from './announcement/unread.js';
+import { community, communityKnown, isOperator } from './community.js';
 import { h, icon } from './dom.js';
 import { followEdits } from './edits.js';
 import { Feed } from './feed.js';
 import { groupAddress } from './group/labels.js';
 import { groupNamed, groupsKnown, titleOf } from './group/memberships.js';
+import { list, rich, t } from './i18n/translate.js';
 import { inbox, markSeen } from './inbox.js';
 import { call, path, query } from './net.js';
-import { avatar, userLink } from './people.js';
+import { avatar, introduce, nameLabel, userLink } from './people.js';
 import { meetPosts, postElement } from './post.js';
 import { bus, me } from './session.js';
-import { count, dayOf, listed, sentence, timeOf } from './text.js';
+import { dayOf, timeOf } from './text.js';
 
 const NAMED_MAX = 3;
 const FACES_MAX = 7;
 
 /**
- * The kinds that are grouped into one line. Each has words for one user and for several, and the name of its list of
- * people.
+ * The kinds that are grouped into one line. Each has its sentence, and the name of its list of people.
  */
 const GROUPED = {
   LIKED: {
     icon: 'like',
-    one: ' likes your post',
-    many: ' like your post',
+    sentence: values => rich('{count, plural, one {{names} likes your post} other {{names} like your post}}', values),
     number: 'likeCount',
     reaction: 'LIKE',
     show: 'likes',
   },
   BOOSTED: {
     icon: 'boost',
-    one: ' boosted your post',
-    many: ' boosted your post',
+    sentence: values => rich('{count, plural, one {{names} boosted your post} other {{names} boosted your post}}', values),
     number: 'boostCount',
     reaction: 'BOOST',
     show: 'boosts',
   },
-  FOLLOWED: { icon: 'people', one: ' follows you', many: ' follow you' },
+  FOLLOWED: {
+    icon: 'people',
+    sentence: values => rich('{count, plural, one {{names} follows you} other {{names} follow you}}', values),
+  },
 };
 
 /** The kinds that come from the community. Each returns its icon, the address that it opens, and its words. */
 const OFFICIAL = {
-  WAITS: ({ user }) => ['you', '/community?show=decide', [h('bdi', {}, user), ' asked to join']],
+  WAITS: ({ user }) => ['you', '/community?show=decide', rich('{user} asked to join', { user: nameLabel(user) })],
   REPORTED: ({ user, about }) => [
     'report',
     '/community?show=decide',
-    [h('bdi', {}, user), ' reported ', h('bdi', {}, about)],
+    rich('{user} reported {about}', { user: nameLabel(user), about: nameLabel(about) }),
   ],
   GROUP_REQUEST: ({ user, group }) => [
     'group',
     `${groupAddress(group)}?show=requests`,
-    sentence('{user} asked to join {group}.', { user, group: titleOf(groupNamed(group)) }),
+    rich('{user} asked to join {group}.', { user: nameLabel(user), group: titleOf(groupNamed(group)) }),
   ],
   GROUP_JOINED: ({ user, group, about }) => {
-    const text = !about
-      ? '{user} joined {group} with a link.'
+    const names = { user: nameLabel(user), group: titleOf(groupNamed(group)) };
+    const words = !about
+      ? rich('{user} joined {group} with a link.', names)
       : isOperator(about)
-        ? 'An operator added {user} to {group}.'
-        : 'The administrator {about} added {user} to {group}.';
-    const names = { user, about, group: titleOf(groupNamed(group)) };
-    return ['group', `${groupAddress(group)}?show=members`, sentence(text, names)];
+        ? rich('An operator added {user} to {group}.', names)
+        : rich('The administrator {about} added {user} to {group}.', { ...names, about: nameLabel(about) });
+    return ['group', `${groupAddress(group)}?show=members`, words];
   },
-  MODERATED: ({ rule, group }) => [
-    'remove',
-    '/community',
-    group
-      ? sentence(
-          rule
-            ? 'One of your posts in {group} was deleted because of rule {rule}.'
-            : 'A manager or an administrator deleted one of your posts in {group}.',
-          { group: titleOf(groupNamed(group)), rule },
-        )
-      : ['An administrator deleted one of your posts', ...(rule ? [' because of ', ...ruleWords(rule)] : [])],
-  ],
+  MODERATED: notification => ['remove', '/community', deletionWords(notification)],
 };
+
+function deletionWords({ rule, group }) {
+  if (group) {
+    const values = { group: titleOf(groupNamed(group)), rule };
+    return rule
+      ? rich('One of your posts in {group} was deleted because of rule {rule}.', values)
+      : rich('A manager or an administrator deleted one of your posts in {group}.', values);
+  }
+  if (!rule) {
+    return t('An administrator deleted one of your posts');
+  }
+  const text = community.rules?.[rule - 1];
+  return text
+    ? rich('An administrator deleted one of your posts because of rule {rule}: “{text}”', { rule, text })
+    : t('An administrator deleted one of your posts because of rule {rule}', { rule });
+}
 
 /** Returns the group of a notification. Follows are grouped by day. */
 function groupOf({ kind, index, post, time }) {
@@ -84,9 +91,10 @@ function groupOf({ kind, index, post, time }) {
 function names(users, total, others) {
   const parts = users.slice(0, total > NAMED_MAX ? NAMED_MAX - 1 : NAMED_MAX).map(userLink);
   if (total > parts.length) {
-    parts.push(h('a', { href: others }, count(total - parts.length, 'other')));
+    const count = total - parts.length;
+    parts.push(h('a', { href: others }, t('{count, plural, one {# other} other {# others}}', { count })));
   }
-  return listed(parts);
+  return list(parts);
 }
 
 /** Creates the line for a group. Its `draw` shows further users. */
@@ -101,11 +109,8 @@ function groupElement(group, isNew) {
     const own = post?.viewerReactions?.includes(words.reaction) ? 1 : 0;
     const total = Math.max(users.length, (post?.[words.number] ?? 0) - own);
     faces.replaceChildren(...users.slice(0, FACES_MAX).map(name => avatar(name)));
-    people.replaceChildren(
-      isNew ? unseenNew() : '',
-      ...names(users, total, post ? `${address}?show=${words.show}` : `/@${me()}?show=followers`),
-      total > 1 ? words.many : words.one,
-    );
+    const all = post ? `${address}?show=${words.show}` : `/@${me()}?show=followers`;
+    people.replaceChildren(isNew ? unseenNew() : '', ...words.sentence({ count: total, names: names(users, total, all) }));
   };
   group.draw();
   return h(
@@ -123,16 +128,26 @@ function excerptOf(post) {
 }
 
 const fileWords = ({ pictures = [], documents = [] }) =>
-  documents[0]?.name ?? pictures.find(picture => picture.description)?.description ?? 'Picture';
+  documents[0]?.name ?? pictures.find(picture => picture.description)?.description ?? t('Picture');
 
-function answerElement({ kind, user, post }, isNew) {
-  if (kind === 'POSTED') {
-    const why = [icon('write'), isNew && unseenNew(), `${user} wrote a new post.`].filter(Boolean);
-    return postElement(post, { why, context: 'NOTIFICATIONS' });
+/** Returns the icon and the words above a post. */
+function reasonFor({ kind, index, user: name, post }) {
+  const user = userLink(name);
+  if (post.announcement) {
+    return ['announce', headline({ ...post, corrected: index !== post.index }, user)];
   }
-  const what = kind === 'REPLY' ? ' replied to you' : ' mentioned you';
-  const why = [icon('reply'), isNew && unseenNew(), userLink(user), what].filter(Boolean);
-  return postElement(post, { why, inThread: kind === 'REPLY', context: 'NOTIFICATIONS' });
+  if (kind === 'POSTED') {
+    return ['write', rich('{user} wrote a new post.', { user })];
+  }
+  return ['reply', kind === 'REPLY' ? rich('{user} replied to you', { user }) : rich('{user} mentioned you', { user })];
+}
+
+function answerElement(notification, isNew) {
+  const { kind, post } = notification;
+  const [picture, words] = reasonFor(notification);
+  const why = [icon(picture), h('span', {}, isNew && unseenNew(), words)];
+  const context = post.announcement ? 'ANNOUNCEMENTS' : 'NOTIFICATIONS';
+  return postElement(post, { why, inThread: kind === 'REPLY', context });
 }
 
 function officialElement(notification, isNew) {
@@ -147,12 +162,12 @@ function officialElement(notification, isNew) {
 }
 
 /** Tells screen readers what others see by the colour. */
-const unseenNew = () => h('span', { class: 'unseen' }, 'New: ');
+const unseenNew = () => h('span', { class: 'unseen' }, t('New:'), ' ');
 
 /** The view of all notifications, or of `replies` and mentions only. */
 export function notificationsView({ show }) {
   const address = path`/v1/users/${me()}/notifications`;
-  const kinds = show === 'replies' ? '&kinds=REPLY&kinds=MENTION' : '&withPostAlerts=true';
+  const kinds = show === 'replies' ? '&kinds=REPLY&kinds=MENTION' : '&withPostAlerts=true&withAnnouncements=true';
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
   const place = h('div');
   let feed;
@@ -163,8 +178,8 @@ export function notificationsView({ show }) {
     let read;
     newest = Number(inbox.newestIndex);
     feed = new Feed({
-      label: 'Notifications',
-      nothing: 'Nothing yet. You’ll see here who answers, mentions, likes or follows you.',
+      label: t('Notifications'),
+      nothing: t('Nothing yet. You’ll see here who answers, mentions, likes or follows you.'),
       render: group => {
         const isNew = Number(group.index) > read;
         const create = group.kind in GROUPED ? groupElement : group.kind in OFFICIAL ? officialElement : answerElement;
@@ -179,7 +194,8 @@ export function notificationsView({ show }) {
           error => (error.outdated ? call('GET', plain, { patience: Infinity }) : Promise.reject(error)),
         );
         const { notifications = [], nextPageToken } = page;
-        await meetPosts(notifications.flatMap(({ post }) => post ?? []));
+        const people = notifications.flatMap(({ user, about }) => [user, about]).filter(name => name && !isOperator(name));
+        await Promise.all([introduce(people), meetPosts(notifications.flatMap(({ post }) => post ?? []))]);
         await communityKnown(); // a notification may quote a rule
         await groupsKnown();
         if (!token) {
@@ -191,7 +207,7 @@ export function notificationsView({ show }) {
           }
         }
         const items = [];
-        for (const one of notifications) {
+        for (const one of notifications.filter(({ user, post }) => !(post?.announcement && user === me()))) {
           const group = groups.get(groupOf(one));
           if (group) {
             group.users.add(one.user);
@@ -211,7 +227,8 @@ export function notificationsView({ show }) {
 
   function drawFresh() {
     const isNew = Number(inbox.newestIndex) > newest && inbox.unread > 0;
-    fresh.textContent = `↑ ${count(inbox.unread, 'new notification')}`;
+    const words = t('{count, plural, one {# new notification} other {# new notifications}}', { count: inbox.unread });
+    fresh.textContent = `↑ ${words}`;
     fresh.dataset.newPosts = isNew ? inbox.unread : 0;
     fresh.hidden = !isNew;
   }
@@ -228,14 +245,14 @@ export function notificationsView({ show }) {
   start();
   bus.addEventListener('inbox', drawFresh);
   return {
-    title: 'Notifications',
+    title: t('Notifications'),
     feed: { reveal, ready: feed.ready },
     element: h(
       'div',
       { class: 'feed' },
       h('div', { class: 'fresh' }, fresh),
-      h('h1', { tabindex: '-1' }, 'Notifications'),
-      h('nav', { class: 'views', 'aria-label': 'Notifications' }, tab('All'), tab('Replies and mentions', 'replies')),
+      h('h1', { tabindex: '-1' }, t('Notifications')),
+      h('nav', { class: 'views', 'aria-label': t('Notifications') }, tab(t('notifications|All')), tab(t('Replies and mentions'), 'replies')),
       place,
     ),
     end: () => bus.removeEventListener('inbox', drawFresh),

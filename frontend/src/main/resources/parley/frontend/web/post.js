@@ -1,4 +1,5 @@
 /** Shows one post, and loads posts for lists. */
+import { receiptRow } from './announcement/receipts.js';
 import { composer } from './composer.js';
 import { documentList } from './document/list.js';
 import { h, icon, say, sure } from './dom.js';
@@ -6,10 +7,11 @@ import { edit } from './editor.js';
 import { followEdits, learnEdit } from './edits.js';
 import { forManagers, groupMark } from './group/labels.js';
 import { groupNamed, isManager } from './group/memberships.js';
+import { rich, t } from './i18n/translate.js';
 import { linked } from './links.js';
 import { removePost, report } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
-import { avatar, introduce, nameLink, userLink } from './people.js';
+import { avatar, introduce, nameLabel, nameLink, userLink } from './people.js';
 import { filterWarnings, isFilteredOut } from './personal/matches.js';
 import { pictureGrid } from './pictures.js';
 import { learnPins, pinButton } from './pin/button.js';
@@ -46,11 +48,11 @@ export function contentOf(post, context) {
           more.remove();
         },
       },
-      'Show more',
+      t('Show more'),
     );
   const grid = pictureGrid(post);
   const { whole, pictures } = filterWarnings(post, context);
-  const veil = grid && !post.warning && (pictures || (post.sensitive && 'Sensitive pictures'));
+  const veil = grid && !post.warning && (pictures || (post.sensitive && t('Sensitive pictures')));
   const shownGrid = veil ? folded(post, veil, grid) : grid;
   const content = [element, more, shownGrid, documentList(post), pollOf(post)].flat().filter(Boolean);
   const warned = post.warning ? folded(post, post.warning, ...content) : content;
@@ -73,12 +75,15 @@ export function currentContent(post, edited, decorate, context) {
     element.replaceChildren(...contentOf(post, context));
     decorate?.(element);
     if (editTime) {
-      edited.title = `Edited ${exactly(editTime)}`;
-      edited.replaceChildren('edited', h('time', { datetime: editTime }, ` ${moment(editTime)}`));
+      edited.title = t('Edited {time}', { time: exactly(editTime) });
+      edited.replaceChildren(...rich('edited {time}', { time: h('time', { datetime: editTime }, moment(editTime)) }));
     }
     if (Date.parse(editTime) > Date.parse(boost?.time)) {
-      const who = boost.user === me() ? 'you' : h('bdi', {}, boost.user);
-      element.append(h('p', { class: 'edited-later' }, 'Edited after ', who, ' boosted it.'));
+      const words =
+        boost.user === me()
+          ? t('Edited after you boosted it.')
+          : rich('Edited after {user} boosted it.', { user: nameLabel(boost.user) });
+      element.append(h('p', { class: 'edited-later' }, words));
     }
   });
 }
@@ -88,7 +93,7 @@ function folded(post, warning, ...content) {
   const body = h('div', {}, content);
   const draw = () => {
     body.hidden = !post.unfolded;
-    button.textContent = post.unfolded ? 'Hide' : 'Show';
+    button.textContent = post.unfolded ? t('Hide') : t('Show');
     button.setAttribute('aria-expanded', Boolean(post.unfolded));
   };
   const button = h('button', {
@@ -103,13 +108,13 @@ function folded(post, warning, ...content) {
 }
 
 async function remove(post) {
-  if (!(await sure('Delete this post?', 'This deletes the post for everyone. It can’t be undone.', 'Delete'))) {
+  if (!(await sure(t('Delete this post?'), t('This deletes the post for everyone. It can’t be undone.'), t('Delete')))) {
     return;
   }
   try {
     await unlessGone(call('DELETE', path`/v1/users/${post.author}/posts/${post.index}`));
     tell('removed', { author: post.author, index: Number(post.index) });
-    say('Post deleted');
+    say(t('Post deleted'));
   } catch (error) {
     say(error.message);
   }
@@ -122,7 +127,7 @@ function answer(article, post, button) {
   }
   const group = groupNamed(post.group);
   if (group.managersOnly && !isManager(group)) {
-    return say('Only managers can post in this group.');
+    return say(t('Only managers can post in this group.'));
   }
   const close = () => {
     form.remove();
@@ -146,9 +151,13 @@ function answer(article, post, button) {
 
 /** Creates a link to the post that this one answers. */
 function answeredLink({ replyTo, replyToAuthor }) {
-  const whom = replyToAuthor === me() ? 'you' : replyToAuthor ? h('bdi', {}, replyToAuthor) : 'a deleted post';
+  const words = !replyToAuthor
+    ? t('in reply to a deleted post')
+    : replyToAuthor === me()
+      ? t('in reply to you')
+      : rich('in reply to {user}', { user: nameLabel(replyToAuthor) });
   const address = replyToAuthor && `/@${replyToAuthor}/${replyTo}`;
-  return h(address ? 'a' : 'span', { class: 'answered', href: address }, icon('reply'), 'in reply to ', whom);
+  return h(address ? 'a' : 'span', { class: 'answered', href: address }, icon('reply'), h('span', {}, words));
 }
 
 /**
@@ -167,7 +176,7 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
   }
   const time = post.createTime ?? post.authorTime;
   const address = `/@${post.author}/${post.index}`;
-  const boostedBy = post.boost && [icon('boost'), userLink(post.boost.user), ' boosted'];
+  const boostedBy = post.boost && [icon('boost'), h('span', {}, rich('{user} boosted', { user: userLink(post.boost.user) }))];
   const edited = h('span', { class: 'edited' });
   const article = h(
     'article',
@@ -185,16 +194,22 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
     h(
       'header',
       {},
-      nameLink(post.author, post),
-      post.state === 'safe' && h('span', { class: 'tag safe' }, 'posted'),
-      post.unlisted && h('span', { class: 'tag', title: 'Not in public timelines and searches' }, 'unlisted'),
-      edited,
+      h(
+        'div',
+        { class: 'byline' },
+        nameLink(post.author, post),
+        post.announcement && h('span', { class: 'tag announced' }, icon('announce'), t('Announcement')),
+        post.unlisted && h('span', { class: 'tag', title: t('Not in public timelines and searches') }, t('unlisted')),
+        edited,
+        post.state === 'safe' && h('span', { class: 'tag safe' }, t('state of a post|posted')),
+      ),
       pinButton(post),
       time && h('a', { href: address, class: 'when' }, timeOf(time)),
     ),
     groupMark(post.group),
     Number(post.replyTo) && !inThread ? answeredLink(post) : null,
     currentContent(post, edited, decorate, context),
+    receiptRow(post),
   );
   const row = reactionsTo(post, ({ currentTarget }) => answer(article, post, currentTarget));
   const rare = (action, picture, label, onclick, look = '') =>
@@ -204,23 +219,23 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
       icon(picture),
     );
   if (post.author === me()) {
-    const correct = rare('edit', 'write', 'Edit post', () => edit(article, post, correct));
+    const correct = rare('edit', 'write', t('Edit post'), () => edit(article, post, correct));
     correct.setAttribute('aria-keyshortcuts', 'e');
     row.append(
       correct,
-      rare('remove', 'remove', 'Delete post', () => remove(post)),
+      rare('remove', 'remove', t('Delete post'), () => remove(post)),
     );
   } else if (post.group) {
     // Administrators can delete a group's post only after a report.
-    const moderate = rare('moderate', 'remove', 'Delete post', () => removePost(post));
+    const moderate = rare('moderate', 'remove', t('Delete post'), () => removePost(post));
     row.append(
-      rare('report', 'report', 'Report post', () => report(post.author, post), 'if-administered'),
+      rare('report', 'report', t('Report post'), () => report(post.author, post), 'if-administered'),
       forManagers(moderate, post.group),
     );
   } else if (me()) {
     row.append(
-      rare('report', 'report', 'Report post', () => report(post.author, post), 'for-reporters'),
-      rare('moderate', 'remove', 'Delete post', () => removePost(post), 'for-administrators'),
+      rare('report', 'report', t('Report post'), () => report(post.author, post), 'for-reporters'),
+      rare('moderate', 'remove', t('Delete post'), () => removePost(post), 'for-administrators'),
     );
   }
   article.append(row);

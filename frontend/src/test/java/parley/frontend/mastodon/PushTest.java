@@ -193,14 +193,18 @@ class PushTest extends MastodonTest {
           .isEqualTo("mention " + id);
 
       json(bob, "POST /api/v1/announcements/%s/dismiss".formatted(id));
-json(alice, "PUT /api/v1/statuses/" + id, "status", "No school");
-assertThat(fields(JsonParser.parseString(next(events, "announcement")), "id", "content", "read")).isEqualTo(id + " <p>No school</p> false");
-next(events, "status.update");
-String correction = fields(JsonParser.parseString(next(events, "notification")), "id");
-assertThat(ids(bob, "GET /api/v1/notifications?since_id=" + id)).containsExactly(correction);
-assertThat(fields(json(bob, "GET /api/v1/notifications/" + correction), "type", "status.id")).isEqualTo("mention " + id);
-json(bob, "POST /api/v1/announcements/%s/dismiss".formatted(id));
-assertThat(fieldsOfEach(json(bob, "GET /api/v1/announcements"), "read")).containsExactly("false", "true");
+      json(alice, "PUT /api/v1/statuses/" + id, "status", "No school");
+      assertThat(
+              fields(JsonParser.parseString(next(events, "announcement")), "id", "content", "read"))
+          .isEqualTo(id + " <p>No school</p> false");
+      next(events, "status.update");
+      String correction = fields(JsonParser.parseString(next(events, "notification")), "id");
+      assertThat(ids(bob, "GET /api/v1/notifications?since_id=" + id)).containsExactly(correction);
+      assertThat(fields(json(bob, "GET /api/v1/notifications/" + correction), "type", "status.id"))
+          .isEqualTo("mention " + id);
+      json(bob, "POST /api/v1/announcements/%s/dismiss".formatted(id));
+      assertThat(fieldsOfEach(json(bob, "GET /api/v1/announcements"), "read"))
+          .containsExactly("false", "true");
 
       json(alice, "DELETE /api/v1/statuses/" + older);
       assertThat(next(events, "announcement.delete")).isEqualTo(older);

@@ -222,6 +222,7 @@ class GateTest {
       200 200 200 200 200 GET /documents/{index}/{position}
       200 200 200 200 200 GET /tags
       200 200 200 200 200 GET /notifications
+      200 200 200 200 200 GET /announcements
       200 200 200 200 200 GET /messages
       200 200 200 200 200 GET /messages/{talk}
       200 200 200 200 200 GET /tags/{name}

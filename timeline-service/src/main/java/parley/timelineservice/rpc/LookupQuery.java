@@ -225,7 +225,10 @@ final class LookupQuery {
     return command instanceof Command.Post post ? More.decode(post.more()).replyTo() : 0;
   }
 
-  private static long post(Command command) { if (command instanceof Command.EditPost correction) { return correction.index(); }
+  private static long post(Command command) {
+    if (command instanceof Command.EditPost correction) {
+      return correction.index();
+    }
     return command instanceof Command.React react ? react.index() : 0;
   }
 

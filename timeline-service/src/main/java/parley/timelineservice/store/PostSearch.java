@@ -97,7 +97,7 @@ final class PostSearch {
           }
           Entry entry = entries.get((int) (index - slot.firstIndex()));
           Command command =
-              (entry.isPost() ? commands.newest(slot, index, entry) : entry).command();
+              (entry.isPost() ? commands.newest(slot, index, entry) : entry).shownCommand();
           boolean mayBeWanted =
               command instanceof Command.Post || wanted.withBoosts() && isBoost(command);
           if (mayBeWanted && commands.isThere(index, command)) {

@@ -273,7 +273,8 @@ public final class MemoryTimeline {
    * Returns the post at an index, or the one that is boosted there. It does not ask {@link
    * LastingCommands}, so that a comparison with the real storage checks that rule.
    */
-  private Optional<TimelineReads.IndexedPost> post(long index, boolean withBoosts) { if (entry(index).shownCommand() instanceof Command.Post post) {
+  private Optional<TimelineReads.IndexedPost> post(long index, boolean withBoosts) {
+    if (entry(index).shownCommand() instanceof Command.Post post) {
       return Optional.of(
           new TimelineReads.IndexedPost(index, post, Optional.empty(), entry(index).group()));
     }

@@ -1,14 +1,12 @@
 package parley.frontend.v1.notifications;
-import parley.frontend.v1.pages.PageSize;
-import java.util.Comparator;
-import java.util.Set;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import parley.frontend.replicas.Lookup;
+import java.util.Set;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.AnnouncementReader;
+import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
@@ -17,13 +15,9 @@ import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.Command;
-import parley.log.EntryCodec;
-import parley.log.PostingKind;
 import parley.proto.v1.ListAnnouncementsRequest;
 import parley.proto.v1.ListAnnouncementsResponse;
 import parley.proto.v1.ParleyGrpc;
-import parley.proto.v1.Post;
 
 /** Answers ListAnnouncements. {@link AnnouncementReader} decides who sees which. */
 public record AnnouncementsMethod(Pages pages) {
@@ -34,43 +28,60 @@ public record AnnouncementsMethod(Pages pages) {
               "GET /v1/announcements",
               AnnouncementsMethod::list));
 
+  private static final int LISTED_MAX = 100;
 
-private static final int LISTED_MAX = 100;
+  private ListAnnouncementsResponse list(Call call, ListAnnouncementsRequest request) {
+    Viewer.check(call.rules(), request.getViewer());
+    int size = PageSize.of(request.getPageSize());
+    Stretch range = pages.range(call, ResumeToken.ANNOUNCEMENTS, request.getPageToken());
+    Pages.Postings page =
+        request.getWithPast()
+            ? readPast(call, range, size)
+            : new Pages.Postings(read(call, call.reader(), range), "");
+    Viewer viewer = Viewer.find(call, request.getViewer());
+    Set<Long> dismissed = dismissed(call, viewer, page.entries());
+    List<Posting> listed = new ArrayList<>(page.entries());
+    if (!request.getWithPast()) {
+      listed.sort(Comparator.comparingLong(AnnouncementsMethod::postIndex).reversed());
+    }
+    return ListAnnouncementsResponse.newBuilder()
+        .addAllPosts(pages.detailed(call, viewer, PostingPage.posts(listed)))
+        .addAllVersions(listed.stream().map(Posting::index).toList())
+        .addAllDismissed(
+            listed.stream()
+                .filter(one -> dismissed.contains(one.index()))
+                .map(AnnouncementsMethod::postIndex)
+                .toList())
+        .setNextPageToken(page.nextPageToken())
+        .build();
+  }
 
-private ListAnnouncementsResponse list(Call call, ListAnnouncementsRequest request) {
- Viewer.check(call.rules(), request.getViewer());
- int size = PageSize.of(request.getPageSize());
- Stretch range = pages.range(call, ResumeToken.ANNOUNCEMENTS, request.getPageToken());
- Pages.Postings page = request.getWithPast() ? readPast(call, range, size) : new Pages.Postings(read(call, call.reader(), range), "");
- Viewer viewer = Viewer.find(call, request.getViewer());
- Set<Long> dismissed = dismissed(call, viewer, page.entries());
- List<Posting> listed = new ArrayList<>(page.entries());
- if (!request.getWithPast()) { listed.sort(Comparator.comparingLong(AnnouncementsMethod::postIndex).reversed()); }
- return ListAnnouncementsResponse.newBuilder()
-  .addAllPosts(pages.detailed(call, viewer, PostingPage.posts(listed)))
-  .addAllVersions(listed.stream().map(Posting::index).toList())
-  .addAllDismissed(listed.stream().filter(one -> dismissed.contains(one.index())).map(AnnouncementsMethod::postIndex).toList())
-  .setNextPageToken(page.nextPageToken()).build();
-}
+  /** Reads the current announcements in a range, newest first. */
+  List<Posting> read(Call call, Reader reader, Stretch range) {
+    return call.await(
+        then -> reader(call, reader, LISTED_MAX).readCurrent(range.behind(), range.upTo(), then));
+  }
 
-/** Reads the current announcements in a range, newest first. */
-List<Posting> read(Call call, Reader reader, Stretch range) {
- return call.await(then -> reader(call, reader, LISTED_MAX).readCurrent(range.behind(), range.upTo(), then));
-}
+  private static Pages.Postings readPast(Call call, Stretch range, int size) {
+    AnnouncementReader reader = reader(call, call.reader(), size);
+    return call.await(
+        then ->
+            reader.readPage(
+                range, (found, next) -> then.accept(new Pages.Postings(found, range.token(next)))));
+  }
 
-private static Pages.Postings readPast(Call call, Stretch range, int size) {
- AnnouncementReader reader = reader(call, call.reader(), size);
- return call.await(then -> reader.readPage(range, (found, next) -> then.accept(new Pages.Postings(found, range.token(next)))));
-}
+  private static Set<Long> dismissed(Call call, Viewer viewer, List<Posting> listed) {
+    AnnouncementReader own = reader(call, call.readerAs(viewer.name()), LISTED_MAX);
+    return viewer.mayActAs()
+        ? call.await(then -> own.readDismissed(viewer.id(), listed, then))
+        : Set.of();
+  }
 
-private static Set<Long> dismissed(Call call, Viewer viewer, List<Posting> listed) {
- AnnouncementReader own = reader(call, call.readerAs(viewer.name()), LISTED_MAX);
- return viewer.mayActAs() ? call.await(then -> own.readDismissed(viewer.id(), listed, then)) : Set.of();
-}
+  private static AnnouncementReader reader(Call call, Reader reader, int limit) {
+    return new AnnouncementReader(call.services(), call::isPending, reader, limit);
+  }
 
-private static AnnouncementReader reader(Call call, Reader reader, int limit) {
- return new AnnouncementReader(call.services(), call::isPending, reader, limit);
-}
-
-private static long postIndex(Posting announcement) { return announcement.post().orElseThrow().getIndex(); }
+  private static long postIndex(Posting announcement) {
+    return announcement.post().orElseThrow().getIndex();
+  }
 }

@@ -1,16 +1,16 @@
 package parley.frontend.v1.notifications;
-import parley.frontend.v1.pages.AnnouncementReader;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import java.util.Comparator;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.personal.PersonalRules;
@@ -41,12 +41,12 @@ public final class UnreadCount {
       return postings.isEmpty() ? 0 : postings.get(0).index();
     }
 
-/** Adds notifications. An announcement that also mentions the user counts once. */
-private Unread with(Stream<Posting> more) {
- Map<Long, Posting> all = new TreeMap<>(Comparator.reverseOrder());
- Stream.concat(postings.stream(), more).forEach(one -> all.put(one.index(), one));
- return new Unread(all.values().stream().limit(MAX).toList(), readIndex);
-}
+    /** Adds notifications. An announcement that also mentions the user counts once. */
+    private Unread with(Stream<Posting> more) {
+      Map<Long, Posting> all = new TreeMap<>(Comparator.reverseOrder());
+      Stream.concat(postings.stream(), more).forEach(one -> all.put(one.index(), one));
+      return new Unread(all.values().stream().limit(MAX).toList(), readIndex);
+    }
   }
 
   public UnreadCount(FrontendServices services) {
@@ -64,26 +64,54 @@ private Unread with(Stream<Posting> more) {
       String user,
       PersonalRules own,
       boolean withPostAlerts,
-      boolean withReportResults, boolean withGroups, boolean withAnnouncements,
+      boolean withReportResults,
+      boolean withGroups,
+      boolean withAnnouncements,
       BooleanSupplier isWanted,
       Consumer<Unread> then) {
     Reader plain = Reader.of(user, () -> {});
-Reader reader = withGroups ? plain.withGroups() : plain;
-NotificationRules rules = new NotificationRules(user, own, withPostAlerts, withReportResults);
-AnnouncementReader announcements = new AnnouncementReader(services, isWanted, reader, MAX);
-Consumer<PrivateAccount> count = account -> read(reader, account, rules, isWanted, withAnnouncements ? unread -> addAnnouncements(announcements, account, unread, then) : then);
-services.access().read(user, isWanted, count, () -> {});
-}
+    Reader reader = withGroups ? plain.withGroups() : plain;
+    NotificationRules rules = new NotificationRules(user, own, withPostAlerts, withReportResults);
+    AnnouncementReader announcements = new AnnouncementReader(services, isWanted, reader, MAX);
+    Consumer<PrivateAccount> count =
+        account ->
+            read(
+                reader,
+                account,
+                rules,
+                isWanted,
+                withAnnouncements
+                    ? unread -> addAnnouncements(announcements, account, unread, then)
+                    : then);
+    services.access().read(user, isWanted, count, () -> {});
+  }
 
-private void addAnnouncements(AnnouncementReader announcements, PrivateAccount account, Unread unread, Consumer<Unread> then) {
- String user = announcements.reader().caller();
- announcements.readCurrent(seenIndex(account), services.timeline().appliedIndex(), current ->
-  announcements.readDismissed(account.id(), current, dismissed ->
-   then.accept(unread.with(current.stream().filter(one -> !one.user().equals(user) && !dismissed.contains(one.index()))))));
-}
+  private void addAnnouncements(
+      AnnouncementReader announcements,
+      PrivateAccount account,
+      Unread unread,
+      Consumer<Unread> then) {
+    String user = announcements.reader().caller();
+    announcements.readCurrent(
+        seenIndex(account),
+        services.timeline().appliedIndex(),
+        current ->
+            announcements.readDismissed(
+                account.id(),
+                current,
+                dismissed ->
+                    then.accept(
+                        unread.with(
+                            current.stream()
+                                .filter(
+                                    one ->
+                                        !one.user().equals(user)
+                                            && !dismissed.contains(one.index()))))));
+  }
 
-private static long seenIndex(PrivateAccount account) { return Math.max(account.notificationsIndex(), account.clearedIndex()); }
-
+  private static long seenIndex(PrivateAccount account) {
+    return Math.max(account.notificationsIndex(), account.clearedIndex());
+  }
 
   /** Does the same for an account that is already known. */
   void read(
@@ -98,9 +126,6 @@ private static long seenIndex(PrivateAccount account) { return Math.max(account.
             isWanted,
             rules.select(privateAccount.id(), user, posting -> true, MAX, Integer.MAX_VALUE),
             (postings, next) -> then.accept(new Unread(postings, readIndex)))
-        .read(
-            seenIndex(privateAccount),
-            services.timeline().appliedIndex(),
-            false);
+        .read(seenIndex(privateAccount), services.timeline().appliedIndex(), false);
   }
 }

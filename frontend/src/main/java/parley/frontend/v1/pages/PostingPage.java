@@ -37,7 +37,8 @@ public final class PostingPage {
    * An entry of the list.
    *
    * @param index the index of the command
-   * @param post the command's post, or the post that it reacts to or corrects; empty for other commands
+   * @param post the command's post, or the post that it reacts to or corrects; empty for other
+   *     commands
    * @param root the first post of that post's thread, if the lookup is {@link Lookup#withRoots}
    */
   public record Posting(
@@ -227,7 +228,12 @@ public final class PostingPage {
   }
 
   private static Optional<Post> post(long index, Command command, Lookup.Found found) {
-    long at = index; if (command instanceof React react) { at = react.index(); } else if (command instanceof Command.EditPost correction) { at = correction.index(); }
+    long at = index;
+    if (command instanceof React react) {
+      at = react.index();
+    } else if (command instanceof Command.EditPost correction) {
+      at = correction.index();
+    }
     return found.commands().get(at) instanceof Command.Post post
         ? Optional.of(PostMapping.encode(new IndexedPost(at, post, found.group(at))))
         : Optional.empty();

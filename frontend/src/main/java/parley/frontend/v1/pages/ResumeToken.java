@@ -27,10 +27,10 @@ public enum ResumeToken {
   GROUPS("q1", 2),
   /** For ListGroupMembers: see {@link #FOLLOWERS}. */
   GROUP_MEMBERS("x1", 2),
-/** For GetReadReceipts: see {@link #FOLLOWERS}. */
-READ_RECEIPTS("rr1", 2),
-/** For ListAnnouncements: the next page has versions before this index. */
-ANNOUNCEMENTS("an1", 1, true),
+  /** For GetReadReceipts: see {@link #FOLLOWERS}. */
+  READ_RECEIPTS("rr1", 2),
+  /** For ListAnnouncements: the next page has versions before this index. */
+  ANNOUNCEMENTS("an1", 1, true),
   /** For ListGroupPosts: see {@link #POSTS}. */
   GROUP_POSTS("y1", 1, true),
   /** For ListPosts: the next page has posts before this index. */

@@ -1,6 +1,4 @@
 package parley.frontend.v1.posts;
-import parley.frontend.replicas.GroupView;
-import parley.log.Standing;
 
 import com.google.common.base.CharMatcher;
 import com.google.protobuf.util.Timestamps;
@@ -9,6 +7,7 @@ import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.v1.pages.Pages;
@@ -27,6 +26,7 @@ import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
+import parley.log.Standing;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
@@ -89,7 +89,8 @@ public record EditMethod(Pages pages, PostSender sender) {
           UploadedPictures.findShown(call, author, request.getPicturesList(), before.pictures());
       More more = wanted.withPictures(shown).withPlaceOf(before);
       // The command's lane adds the mentions later.
-      if (post.text().equals(text) && before.withMentions(List.of()).withAnnouncement(false, false).equals(more)) {
+      if (post.text().equals(text)
+          && before.withMentions(List.of()).withAnnouncement(false, false).equals(more)) {
         return new IndexedPost(index, post, group);
       }
       checkVersion(request, post);
@@ -100,9 +101,9 @@ public record EditMethod(Pages pages, PostSender sender) {
         throw new InvalidInput("text", ErrorReason.FIELD_EMPTY, why);
       }
       if (before.isAnnouncement() && call.knows(EntryCodec.MODERATION_FORMAT)) {
- more = more.withAnnouncement(true, mayAnnounce(call, author, group));
-}
-CommandResult edit =
+        more = more.withAnnouncement(true, mayAnnounce(call, author, group));
+      }
+      CommandResult edit =
           sender.submit(
               call,
               Destination.of(group),
@@ -110,19 +111,23 @@ CommandResult edit =
       if (edit.failWith(gone, Outcome.NO_SUCH_POST, Outcome.INVALID_USER)
           .in(group)
           .check(Outcome.OUT_OF_SEQUENCE)) {
-        Command.Post after = post.after((Command.EditPost) edit.command()); return new IndexedPost(index, before.isAnnouncement() ? after.asAnnouncement() : after, group);
+        Command.Post after = post.after((Command.EditPost) edit.command());
+        return new IndexedPost(
+            index, before.isAnnouncement() ? after.asAnnouncement() : after, group);
       }
       call.sync();
     }
   }
 
   /** A former administrator or manager may still edit, but no longer notifies everybody. */
-private static boolean mayAnnounce(Call call, NamedUser author, GroupRef group) {
- return group.isNone() ? call.actAs(author).standing() == Standing.ADMINISTRATOR
-   : call.groups(call.reader(), List.of(), List.of(group.id())).stream().anyMatch(GroupView::isManager);
-}
+  private static boolean mayAnnounce(Call call, NamedUser author, GroupRef group) {
+    return group.isNone()
+        ? call.actAs(author).standing() == Standing.ADMINISTRATOR
+        : call.groups(call.reader(), List.of(), List.of(group.id())).stream()
+            .anyMatch(GroupView::isManager);
+  }
 
-private static void checkVersion(UpdatePostRequest request, Command.Post post) {
+  private static void checkVersion(UpdatePostRequest request, Command.Post post) {
     long versionMs = post.editedMs() == 0 ? post.timeMs() : post.editedMs();
     if (request.hasReplaces() && !request.getReplaces().equals(PostMapping.time(versionMs))) {
       String text = "post {index} was edited in the meantime: read it again before you replace it";

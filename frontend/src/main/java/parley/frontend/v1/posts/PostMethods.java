@@ -162,8 +162,7 @@ public record PostMethods(
     if (to.isDeed() && to.group().isNone()) {
       readings.whenCurrent(call, EntryCodec.TALK_FORMAT, () -> announce(call, to, post));
     } else {
-      OutcomeListener answer =
-          (sent, outcome, index) -> onOutcome(call, to, sent, outcome, index);
+      OutcomeListener answer = (sent, outcome, index) -> onOutcome(call, to, sent, outcome, index);
       readings.whenKnown(call, more.format(), () -> sender.send(call, to, post, answer));
     }
   }
@@ -181,7 +180,11 @@ public record PostMethods(
   }
 
   private void onOutcome(
-      UnaryCall<?, Post> call, Destination to, Command sent, Outcome outcome, long index) { GroupRef group = to.group(); Command.Post command = (Command.Post) sent; IndexedPost post = new IndexedPost(index, to.isDeed() ? command.asAnnouncement() : command, group);
+      UnaryCall<?, Post> call, Destination to, Command sent, Outcome outcome, long index) {
+    GroupRef group = to.group();
+    Command.Post command = (Command.Post) sent;
+    IndexedPost post =
+        new IndexedPost(index, to.isDeed() ? command.asAnnouncement() : command, group);
     if (outcome == Outcome.INVALID_USER) {
       call.fail(CallError.noUser(new NamedUser("author", post.post().author())));
     } else if (outcome == Outcome.NOT_PROVEN) {

@@ -1,5 +1,4 @@
 package parley.frontend.v1.push;
-import parley.frontend.v1.pages.PostMapping;
 
 import com.google.common.collect.Maps;
 import com.google.protobuf.Timestamp;
@@ -17,13 +16,12 @@ import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.v1.pages.AnnouncementReader;
-import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Stretch;
 import parley.log.GroupRef;
 import parley.proto.v1.Notification;
-import parley.proto.v1.Post;
 
 /**
  * Reads the news of one user, as that user would read them. Leaves out those that are older than
@@ -71,11 +69,23 @@ record NewsReader(
         .find(List.of(), ids, call.callback(found));
   }
 
-private void word(List<Posting> announcements, Consumer<List<Ring>> then) {
- List<Posting> fresh = announcements.stream().filter(one -> isFresh(PostMapping.time(one.command().timeMs()))).toList();
- profiles(fresh.stream().map(Posting::user), known -> then.accept(fresh.stream().filter(one -> known.containsKey(one.user()))
-  .map(one -> Ring.announcement(one.index(), one.post().orElseThrow(), known.get(one.user()))).toList()));
-}
+  private void word(List<Posting> announcements, Consumer<List<Ring>> then) {
+    List<Posting> fresh =
+        announcements.stream()
+            .filter(one -> isFresh(PostMapping.time(one.command().timeMs())))
+            .toList();
+    profiles(
+        fresh.stream().map(Posting::user),
+        known ->
+            then.accept(
+                fresh.stream()
+                    .filter(one -> known.containsKey(one.user()))
+                    .map(
+                        one ->
+                            Ring.announcement(
+                                one.index(), one.post().orElseThrow(), known.get(one.user())))
+                    .toList()));
+  }
 
   /**
    * Reads the newest page of notifications between two indexes.

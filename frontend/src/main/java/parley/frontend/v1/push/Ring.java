@@ -109,14 +109,23 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
     };
   }
 
-  static Ring announcement(Post post, PublicProfile author) {
-    Text title =
-        post.getGroup().isEmpty()
-            ? Text.of("Announcement from {name}", author.name())
-            : Text.of("Announcement from {name} in {group}", author.name(), post.getGroup());
+  /** Words an announcement at its version, which is the index of the post or of its correction. */
+  static Ring announcement(long version, Post post, PublicProfile author) {
+    Text title = announcementTitle(post, author.name());
     return always(
-        new PushMessage(
-            post.getIndex(), MENTION, title, body(post), icon(author), url(post), "", true));
+        new PushMessage(version, MENTION, title, body(post), icon(author), url(post), "", true));
+  }
+
+  private static Text announcementTitle(Post post, String name) {
+    String group = post.getGroup();
+    if (post.getCorrected()) {
+      return group.isEmpty()
+          ? Text.of("Updated announcement from {name}", name)
+          : Text.of("Updated announcement from {name} in {group}", name, group);
+    }
+    return group.isEmpty()
+        ? Text.of("Announcement from {name}", name)
+        : Text.of("Announcement from {name} in {group}", name, group);
   }
 
   /** Shows that the subscription at this index works. */

@@ -111,7 +111,9 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             user.name(),
             request.getWithMessages(),
             request.getWithPostAlerts(),
-            request.getWithReportResults(), readerAs(user.name()).readsGroups(), request.getCountAnnouncements());
+            request.getWithReportResults(),
+            readerAs(user.name()).readsGroups(),
+            request.getCountAnnouncements());
     withFilters = request.getWithFilters();
     withAnnouncements = request.getWithAnnouncements();
     withHiddenGroups = request.getWithHiddenGroups();
@@ -244,9 +246,11 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   }
 
   /** Returns whether the client reads in a group, or outside groups. */
-boolean isIn(GroupRef group) { return group.isNone() || subscription.isIn(group.id()); }
+  boolean isIn(GroupRef group) {
+    return group.isNone() || subscription.isIn(group.id());
+  }
 
-private void maybeSendInbox() {
+  private void maybeSendInbox() {
     if (isReady()) {
       filters.reportChange(client()::send);
     }

@@ -1,5 +1,4 @@
 package parley.frontend.v1.timelines;
-import parley.proto.v1.Post;
 
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
@@ -18,6 +17,7 @@ import parley.frontend.v1.talks.TalkNews;
 import parley.log.GroupRef;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.proto.v1.Post;
 
 /**
  * Tells open home timelines how many notifications their users have not read. It does so when they
@@ -51,7 +51,13 @@ public final class Inboxes implements NoticeListener, AccessListener {
    * @param withMessages only for home timelines that have proved this user
    * @param withGroups likewise
    */
-  record Owner(String user, boolean withMessages, boolean withPostAlerts, boolean withReportResults, boolean withGroups, boolean withAnnouncements) {}
+  record Owner(
+      String user,
+      boolean withMessages,
+      boolean withPostAlerts,
+      boolean withReportResults,
+      boolean withGroups,
+      boolean withAnnouncements) {}
 
   private enum State {
     IDLE,
@@ -128,9 +134,12 @@ public final class Inboxes implements NoticeListener, AccessListener {
         .flatMap(inbox -> inbox.watches.stream())
         .toList()
         .forEach(watch -> watch.deliverAnnouncement(index, group));
-for (UserInbox inbox : byOwner.values()) {
- if (inbox.owner.withAnnouncements() && inbox.watches.stream().anyMatch(watch -> watch.isIn(group))) { inbox.onChange(); }
-}
+    for (UserInbox inbox : byOwner.values()) {
+      if (inbox.owner.withAnnouncements()
+          && inbox.watches.stream().anyMatch(watch -> watch.isIn(group))) {
+        inbox.onChange();
+      }
+    }
   }
 
   private void forEach(String user, boolean withMessages, Consumer<UserInbox> action) {
@@ -180,7 +189,10 @@ for (UserInbox inbox : byOwner.values()) {
     /** Whether something has changed since the last question. */
     private boolean changed;
 
-    /** The indexes of the counted notifications and their posts, and keys of the users in them; ascending. */
+    /**
+     * The indexes of the counted notifications and their posts, and keys of the users in them;
+     * ascending.
+     */
     private long[] counted = {};
 
     /** The encoded count for clients; empty before the first answer. */
@@ -224,7 +236,10 @@ for (UserInbox inbox : byOwner.values()) {
                 owner.user(),
                 rules,
                 owner.withPostAlerts(),
-                owner.withReportResults(), owner.withGroups(), owner.withAnnouncements(), this::isWanted,
+                owner.withReportResults(),
+                owner.withGroups(),
+                owner.withAnnouncements(),
+                this::isWanted,
                 this::countTalks);
           });
     }
@@ -248,7 +263,8 @@ for (UserInbox inbox : byOwner.values()) {
               .flatMapToLong(
                   one ->
                       LongStream.concat(
-                          LongStream.of(one.index(), one.post().map(Post::getIndex).orElse(one.index())),
+                          LongStream.of(
+                              one.index(), one.post().map(Post::getIndex).orElse(one.index())),
                           one.command().users().stream().mapToLong(Inboxes::key)))
               .sorted()
               .toArray();

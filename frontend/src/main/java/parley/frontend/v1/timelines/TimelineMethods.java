@@ -1,5 +1,4 @@
 package parley.frontend.v1.timelines;
-import parley.frontend.v1.pages.AnnouncementReader;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -12,6 +11,7 @@ import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.UserRecord;
+import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.ResumeToken;
@@ -235,10 +235,13 @@ public record TimelineMethods(
     if (request.getTalk() != 0) {
       marks.setTalk(talks.findId(call, talks.currentReader(call, user), request.getTalk()));
     }
-if (request.getAnnouncement() != 0) {
-// A frontend that has just started learns the log's format with the newest index.
-call.sync();
-marks.setAnnouncement(request.getAnnouncementVersion() != 0 ? request.getAnnouncementVersion() : AnnouncementReader.version(call, call.reader(), request.getAnnouncement()));
+    if (request.getAnnouncement() != 0) {
+      // A frontend that has just started learns the log's format with the newest index.
+      call.sync();
+      marks.setAnnouncement(
+          request.getAnnouncementVersion() != 0
+              ? request.getAnnouncementVersion()
+              : AnnouncementReader.version(call, call.reader(), request.getAnnouncement()));
     }
     call.submit(read(user.name(), marks.build()))
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
@@ -250,7 +253,8 @@ marks.setAnnouncement(request.getAnnouncementVersion() != 0 ? request.getAnnounc
     InputRules.checkIndexIfAny("notifications_index", request.getNotificationsIndex());
     InputRules.checkIndexIfAny("cleared_index", request.getClearedIndex());
     InputRules.checkIndexIfAny("talk_index", request.getTalkIndex());
-    InputRules.checkIndexIfAny("announcement", request.getAnnouncement()); InputRules.checkIndexIfAny("announcement_version", request.getAnnouncementVersion());
+    InputRules.checkIndexIfAny("announcement", request.getAnnouncement());
+    InputRules.checkIndexIfAny("announcement_version", request.getAnnouncementVersion());
     if (request.getTalk() != 0 || request.getTalkIndex() != 0) {
       InputRules.checkIndex("talk", request.getTalk());
     } else if (request.getNotificationsIndex() == 0

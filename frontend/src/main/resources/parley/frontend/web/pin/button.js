@@ -1,6 +1,7 @@
 /** Pins and unpins posts. The event `pins` names the user or group whose pins the reader has changed. */
 import { actionButton, icon, say } from '../dom.js';
 import { forManagers } from '../group/labels.js';
+import { t } from '../i18n/translate.js';
 import { call, path, query } from '../net.js';
 import { me, tell } from '../session.js';
 
@@ -16,7 +17,7 @@ const ownerOf = post => post.group || post.author;
 function draw(button) {
   const isPinned = owners.has(button.getAttribute('data-pin') ?? '');
   button.setAttribute('aria-pressed', String(isPinned));
-  button.setAttribute('title', isPinned ? 'Unpin' : (button.getAttribute('aria-label') ?? ''));
+  button.setAttribute('title', isPinned ? t('Unpin') : (button.getAttribute('aria-label') ?? ''));
 }
 
 const drawAll = () => document.querySelectorAll('[data-pin]').forEach(draw);
@@ -45,11 +46,11 @@ async function toggle(post, wasPinned) {
   if (wasPinned) {
     await call('DELETE', address + query({ user: me() }));
     owners.delete(post.index);
-    say('Post unpinned');
+    say(t('Post unpinned'));
   } else {
     await call('PUT', address, { body: { user: me() }, limited: true });
     owners.set(post.index, ownerOf(post));
-    say(post.group ? 'Pinned to the top of the group' : 'Pinned to the top of your profile');
+    say(post.group ? t('Pinned to the top of the group') : t('Pinned to the top of your profile'));
   }
   drawAll();
   tell('pins', ownerOf(post));
@@ -65,7 +66,7 @@ export function pinButton(post) {
   const button = actionButton('pin', icon('pin'), () => toggle(post, button.matches('[aria-pressed=true]')), {
     class: 'rare',
     'data-pin': post.index,
-    'aria-label': post.group ? 'Pin in group' : 'Pin to profile',
+    'aria-label': post.group ? t('Pin in group') : t('Pin to profile'),
   });
   draw(button);
   return post.group ? forManagers(button, post.group) : button;

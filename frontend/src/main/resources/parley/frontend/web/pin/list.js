@@ -1,6 +1,7 @@
 /** Shows the pinned posts of a profile or a group above its feed. */
 import { h, icon } from '../dom.js';
 import { steadily } from '../feed.js';
+import { t } from '../i18n/translate.js';
 import { call, inTurn, path, query } from '../net.js';
 import { meetPosts, postElement, whileSeen } from '../post.js';
 import { drawReactions } from '../reactions.js';
@@ -18,7 +19,7 @@ const REFRESH_MS = 20_000;
  * @param {string} owner the name of a user or a group
  */
 export function withPins({ feed, end }, owner) {
-  const element = h('section', { class: 'list pins', 'aria-label': 'Pinned posts' });
+  const element = h('section', { class: 'list pins', 'aria-label': t('Pinned posts') });
   /** @type {Map<string, HTMLElement>} by index */
   const articles = new Map();
   feed.element.prepend(element);
@@ -33,7 +34,7 @@ export function withPins({ feed, end }, owner) {
       }
     }
     for (const post of posts.filter(one => !articles.has(one.index)).reverse()) {
-      const article = postElement(post, { why: [icon('pin'), 'Pinned'], context: post.group ? 'HOME' : 'ACCOUNT' });
+      const article = postElement(post, { why: [icon('pin'), t('Pinned')], context: post.group ? 'HOME' : 'ACCOUNT' });
       articles.set(post.index, article);
       element.prepend(article);
     }

@@ -9,6 +9,7 @@ const ANSWER_MS = 3_000;
 
 const MODULES = {
   account: () => import('../account.js'),
+  announcements: () => import('../announcement/view.js'),
   cluster: () => import('../cluster.js'),
   community: () => import('../community-view.js'),
   directory: () => import('../group/directory.js'),

@@ -1,0 +1,127 @@
+/** Read receipts: readers mark an announcement as read, and its author sees who has not. */
+import { actionButton, h, icon, openDialog } from '../dom.js';
+import { t } from '../i18n/translate.js';
+import { call, path, query } from '../net.js';
+import { avatar, meet, nameLink } from '../people.js';
+import { hear, me } from '../session.js';
+import { isRead, markRead } from './unread.js';
+
+/** @typedef {import('./unread.js').Post} Post */
+
+/**
+ * @typedef {object} Receipts
+ * @property {number} [memberCount]
+ * @property {number} [readCount]
+ * @property {boolean} [partial]
+ * @property {{name: string}[]} [unread]
+ * @property {string} [nextPageToken]
+ */
+
+const PAGE_SIZE = 50;
+
+/** @type {WeakMap<Element, () => void>} */
+const updates = new WeakMap();
+
+/** @param {Post} post @param {number} pageSize @param {string} [pageToken] @returns {Promise<Receipts>} */
+const load = ({ author, index }, pageSize, pageToken) =>
+  call('GET', path`/v1/users/${author}/posts/${index}/receipts` + query({ pageSize, pageToken }), { optional: true });
+
+/** @param {Receipts} receipts */
+const summary = ({ readCount: read = 0, memberCount: total = 0, partial }) =>
+  partial ? t('Read by {read} of the first {total}', { read, total }) : t('Read by {read} of {total}', { read, total });
+
+/** @param {Post} post @param {Receipts} first */
+function showUnread(post, first) {
+  const people = h('ul', { class: 'not-read' });
+  let token = first.nextPageToken;
+  const more = actionButton('more-unread', t('Show more'), async () => {
+    const asked = token;
+    const page = await load(post, PAGE_SIZE, asked);
+    if (asked === token) {
+      add(page)[0]?.querySelector('a').focus();
+    }
+  });
+  /** @param {Receipts} page */
+  function add({ unread = [], nextPageToken }) {
+    meet(unread);
+    const rows = unread.map(({ name }) => h('li', { 'data-user': name }, avatar(name), nameLink(name)));
+    people.append(...rows);
+    token = nextPageToken;
+    more.hidden = !token;
+    return rows;
+  }
+  const isComplete = !add(first).length && !token;
+  const { dialog } = openDialog(
+    summary(first),
+    h('h2', {}, summary(first)),
+    h('p', {}, isComplete ? t('Everyone has marked it as read.') : t('These people haven’t marked it as read:')),
+    people,
+    more,
+    h('form', { method: 'dialog', class: 'buttons' }, h('button', { 'data-action': 'close' }, t('Close'))),
+  );
+  people.addEventListener(
+    'click',
+    (/** @type {Event} */ { target }) => target instanceof Element && target.closest('a') && dialog.close(),
+  );
+}
+
+/** @param {HTMLElement} row @param {Post} post @returns {() => void} updates the row */
+function forAuthor(row, post) {
+  const open = async () => {
+    const first = await load(post, PAGE_SIZE);
+    button.textContent = summary(first);
+    showUnread(post, first);
+  };
+  const button = actionButton('receipts', t('Who has read this?'), open, { class: 'link', 'aria-haspopup': 'dialog' });
+  row.append(button);
+  // Counting looks at every member, so it waits until the row is on the screen.
+  const observer = new IntersectionObserver(async entries => {
+    if (entries.some(entry => entry.isIntersecting)) {
+      observer.disconnect();
+      const receipts = await load(post, 1).catch(() => undefined); // a click on the button shows the error
+      button.textContent = receipts ? summary(receipts) : t('Who has read this?');
+    }
+  });
+  return () => observer.observe(row);
+}
+
+/** @param {HTMLElement} row @param {Post} post @returns {() => void} updates the row */
+function forReader(row, post) {
+  const request = [
+    h('small', {}, t('The author sees who has marked this as read.')),
+    actionButton('mark-read', t('Mark as read'), () => markRead(post)),
+  ];
+  const done = [h('small', { 'data-read': true }, icon('check'), t('Marked as read'))];
+  return () => {
+    const read = isRead(post);
+    const parts = read ? done : request;
+    row.hidden = read === undefined;
+    if (row.firstChild !== parts[0]) {
+      if (row.contains(document.activeElement)) {
+        row.closest('article')?.focus({ preventScroll: true });
+      }
+      row.replaceChildren(...parts);
+    }
+  };
+}
+
+/** Creates the row below an announcement. Returns null for other posts, and without a sign-in. @param {Post} post */
+export function receiptRow(post) {
+  if (!post.announcement || !me()) {
+    return null;
+  }
+  const row = h('div', { class: 'receipt' });
+  const update = post.author === me() ? forAuthor(row, post) : forReader(row, post);
+  updates.set(row, update);
+  update();
+  return row;
+}
+
+/** Updates the rows in a part of the page. @param {ParentNode} root */
+export function drawReceipts(root) {
+  for (const row of root.querySelectorAll('.receipt')) {
+    updates.get(row)?.();
+  }
+}
+
+hear({ announcements: () => drawReceipts(document) });

@@ -1,0 +1,145 @@
+/**
+ * Knows the current announcements and which of them the reader has marked as read, in every view. It draws their count
+ * in the navigation, and sends the event `announcements` after each update.
+ */
+import { access, community, communityKnown } from '../community.js';
+import { drawCount, say } from '../dom.js';
+import { learnEdit } from '../edits.js';
+import { rich } from '../i18n/translate.js';
+import { call, inTurn, path, query } from '../net.js';
+import { introduce, nameLabel } from '../people.js';
+import { hear, me, tell } from '../session.js';
+import { onElsewhere, recall, remember } from '../storage.js';
+
+/**
+ * @typedef {object} Post
+ * @property {string} index
+ * @property {string} author
+ * @property {string} [editTime]
+ * @property {boolean} [announcement]
+ * @property {boolean} [corrected]
+ * @property {string} [version] added by {@link learnAnnouncements}
+ */
+
+/** @typedef {{posts?: Post[], dismissed?: string[], versions?: string[], nextPageToken?: string}} Page */
+
+const KNOWN_MAX = 5_000;
+const REMEMBERED_MAX = 100;
+
+/** @type {Post[] | undefined} undefined until the first answer for this reader */
+let current;
+/** @type {Map<string, {version?: string, isRead: boolean}>} by index. Older hosts send no versions */
+const known = new Map();
+/** Grows with each change of reader. */
+let session = 0;
+
+/** @param {Post} post */
+const versionOf = ({ index }) => known.get(index)?.version ?? index;
+
+/** @returns {string[]} the versions that were read in this browser, for other tabs and for hosts that store none */
+const remembered = () => recall(`announced.${me()}`) ?? [];
+
+/** Returns whether the reader has marked an announcement as read; undefined if no list had it. @param {Post} post */
+export const isRead = post => remembered().includes(versionOf(post)) || known.get(post.index)?.isRead;
+
+/** Returns the announcements that were posted or corrected in the last seven days. */
+export const currentAnnouncements = () => current ?? [];
+
+/** Returns the current announcements of others that are unread, the last posted or corrected first. */
+export const unreadAnnouncements = () =>
+  currentAnnouncements()
+    .filter(post => post.author !== me() && !isRead(post))
+    .sort((a, b) => Number(versionOf(b)) - Number(versionOf(a)));
+
+function publish() {
+  const count = unreadAnnouncements().length;
+  for (const badge of document.querySelectorAll('[data-unread-announcements]')) {
+    badge.setAttribute('data-unread-announcements', String(count));
+    drawCount(badge, count);
+  }
+  tell('announcements');
+}
+
+/** Takes an answer of ListAnnouncements, and returns its posts. @param {Page} page */
+export function learnAnnouncements({ posts = [], dismissed = [], versions = [] }) {
+  posts.forEach((post, at) => {
+    post.announcement = true; // older hosts do not say so
+    post.version = versions[at];
+    if (post.editTime) {
+      learnEdit(post); // the text on the screen must belong to the version that the reader confirms
+    }
+    known.delete(post.index);
+    known.set(post.index, { version: versions[at], isRead: dismissed.includes(post.index) });
+  });
+  for (const index of [...known.keys()].slice(0, -KNOWN_MAX)) {
+    known.delete(index);
+  }
+  return posts;
+}
+
+/** @type {() => Promise<void>} Asks the cluster again. After a failure, the last answer stays until the next attempt. */
+export const refreshAnnouncements = inTurn(async () => {
+  await communityKnown();
+  if (!me() || access() !== 'reader') {
+    return;
+  }
+  const asked = session;
+  /** @type {Page | undefined} */
+  const page = await call('GET', `/v1/announcements${query({ viewer: me() })}`).catch(() => undefined);
+  await introduce(page?.posts?.map(post => post.author) ?? []);
+  if (page && asked === session) {
+    const before = current?.map(versionOf);
+    current = learnAnnouncements(page);
+    publish();
+    const fresh = before && unreadAnnouncements().find(post => !before.includes(versionOf(post)));
+    if (fresh) {
+      say(headline(fresh, nameLabel(fresh.author)), location.pathname === '/' && scrollY === 0);
+    }
+  }
+});
+
+/** @param {Post} post @param {Node} user its author */
+export const headline = (post, user) =>
+  post.corrected ? rich('{user} updated an announcement', { user }) : rich('Announcement by {user}', { user });
+
+/** Confirms the version that the page shows. If the call fails, the announcement stays unread. @param {Post} post */
+export async function markRead(post) {
+  const asked = session;
+  const version = versionOf(post);
+  const body = { announcement: post.index, announcementVersion: known.get(post.index)?.version };
+  const optional = !body.announcementVersion;
+  await call('PUT', path`/v1/users/${me()}/home/read`, { body, optional }).catch(
+    error => error.outdated || Promise.reject(error),
+  );
+  if (asked === session) {
+    remember(`announced.${me()}`, [...remembered(), version].slice(-REMEMBERED_MAX));
+    publish();
+  }
+}
+
+/** Older hosts report no announcements, so any post of an administrator may be one. @param {{detail: Post}} event */
+const onPost = ({ detail }) =>
+  /** @type {{administrators?: string[]}} */ (community).administrators?.includes(detail.author) &&
+  refreshAnnouncements();
+
+/** @param {{detail: {author: string}}} event */
+const onRemoved = ({ detail }) => current?.some(post => post.author === detail.author) && refreshAnnouncements();
+
+hear({
+  session: () => {
+    session++;
+    current = undefined;
+    known.clear();
+    publish();
+  },
+  community: refreshAnnouncements, // each minute, and when the reader returns to the page
+  announced: refreshAnnouncements,
+  livePost: onPost,
+  pushed: refreshAnnouncements,
+  listening: refreshAnnouncements, // the stream reports only announcements that are made while it is open
+  membership: refreshAnnouncements,
+  removed: onRemoved,
+  withdrawn: onRemoved,
+});
+onElsewhere('announced.', publish);
+refreshAnnouncements();
