@@ -70,6 +70,7 @@ class CommunityEntriesTest {
             new Command.AddLinks(links(1), "bob", 0, 0, 7),
             new Command.RemoveLinks(1L << 40),
             new Command.CloseReport(0),
+            new Command.CloseReport(7, "ann", "bob", Command.CloseReport.Result.NO_ACTION),
             new Command.RemovePost("bob", 7),
             POST);
     Deed deed = new Deed(Deed.host(2), 3, timeMs);

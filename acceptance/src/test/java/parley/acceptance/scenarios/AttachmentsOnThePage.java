@@ -179,6 +179,7 @@ interface AttachmentsOnThePage extends Operated {
         String report = "[data-report]:has([href='/@bursar']) ";
         payer.assertDownloads(letter, () -> payer.choose(report + "[data-action=download]"));
         payer.choose(report + "[data-action=close-report]");
+        payer.fill(Communities.RESULT, " ");
         payer.choose(Communities.CONFIRM);
         payer.await(report + ".outcome");
       } finally {

@@ -13,6 +13,7 @@ import parley.acceptance.cluster.LocalCluster;
 interface Communities extends Operated {
   String PASSWORD = "a good password";
   String CONFIRM = "dialog [data-action=confirm]";
+  String RESULT = "dialog [name=result]";
   String INSULT = "You are all fools";
   String ANSWER = "The fool is you";
 
@@ -68,6 +69,7 @@ interface Communities extends Operated {
         deletePost(teacher, carol);
         suspend(teacher, carol);
         givePassword(teacher, carol);
+        reportWithRuleAndBlock(teacher, carol);
         joinWhileWaitingAndLeaveAReport(teacher, dora);
       } finally {
         openAgain();
@@ -183,6 +185,9 @@ return performance.getEntriesByType('resource')
     teacher.awaitShown(ANSWER);
     teacher.choose("[data-action=close-report]");
     teacher.choose(CONFIRM);
+    teacher.awaitShown("Choose a result.");
+    teacher.fill(RESULT, " ");
+    teacher.choose(CONFIRM);
     teacher.await("#navigation [data-to-decide='1']");
   }
 
@@ -203,7 +208,7 @@ return performance.getEntriesByType('resource')
     operate("POST", "/v1/invitations", "{'people': 30}");
     teacher.awaitShown(INSULT); // the report has a copy
     teacher.choose("[data-manage=carol]");
-    teacher.choose("dialog [data-action=suspend]");
+    teacher.choose("dialog .destructive [data-action=suspend]");
     teacher.fill("dialog select", Keys.ARROW_DOWN.toString());
     teacher.awaitShown("1 link for 30 people");
     teacher.fill("dialog [type=checkbox]", " ");
@@ -216,6 +221,7 @@ return performance.getEntriesByType('resource')
     teacher.awaitShown("No link works at the moment.");
     teacher.goTo("/community?show=log");
     teacher.awaitShown("teacher suspended carol");
+    teacher.awaitShown("teacher closed a report about carol and took action");
 
     carol.await("body.outside [name=name][value=carol]");
     assertThat(carol.run("return document.body.innerText").toString()).doesNotContain("deleted");
@@ -231,6 +237,25 @@ return performance.getEntriesByType('resource')
     oldtimer.goTo(takeLink(teacher));
     oldtimer.fill("[name=newPassword]", PASSWORD + Keys.ENTER);
     oldtimer.await("[data-composer]");
+  }
+
+  private static void reportWithRuleAndBlock(Reader teacher, Reader oldtimer) {
+    oldtimer.goTo("/@dora");
+    oldtimer.await("body.administered");
+    oldtimer.await("[data-report=dora]").click();
+    oldtimer.await("dialog [name=rule-1]").click();
+    oldtimer.await("dialog [data-action=also-block]").click();
+    oldtimer.choose(CONFIRM);
+    oldtimer.awaitShown("You’ve blocked dora.");
+
+    teacher.goTo("/community?show=decide");
+    teacher.awaitShown("Rule 1: “No insults”");
+    teacher.await("[data-action=close-report]").click();
+    teacher.await("dialog [data-action=no-action]").click();
+    teacher.choose(CONFIRM);
+    teacher.awaitFocus("[data-report] .outcome");
+    oldtimer.goTo("/notifications");
+    oldtimer.awaitShown("Your report about dora was reviewed. The administrators took no action.");
   }
 
   private void joinWhileWaitingAndLeaveAReport(Reader teacher, Reader finn) throws Exception {
@@ -250,6 +275,7 @@ return performance.getEntriesByType('resource')
     teacher.awaitShown("He is rude");
     teacher.awaitShown("account deleted");
     teacher.choose("[data-action=close-report]");
+    teacher.fill(RESULT, " ");
     teacher.choose(CONFIRM);
     teacher.await("#navigation [data-to-decide='0']");
   }

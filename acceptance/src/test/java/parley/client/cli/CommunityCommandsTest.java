@@ -74,6 +74,18 @@ class CommunityCommandsTest extends ClusterCommandTest {
   }
 
   @Test
+  void theLogNamesTheReportedUserAndTheResult() {
+    long report =
+        store.commit(
+            new Command.Report("ben", "anna", List.of(), "look", ByteString.EMPTY, List.of(), 1));
+    run("community --result no_action" + onHost).assertSays(2, "--result needs --close-report");
+    lines("community --result no_action --close-report " + report + onHost);
+    assertThat(lines("community --log" + onHost))
+        .containsExactly(
+            "(host 1) closed report %d about anna and took no action".formatted(report));
+  }
+
+  @Test
   void onlyAnAdministratorAnnounces() throws IOException {
     store.setStanding("anna", Standing.ADMINISTRATOR);
     signIn("anna");

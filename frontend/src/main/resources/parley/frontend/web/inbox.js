@@ -77,7 +77,17 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
     ? watch(
         path`/v1/users/${me()}/home/events`,
         { ...wanted(), cursor, withHiddenGroups, withInbox: true, withMessages: Boolean(token()) },
-        { event: take, lost, optional: { withFilters: true, withPostAlerts: true, withAnnouncements: true, countAnnouncements: true } },
+        {
+          event: take,
+          lost,
+          optional: {
+            withFilters: true,
+            withPostAlerts: true,
+            withReportResults: true,
+            withAnnouncements: true,
+            countAnnouncements: true,
+          },
+        },
       )
     : () => {};
 }

@@ -11,6 +11,7 @@ import { inbox, markSeen } from './inbox.js';
 import { call, path, query } from './net.js';
 import { avatar, introduce, nameLabel, userLink } from './people.js';
 import { meetPosts, postElement } from './post.js';
+import { reportClosedText } from './report/notice.js';
 import { bus, me } from './session.js';
 import { dayOf, timeOf } from './text.js';
 
@@ -30,7 +31,8 @@ const GROUPED = {
   },
   BOOSTED: {
     icon: 'boost',
-    sentence: values => rich('{count, plural, one {{names} boosted your post} other {{names} boosted your post}}', values),
+    sentence: values =>
+      rich('{count, plural, one {{names} boosted your post} other {{names} boosted your post}}', values),
     number: 'boostCount',
     reaction: 'BOOST',
     show: 'boosts',
@@ -63,6 +65,7 @@ const OFFICIAL = {
         : rich('The administrator {about} added {user} to {group}.', { ...names, about: nameLabel(about) });
     return ['group', `${groupAddress(group)}?show=members`, words];
   },
+  REPORT_CLOSED: notification => ['report', '/community', reportClosedText(notification)],
   MODERATED: notification => ['remove', '/community', deletionWords(notification)],
 };
 
@@ -110,7 +113,10 @@ function groupElement(group, isNew) {
     const total = Math.max(users.length, (post?.[words.number] ?? 0) - own);
     faces.replaceChildren(...users.slice(0, FACES_MAX).map(name => avatar(name)));
     const all = post ? `${address}?show=${words.show}` : `/@${me()}?show=followers`;
-    people.replaceChildren(isNew ? unseenNew() : '', ...words.sentence({ count: total, names: names(users, total, all) }));
+    people.replaceChildren(
+      isNew ? unseenNew() : '',
+      ...words.sentence({ count: total, names: names(users, total, all) }),
+    );
   };
   group.draw();
   return h(
@@ -167,7 +173,10 @@ const unseenNew = () => h('span', { class: 'unseen' }, t('New:'), ' ');
 /** The view of all notifications, or of `replies` and mentions only. */
 export function notificationsView({ show }) {
   const address = path`/v1/users/${me()}/notifications`;
-  const kinds = show === 'replies' ? '&kinds=REPLY&kinds=MENTION' : '&withPostAlerts=true&withAnnouncements=true';
+  const kinds =
+    show === 'replies'
+      ? '&kinds=REPLY&kinds=MENTION'
+      : '&withPostAlerts=true&withReportResults=true&withAnnouncements=true';
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
   const place = h('div');
   let feed;
@@ -194,7 +203,9 @@ export function notificationsView({ show }) {
           error => (error.outdated ? call('GET', plain, { patience: Infinity }) : Promise.reject(error)),
         );
         const { notifications = [], nextPageToken } = page;
-        const people = notifications.flatMap(({ user, about }) => [user, about]).filter(name => name && !isOperator(name));
+        const people = notifications
+          .flatMap(({ user, about }) => [user, about])
+          .filter(name => name && !isOperator(name));
         await Promise.all([introduce(people), meetPosts(notifications.flatMap(({ post }) => post ?? []))]);
         await communityKnown(); // a notification may quote a rule
         await groupsKnown();
@@ -252,7 +263,12 @@ export function notificationsView({ show }) {
       { class: 'feed' },
       h('div', { class: 'fresh' }, fresh),
       h('h1', { tabindex: '-1' }, t('Notifications')),
-      h('nav', { class: 'views', 'aria-label': t('Notifications') }, tab(t('notifications|All')), tab(t('Replies and mentions'), 'replies')),
+      h(
+        'nav',
+        { class: 'views', 'aria-label': t('Notifications') },
+        tab(t('notifications|All')),
+        tab(t('Replies and mentions'), 'replies'),
+      ),
       place,
     ),
     end: () => bus.removeEventListener('inbox', drawFresh),

@@ -138,10 +138,26 @@ class ModerationTest extends MastodonTest {
         .containsOnly("admin.report alice bob");
     assertThat(fieldsOfEach(told, "report.comment"))
         .containsExactly("Look at this", "Spam.", "Breaks rules 1, 3.\nAgain");
-    assertThat(fields(told.getAsJsonArray().get(2), "report.id", "report.status_ids"))
-        .isEqualTo(fields(report, "id", "status_ids"));
+    assertThat(
+            fields(
+                told.getAsJsonArray().get(2),
+                "report.id",
+                "report.status_ids",
+                "report.category",
+                "report.rule_ids"))
+        .isEqualTo(fields(report, "id", "status_ids", "category", "rule_ids"));
     assertThat(ids(carol, NOTIFICATIONS + "?exclude_types=admin.report")).isEmpty();
     assertThat(ids(bob, NOTIFICATIONS)).isEmpty();
+  }
+
+  @Test
+  void appsGetNoNotificationOfAResultBecauseMastodonHasNone() throws Exception {
+    String report = fields(json(alice, REPORT, "comment", "Look"), "id");
+    cluster
+        .operator(1)
+        .call(ParleyGrpc.getCloseReportMethod(), "result: NO_ACTION index: " + report);
+    assertThat(ids(alice, NOTIFICATIONS)).isEmpty();
+    assertThat(fields(json(alice, NOTIFICATIONS + "/unread_count"), "count")).isEqualTo("0");
   }
 
   /** The requests are those of the official Android app, which crashes on a report in version 1. */

@@ -415,6 +415,8 @@ class CallErrorTest {
       ListReports        | page_size            | page_size: -1
       ListReports        | page_token           | page_token: 'x'
       CloseReport        | index                | index: 0
+      CloseReport        | result               | index: 1 result: 9
+      AddReport          | rules                | user: 'ann' about: 'bob' rules: 9     | the community has no rule 9
       ListDeeds          | page_size            | page_size: -1
       ListDeeds          | page_token           | page_token: 'x'
       UpdatePost         | author               | index: 1

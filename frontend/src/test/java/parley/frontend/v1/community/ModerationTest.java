@@ -1,6 +1,7 @@
 package parley.frontend.v1.community;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.proto.v1.ParleyGrpc.getAddInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
@@ -11,6 +12,7 @@ import static parley.proto.v1.ParleyGrpc.getDeletePostMethod;
 import static parley.proto.v1.ParleyGrpc.getDeleteUserMethod;
 import static parley.proto.v1.ParleyGrpc.getGetCommunityMethod;
 import static parley.proto.v1.ParleyGrpc.getListDeedsMethod;
+import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getListReportsMethod;
 import static parley.proto.v1.ParleyGrpc.getRemoveInvitationMethod;
 import static parley.proto.v1.ParleyGrpc.getSetStandingMethod;
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
@@ -33,7 +37,9 @@ import parley.frontend.fake.ParleyClient.WatchStream;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Deed;
+import parley.log.EntryCodec;
 import parley.log.Standing;
+import parley.proto.v1.Deed.Action;
 import parley.proto.v1.ListDeedsResponse;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.ListReportsResponse;
@@ -99,6 +105,145 @@ class ModerationTest {
         () -> ann.call(getCloseReportMethod(), "index: " + index));
   }
 
+  private static ListNotificationsResponse results(ParleyClient client, String user) {
+    return client.call(
+        getListNotificationsMethod(), "user: '%s' with_report_results: true".formatted(user));
+  }
+
+  private Report.Result closeReport(Report report, Report.Result result) {
+    return ann.call(
+            getCloseReportMethod(), "index: %d result: %s".formatted(report.getIndex(), result))
+        .getResult();
+  }
+
+  private static parley.proto.v1.Deed newestDeed(ParleyClient administrator) {
+    return administrator.call(getListDeedsMethod(), "").getDeeds(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ACTION_TAKEN, about bob and took action",
+    "NO_ACTION, about bob and took no action",
+    "RESULT_UNSPECIFIED, about bob"
+  })
+  void theReporterAndTheLogLearnTheResult(Report.Result result, String words) {
+    WatchStream watch = cy.watch("user: 'cy' with_inbox: true with_report_results: true");
+    Members.awaitUnread(watch, 0);
+    Report report = report("");
+    assertThat(closeReport(report, result)).isEqualTo(result);
+
+    Members.awaitUnread(watch, 1);
+    assertThat(results(cy, "cy").getNotificationsList())
+        .containsExactly(
+            Notification.newBuilder()
+                .setIndex(store.index())
+                .setKind(Notification.Kind.REPORT_CLOSED)
+                .setAbout("bob")
+                .setReportResult(result)
+                .build());
+    assertThat(results(bob, "bob").getNotificationsList()).isEmpty();
+    assertThat(newestDeed(ann))
+        .isEqualTo(
+            parley.proto.v1.Deed.newBuilder()
+                .setIndex(store.index())
+                .setBy("ann")
+                .setUser("bob")
+                .setAction(Action.CLOSE_REPORT)
+                .setReportResult(result)
+                .setText("closed report %d %s".formatted(report.getIndex(), words))
+                .build());
+  }
+
+  @Test
+  void olderClientsNeitherListNorCountAResult() {
+    closeReport(report(""), Report.Result.NO_ACTION);
+    Members.awaitUnread(cy.watch("user: 'cy' with_inbox: true with_report_results: true"), 1);
+    Members.awaitUnread(cy.watch("user: 'cy' with_inbox: true"), 0);
+    assertThat(Members.notifications(cy, "cy"))
+        .isEqualTo(ListNotificationsResponse.getDefaultInstance());
+  }
+
+  @Test
+  void aResultRevealsNoNameThatABlockHides() {
+    store.commit(new Command.Block("bob", "cy", false));
+    closeReport(cy.call(getAddReportMethod(), "user: 'cy' about_id: 2"), Report.Result.NO_ACTION);
+    assertThat(results(cy, "cy").getNotificationsList())
+        .extracting(Notification::getAbout)
+        .containsExactly("");
+  }
+
+  @Test
+  void aReporterWithoutAPasswordGetsNoResultBecauseAnybodyCouldReadIt() {
+    store.setCommunity(false, Joiners.ANYBODY);
+    store.commit(new Command.CreateUser("dan"));
+    ParleyClient anybody = cluster.parleyClient(1);
+    closeReport(
+        anybody.call(getAddReportMethod(), "user: 'dan' about: 'bob'"), Report.Result.NO_ACTION);
+    assertThat(List.of(results(anybody, "dan"), results(bob, "dan")))
+        .containsOnly(ListNotificationsResponse.getDefaultInstance());
+  }
+
+  @Test
+  void closingOnesOwnReportNotifiesNobody() {
+    closeReport(
+        ann.call(getAddReportMethod(), "user: 'ann' about: 'bob'"), Report.Result.NO_ACTION);
+    assertThat(results(ann, "ann").getNotificationsList()).isEmpty();
+  }
+
+  @Test
+  void aReportOfADeletedReporterGetsAResult() {
+    Report report = report("");
+    ann.call(getDeleteUserMethod(), "name: 'cy'");
+    closeReport(report, Report.Result.NO_ACTION);
+    assertThat(newestDeed(ann).getText()).endsWith("about bob and took no action");
+  }
+
+  @Test
+  void beforeFormat13RulesWorkAndAReportClosesWithoutAResult() {
+    try (FakeCluster old = new FakeCluster()) {
+      old.store().setFormat(EntryCodec.MODERATION_FORMAT - 1);
+      Members people = new Members(old);
+      ParleyClient administrator = people.administrator("ann", 1);
+      ParleyClient reporter = people.member("cy", 1);
+      old.store().signUp("bob");
+      people.close(Joiners.INVITED);
+      String request = "user: 'cy' about: 'bob' rules: 2";
+      long first = reporter.call(getAddReportMethod(), request).getIndex();
+      long second = reporter.call(getAddReportMethod(), request).getIndex();
+      assertThat(administrator.call(getListReportsMethod(), "").getReports(0).getRulesList())
+          .containsExactly(2);
+
+      assertThat(
+              administrator
+                  .call(getCloseReportMethod(), "result: NO_ACTION index: " + first)
+                  .getResult())
+          .isEqualTo(Report.Result.RESULT_UNSPECIFIED);
+      assertThat(old.store().command(old.store().index()))
+          .isEqualTo(new Command.CloseReport(first));
+      assertThat(newestDeed(administrator).getText()).isEqualTo("closed report " + first);
+
+      old.store().setFormat(EntryCodec.MODERATION_FORMAT);
+      assertThat(results(reporter, "cy").getNotificationsList()).isEmpty();
+      administrator.call(getCloseReportMethod(), "result: NO_ACTION index: " + second);
+      assertThat(results(reporter, "cy").getUnread()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void administratorsSeeTheChosenRulesAlsoInTheText() {
+    long post = store.post("bob", "An insult");
+    bob.deletePost("bob", post);
+    report("rules: 2 posts: " + post);
+    report("rules: [1, 2, 1] text: 'Look'");
+    report("text: 'Breaks rule 2. Or does it?'");
+    assertThat(reports())
+        .extracting(Report::getRulesList, Report::getComment, Report::getText)
+        .containsExactly(
+            tuple(List.of(), "", "Breaks rule 2. Or does it?"),
+            tuple(List.of(1, 2), "Look", "Breaks rules 1, 2.\nLook"),
+            tuple(List.of(2), "", "Breaks rule 2."));
+  }
+
   @Test
   void aReportOutlastsTheReportedUserUntilItIsClosed() {
     WatchStream watch = ann.watch("user: 'ann' with_inbox: true");
@@ -137,6 +282,9 @@ class ModerationTest {
         "no open report",
         () -> bob.call(getCloseReportMethod(), "index: " + index));
     assertThat(reports()).hasSize(1);
+    closeReport(reports().get(0), Report.Result.NO_ACTION);
+    assertThat(newestDeed(ann).getAction()).isEqualTo(Action.CLOSE_REPORT);
+    assertThat(newestDeed(bob).getAction()).isEqualTo(Action.MAKE_ADMINISTRATOR);
   }
 
   @Test
@@ -229,6 +377,9 @@ class ModerationTest {
 
     ann.call(getDeletePictureMethod(), request);
     assertThat(reports()).extracting(Report::getIndex).containsExactly(other);
+    assertThat(results(cy, "cy").getNotificationsList())
+        .extracting(Notification::getReportResult)
+        .containsExactly(Report.Result.ACTION_TAKEN);
     assertThat(store.command(store.index())).isEqualTo(new Command.RemovePicture("bob", picture));
     assertThat(store.deed(store.index())).isEqualTo(new Deed("ann", 1));
     assertRefused(Code.NOT_FOUND, "no picture", () -> ann.call(getDeletePictureMethod(), request));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.frontend.fake.Simulation.runUntil;
 import static parley.frontend.fake.Simulation.runUntilAsserted;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
+import static parley.proto.v1.ParleyGrpc.getCloseReportMethod;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateUserMethod;
 import static parley.proto.v1.ParleyGrpc.getGetClusterMethod;
@@ -408,6 +409,19 @@ class PushSenderTest {
 
     assertThat(carol.titles()).containsExactly("dave wants to join", "alice reported bob");
     assertThat(bob.titles()).containsExactly("An administrator deleted a post of yours");
+  }
+
+  @Test
+  void aClosedReportRingsOnlyDevicesThatAskForIt() {
+    Device page = device("bob", "alerts: 'report_closed' policy: 'followed'");
+    Device app = device("bob", ALL);
+    long report = page.client.call(getAddReportMethod(), "user: 'bob' about: 'alice'").getIndex();
+
+    cluster.operator(1).call(getCloseReportMethod(), "result: NO_ACTION index: " + report);
+    awaitMark(page.phone.runUntilRung(1).get(0).id());
+
+    assertThat(page.titles()).containsExactly("Your report was reviewed");
+    assertThat(app.titles()).isEmpty();
   }
 
   @Test
