@@ -51,6 +51,7 @@
     <httpclient.version>5.6.5</httpclient.version>
     <nimbusOidc.version>11.39</nimbusOidc.version>
     <bcrypt.version>0.10.2</bcrypt.version>
+    <qrcodegen.version>1.8.0</qrcodegen.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <h2.version>2.4.240</h2.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -271,6 +272,11 @@
         <groupId>at.favre.lib</groupId>
         <artifactId>bcrypt</artifactId>
         <version>${bcrypt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nayuki</groupId>
+        <artifactId>qrcodegen</artifactId>
+        <version>${qrcodegen.version}</version>
       </dependency>
       <!-- Reads WebP: Java itself does not. -->
       <dependency>

@@ -81,6 +81,10 @@
       <groupId>at.favre.lib</groupId>
       <artifactId>bcrypt</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.nayuki</groupId>
+      <artifactId>qrcodegen</artifactId>
+    </dependency>
     <!-- Found by Java's ImageIO. -->
     <dependency>
       <groupId>com.twelvemonkeys.imageio</groupId>

@@ -104,6 +104,10 @@ final class EntryLimits {
     if (!add.forUser().isEmpty()) {
       checkSize("an invitation for one user", links, "links", 1);
     }
+    if (!add.labels().isEmpty() && add.labels().size() != links) {
+      throw new MalformedEntries(
+          "an invitation has %d links, but %d labels".formatted(links, add.labels().size()));
+    }
     if (links == 0 || Set.copyOf(add.digests()).size() < links || add.people() < 0) {
       throw new MalformedEntries("an invitation needs links that differ, and a number of people");
     }

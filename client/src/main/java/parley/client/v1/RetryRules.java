@@ -49,6 +49,8 @@ final class RetryRules {
           "MarkRead",
           "PinPost",
           "UnpinPost",
+          "WithdrawInvitationLink",
+          "EncodeQrCodes",
           "SetGroupMember",
           "RemoveGroupMember",
           "UpdateGroup",

@@ -80,6 +80,8 @@ public record FrontendServices(
           case EntryCodec.GROUP_FORMAT -> "there are no groups";
           case EntryCodec.POLL_FORMAT -> "there are no polls, documents or pinned posts";
           case EntryCodec.SIGN_ON_FORMAT -> "there is no single sign-on";
+          case EntryCodec.MODERATION_FORMAT ->
+              "invitation links have no labels, and can't be listed or withdrawn singly";
           default ->
               "posts can't be unlisted, pictures can't be hidden, and mutes can't have an end";
         };

@@ -13,7 +13,9 @@ import parley.proto.store.CommunityReply;
  * @param settingsIndex the index of the command that made the settings; 0 if there is none
  * @param administrators in order of creation; none for a reader who may not read
  * @param ofLink the invitation of the link in the question; empty unless the link works
- * @param invitations all that have a link that works, newest first
+ * @param linkUsedUp whether that link has admitted as many people as it may
+ * @param invitations all that have a link that works, newest first, unless the question selects
+ *     others
  * @param reports the indexes of the open reports, newest first; at most 10,000
  * @param waiting how many users wait
  * @param suspended how many users are suspended
@@ -25,6 +27,7 @@ public record CommunityView(
     long settingsIndex,
     List<String> administrators,
     Optional<Invitation> ofLink,
+    boolean linkUsedUp,
     List<Invitation> invitations,
     List<Long> reports,
     int waiting,
@@ -43,6 +46,8 @@ public record CommunityView(
    * @param timeMs when they were made, in cluster time
    * @param used how many people have come in
    * @param cluster the identity of the cluster that made them. After a restore, they no longer work
+   * @param finished whether all links are used up, withdrawn or expired
+   * @param singleLinks empty unless the question names this invitation
    */
   public record Invitation(
       long index,
@@ -54,7 +59,13 @@ public record CommunityView(
       long untilMs,
       int used,
       long cluster,
-      List<String> groups) {}
+      List<String> groups,
+      boolean finished,
+      String firstLabel,
+      List<Link> singleLinks) {}
+
+  /** One link of an invitation, and how many people it has admitted. */
+  public record Link(String label, int used, boolean usedUp, boolean withdrawn) {}
 
   /** Returns the links for a new password that were made by or for a user. */
   public List<Invitation> passwordLinksOf(String user) {
@@ -70,6 +81,7 @@ public record CommunityView(
         reply.getSettings().getReplaces(),
         reply.getAdministratorsList(),
         reply.hasOfLink() ? Optional.of(invitation(reply.getOfLink())) : Optional.empty(),
+        reply.getLinkUsedUp(),
         reply.getInvitationsList().stream().map(CommunityView::invitation).toList(),
         reply.getReportsList(),
         reply.getWaiting(),
@@ -91,6 +103,14 @@ public record CommunityView(
         told.getUntilMs(),
         told.getUsed(),
         told.getCluster(),
-        told.getGroupsList());
+        told.getGroupsList(),
+        told.getFinished(),
+        told.getFirstLabel(),
+        told.getSingleLinksList().stream()
+            .map(
+                link ->
+                    new Link(
+                        link.getLabel(), link.getUsed(), link.getUsedUp(), link.getWithdrawn()))
+            .toList());
   }
 }

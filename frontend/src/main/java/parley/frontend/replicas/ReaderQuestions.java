@@ -301,15 +301,32 @@ public final class ReaderQuestions {
    * @param callback never learns of an unknown user
    */
   public void community(ByteString link, long asOfIndex, ReplicaCallback<CommunityView> callback) {
+    community(CommunityRequest.newBuilder().setLink(link), asOfIndex, callback);
+  }
+
+  /**
+   * Reads the community, including its finished invitations.
+   *
+   * @param only selects the invitation at this index, with its single links; 0 for all, without
+   *     them
+   */
+  public void invitations(long only, long asOfIndex, ReplicaCallback<CommunityView> callback) {
+    community(
+        CommunityRequest.newBuilder().setWithFinished(true).setInvitation(only),
+        asOfIndex,
+        callback);
+  }
+
+  private void community(
+      CommunityRequest.Builder which, long asOfIndex, ReplicaCallback<CommunityView> callback) {
     if (!replicas.knowCommunity()) {
       callback.onAnswer().accept(CommunityView.OPEN);
       return;
     }
     CommunityRequest request =
-        CommunityRequest.newBuilder()
+        which
             .setAppliedIndex(asOfIndex)
             .setCaller(reader.caller())
-            .setLink(link)
             .setNowMs(replicas.nowMs())
             .build();
     replicas.<CommunityRequest, CommunityReply>ask(

@@ -18,6 +18,7 @@ import parley.frontend.v1.accounts.UserMethods;
 import parley.frontend.v1.community.CommunityMethods;
 import parley.frontend.v1.community.DeedsMethod;
 import parley.frontend.v1.community.InvitationMethods;
+import parley.frontend.v1.community.QrCodeMethod;
 import parley.frontend.v1.community.ReportMethods;
 import parley.frontend.v1.groups.ChoicesMethod;
 import parley.frontend.v1.groups.GroupDeletion;
@@ -151,6 +152,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(ChoicesMethod.CALLS, s -> new ChoicesMethod()),
           new Feature<>(CommunityMethods.CALLS, s -> new CommunityMethods(s.services, s.pushKeys)),
           new Feature<>(InvitationMethods.CALLS, s -> new InvitationMethods(s.services, s.pages)),
+          new Feature<>(QrCodeMethod.CALLS, s -> new QrCodeMethod()),
           new Feature<>(ReportMethods.CALLS, s -> new ReportMethods(s.pages, s.talks)),
           new Feature<>(DeedsMethod.CALLS, s -> new DeedsMethod(s.pages)),
           new Feature<>(ClusterMethods.CALLS, s -> s.cluster));

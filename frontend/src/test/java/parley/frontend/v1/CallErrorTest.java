@@ -396,6 +396,16 @@ class CallErrorTest {
       ListInvitations    | page_size            | page_size: -1
       ListInvitations    | page_token           | page_token: 'x'
       RemoveInvitation   | index                | index: 0
+      AddInvitations     | labels               | links: 2 labels: 'a'                  | 2 links need as many labels, not 1
+      AddInvitations     | labels               | labels: 'x{101}'
+      AddInvitations     | labels               | labels: 'a\\nb'
+      AddInvitations     | labels               | (labels: 'a' ){1001}
+      AddInvitations     | labels               | for_user: 'eve' labels: 'a'
+      ListInvitationLinks | index               | index: 0
+      WithdrawInvitationLink | index            | number: 1
+      WithdrawInvitationLink | number           | index: 1
+      EncodeQrCodes      | texts                | (texts: 'a' ){11}
+      EncodeQrCodes      | texts                | texts: 'x{321}'                       | one of the texts has 321 bytes, and the limit is 320
       BlockUser          | user                 | blocked: 'ann'
       BlockUser          | blocked              | user: 'ann' blocked: 'ann'            | user and blocked are both 'ann'; users can't block themselves
       UnblockUser        | user                 | blocked: 'ann'
@@ -527,6 +537,8 @@ class CallErrorTest {
       SetStanding        | name                 | name: 'none' standing: SUSPENDED      | there is no user named 'none'
       AddInvitations     | for_user             | for_user: 'none'                      | there is no user named 'none'
       RemoveInvitation   | index                | index: 1                              | there is no invitation at index 1
+      ListInvitationLinks | index               | index: 1                              | there is no invitation at index 1
+      WithdrawInvitationLink | index            | index: 1 number: 1                    | there is no invitation at index 1
       BlockUser          | user                 | user: 'none' blocked: 'ann'           | there is no user named 'none'
       BlockUser          | blocked              | user: 'ann' blocked: 'none'           | there is no user named 'none'
       ListBlocked        | user                 | user: 'none'                          | there is no user named 'none'

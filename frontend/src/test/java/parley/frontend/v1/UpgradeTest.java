@@ -137,4 +137,27 @@ class UpgradeTest {
     Post post = ann.call(ParleyGrpc.getCreatePostMethod(), warned + picture);
     assertThat(post.getSensitive()).isTrue();
   }
+
+  @Test
+  void invitationsWorkWithoutLabelsAndSingleLinks() {
+    store.setFormat(EntryCodec.MODERATION_FORMAT - 1);
+    ParleyClient operator = cluster.operator(1);
+    assertTooEarly(() -> operator.call(ParleyGrpc.getAddInvitationsMethod(), "labels: 'Adler'"));
+    long index =
+        operator.call(ParleyGrpc.getAddInvitationsMethod(), "links: 2").getInvitation().getIndex();
+    assertTooEarly(
+        () ->
+            operator.call(
+                ParleyGrpc.getWithdrawInvitationLinkMethod(), "number: 1 index: " + index));
+
+    assertThat(operator.call(ParleyGrpc.getEncodeQrCodesMethod(), "texts: 'a'").getCodesList())
+        .hasSize(1);
+    assertThat(
+            operator
+                .call(ParleyGrpc.getListInvitationsMethod(), "with_finished: true")
+                .getInvitationsList())
+        .hasSize(1);
+    operator.call(ParleyGrpc.getRemoveInvitationMethod(), "even_if_finished: true index: " + index);
+    assertThat(store.command(store.index())).isEqualTo(new Command.RemoveLinks(index));
+  }
 }

@@ -197,6 +197,9 @@ class GateTest {
       401 401 403 403 200 POST /v1/invitations
       401 401 403 403 200 GET /v1/invitations
       401 401 403 403 404 DELETE /v1/invitations/{index}
+      401 401 403 403 404 GET /v1/invitations/{index}/links
+      401 401 403 403 404 DELETE /v1/invitations/{index}/links/{number}
+      401 401 403 403 200 POST /v1/qr-codes
       401 401 403 200 200 PUT /v1/users/{user}/blocked/{blocked}
       401 401 403 200 200 DELETE /v1/users/{user}/blocked/{blocked}
       401 401 403 200 200 GET /v1/users/{user}/blocked
@@ -437,6 +440,7 @@ class GateTest {
           Caller.ADMINISTRATOR,
           """
           UpdateCommunity SetStanding AddInvitations ListInvitations RemoveInvitation
+          ListInvitationLinks WithdrawInvitationLink EncodeQrCodes
           ListReports CloseReport ListDeeds\
           """);
 

@@ -273,6 +273,7 @@ record Probes(
             .replaceAll("\\{(followee|muted|other|blocked)}", other(name))
             .replace("{reaction}", "LIKE")
             .replace("{position}", "0")
+            .replace("{number}", "1")
             .replaceAll("\\{(group|owner)}", group.name())
             .replace("{member}", names.get(0))
             .replaceAll("\\{(tag|action|code|tokenId)}", word);

@@ -213,8 +213,21 @@ final class StoreCodec {
     return picture.isNone() ? profile : profile.setPicture(picture.message());
   }
 
-  static CommunityReply.Invitation toProto(Invitations.Invitation invitation) {
-    return CommunityReply.Invitation.newBuilder()
+  static CommunityReply.Invitation toProto(
+      Invitations.Invitation invitation, List<Invitations.Link> links, long nowMs) {
+    CommunityReply.Invitation.Builder message = CommunityReply.Invitation.newBuilder();
+    int number = 1;
+    for (Invitations.Link link : links) {
+      message
+          .addSingleLinksBuilder()
+          .setLabel(invitation.command().label(number++))
+          .setUsed(link.used())
+          .setUsedUp(link.usedUp())
+          .setWithdrawn(link.withdrawn());
+    }
+    return message
+        .setFinished(!invitation.works(nowMs))
+        .setFirstLabel(invitation.command().label(1))
         .setIndex(invitation.index())
         .setBy(invitation.deed().by())
         .setTimeMs(invitation.deed().timeMs())

@@ -49,6 +49,7 @@ import parley.proto.store.UsersRequest;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.Community;
 import parley.timelineservice.state.Groups;
+import parley.timelineservice.state.Invitations;
 import parley.timelineservice.state.Mutes;
 import parley.timelineservice.state.Phones;
 import parley.timelineservice.state.SocialGraph;
@@ -374,11 +375,16 @@ final class TimelineQueries {
     Community.Settings inForce = community.settings();
     CommunityReply.Builder reply =
         CommunityReply.newBuilder().setSettings(inForce.settings().message(inForce.index()));
-    community
-        .invitations()
-        .ofLink(new LinkDigest(request.getLink()), request.getNowMs())
-        .map(StoreCodec::toProto)
-        .ifPresent(reply::setOfLink);
+    Invitations invitations = community.invitations();
+    LinkDigest link = new LinkDigest(request.getLink());
+    long nowMs = request.getNowMs();
+    invitations
+        .ofLink(link, nowMs)
+        .ifPresent(one -> reply.setOfLink(StoreCodec.toProto(one, List.of(), nowMs)));
+    if (reply.hasOfLink() && !visibility.administers()) {
+      reply.getOfLinkBuilder().clearFirstLabel();
+    }
+    reply.setLinkUsedUp(invitations.isUsedUp(link));
     Phones phones = community.phones();
     phones.key().ifPresent(key -> reply.getPushKeyBuilder().setPublicKey(key.publicKey()));
     if (Deed.isHost(request.getCaller())) {
@@ -394,12 +400,18 @@ final class TimelineQueries {
     }
     Set<String> managed = managedGroups(request.getCaller());
     if (visibility.administers() || !managed.isEmpty()) {
-      community.invitations().working(request.getNowMs()).stream()
+      long only = request.getInvitation();
+      List<Invitations.Invitation> listed =
+          request.getWithFinished() ? invitations.all() : invitations.working(nowMs);
+      listed.stream()
+          .filter(one -> only == 0 || one.index() == only)
           .filter(
               one ->
                   visibility.administers()
                       || !Collections.disjoint(managed, one.command().groups()))
-          .forEach(one -> reply.addInvitations(StoreCodec.toProto(one)));
+          .forEach(
+              one ->
+                  reply.addInvitations(StoreCodec.toProto(one, invitations.linksOf(only), nowMs)));
     }
     if (visibility.administers()) {
       reply

@@ -192,7 +192,7 @@ public sealed interface Change {
 
   /**
    * The text of the command at this index is removed for ever. It belonged to a post, a message, a
-   * reaction, a push subscription, a report, a reason to join or an account.
+   * reaction, a push subscription, a report, a reason to join, an invitation or an account.
    */
   record TextRemoved(long index) implements Change {
     @Override

@@ -95,7 +95,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   }
 
   private List<Change> used(Invitation invitation) {
-    return invitation.hasOnePlaceLeft()
+    return format < EntryCodec.MODERATION_FORMAT && invitation.hasOnePlaceLeft()
         ? withoutInvitations(one -> one.index() == invitation.index())
         : List.of(inForce());
   }
@@ -360,18 +360,24 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     return changes;
   }
 
-  /** Also drops the invitations that have ended, by their time or by a restore. */
+  /** Also drops the invitations that are stale, or that a restore has ended. */
   @Override
   public List<Change> of(Command.AddLinks add) {
+    long nowMs = entry.deed().timeMs();
+    Predicate<Invitation> stale =
+        format < EntryCodec.MODERATION_FORMAT
+            ? one -> one.hasEnded(nowMs)
+            : community.invitations().stale(nowMs);
     return join(
-        withoutInvitations(
-            one -> one.hasEnded(entry.deed().timeMs()) || one.command().cluster() != add.cluster()),
+        withoutInvitations(stale.or(one -> one.command().cluster() != add.cluster())),
         List.of(inForce()));
   }
 
   @Override
   public List<Change> of(Command.RemoveLinks remove) {
-    return withoutInvitations(one -> one.index() == remove.index());
+    return remove.link() == 0
+        ? withoutInvitations(one -> one.index() == remove.index())
+        : List.of(inForce());
   }
 
   @Override
@@ -444,8 +450,13 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   }
 
   private List<Change> withoutInvitations(Predicate<Invitation> which) {
-    return community.invitations().sources(which).stream()
-        .<Change>map(Change.ForceEnded::new)
+    Invitations invitations = community.invitations();
+    return Stream.<Change>concat(
+            invitations.sources(which).stream().map(Change.ForceEnded::new),
+            invitations.all().stream()
+                .filter(which)
+                .filter(one -> !one.command().labels().isEmpty())
+                .map(one -> new Change.TextRemoved(one.index())))
         .toList();
   }
 

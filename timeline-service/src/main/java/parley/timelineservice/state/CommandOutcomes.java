@@ -403,7 +403,16 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.RemoveLinks remove) {
-    return community.invitations().has(remove.index()) ? Outcome.DONE : Outcome.NO_SUCH_POST;
+    List<Invitations.Link> links = community.invitations().linksOf(remove.index());
+    if (links.isEmpty() || remove.link() < 0 || remove.link() > links.size()) {
+      return Outcome.NO_SUCH_POST;
+    }
+    if (remove.link() != 0) {
+      return links.get(remove.link() - 1).isSpent() ? Outcome.ALREADY_FOLLOWING : Outcome.DONE;
+    }
+    return remove.evenIfFinished() || !links.stream().allMatch(Invitations.Link::isSpent)
+        ? Outcome.DONE
+        : Outcome.NO_SUCH_POST;
   }
 
   @Override

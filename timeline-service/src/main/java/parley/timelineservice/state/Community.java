@@ -29,6 +29,7 @@ public final class Community {
   // Approximate sizes in a JVM with compressed pointers.
   private static final int ENTRY_BYTES = 300;
   private static final int LINK_BYTES = 150;
+  private static final int LABEL_BYTES = 50;
   private static final int SUBSCRIPTION_BYTES = 200;
   private static final int RECORD_BYTES = 100;
 
@@ -246,7 +247,13 @@ public final class Community {
     if (command instanceof Command.SetGroup set) {
       return Character.BYTES * (set.displayName().length() + set.about().length());
     }
-    return command instanceof Command.AddLinks add ? add.digests().size() * LINK_BYTES : 0;
+    if (command instanceof Command.AddLinks add) {
+      return add.digests().size() * LINK_BYTES
+          + add.labels().stream()
+              .mapToInt(label -> LABEL_BYTES + Character.BYTES * label.length())
+              .sum();
+    }
+    return 0;
   }
 
   synchronized void make(Change.ForceEnded ended) {
@@ -282,6 +289,9 @@ public final class Community {
     } else if (command instanceof Command.AddLinks add) {
       invitations.add(index, entry.deed(), add);
       return () -> invitations.remove(index);
+    } else if (command instanceof Command.RemoveLinks remove) {
+      invitations.withdraw(remove, index);
+      return () -> {};
     } else if (command instanceof Command.Block block) {
       return block(block.name(), block.blocked(), index);
     } else if (command instanceof Command.Report report) {

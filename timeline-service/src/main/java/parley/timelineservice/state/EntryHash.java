@@ -143,12 +143,13 @@ final class EntryHash implements Command.Cases<Long> {
   public Long of(Command.AddLinks add) {
     return withIfSet(
         hash(of(28, add.forUser(), add.digests().size()), add.people(), add.untilMs(), 0),
-        hash(String.join(" ", add.groups())));
+        hash(String.join(" ", add.groups())) + add.labels().size());
   }
 
   @Override
   public Long of(Command.RemoveLinks remove) {
-    return of(29, "", remove.index());
+    return withIfSet(
+        of(29, "", remove.index()), 2L * remove.link() + (remove.evenIfFinished() ? 1 : 0));
   }
 
   @Override

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import parley.log.Command;
 import parley.log.Deed;
@@ -18,13 +20,28 @@ import parley.log.LinkDigest;
  * thread may read it meanwhile.
  */
 public final class Invitations {
+  /** For so long after its end, an invitation still shows who has not joined. */
+  private static final long EXPIRED_KEPT_MS = 30L * 24 * 60 * 60 * 1_000;
+
+  private static final int FINISHED_LINKS_MAX = 10_000;
 
   /**
    * The links of one {@link Command.AddLinks}.
    *
    * @param used how many people they have let in
+   * @param linksLeft how many are neither used up nor withdrawn
    */
-  public record Invitation(long index, Deed deed, Command.AddLinks command, int used) {
+  public record Invitation(
+      long index, Deed deed, Command.AddLinks command, int used, int linksLeft) {
+    /** Returns whether at least one link works at this time. */
+    public boolean works(long nowMs) {
+      return linksLeft > 0 && !hasEnded(nowMs);
+    }
+
+    private Invitation after(int uses, int spentLinks) {
+      return new Invitation(index, deed, command, used + uses, linksLeft - spentLinks);
+    }
+
     boolean hasEnded(long nowMs) {
       return command.untilMs() != 0 && nowMs >= command.untilMs();
     }
@@ -39,20 +56,17 @@ public final class Invitations {
     }
   }
 
-  /** One link. */
-  private static final class Link {
-    final long invitation;
-    int used;
-
-    Link(long invitation) {
-      this.invitation = invitation;
+  /** One link of the invitation at an index, and how many people it has admitted. */
+  public record Link(long invitation, int used, boolean usedUp, boolean withdrawn) {
+    boolean isSpent() {
+      return usedUp || withdrawn;
     }
   }
 
   private final NavigableMap<Long, Invitation> invitations = new TreeMap<>();
   private final Map<LinkDigest, Link> links = new LinkedHashMap<>();
 
-  /** The indexes of the commands that have used the links of each invitation. */
+  /** The indexes of the commands that have used or withdrawn links of each invitation. */
   private final Map<Long, List<Long>> uses = new LinkedHashMap<>();
 
   Invitations() {}
@@ -60,13 +74,21 @@ public final class Invitations {
   /** Returns the invitation of a link; empty unless the link works at this time. */
   public synchronized Optional<Invitation> ofLink(LinkDigest digest, long nowMs) {
     Link link = links.get(digest);
-    if (link == null) {
-      return Optional.empty();
-    }
-    Invitation invitation = invitations.get(link.invitation);
-    int people = invitation.command().people();
-    boolean isUsedUp = people != 0 && link.used >= people;
-    return isUsedUp || invitation.hasEnded(nowMs) ? Optional.empty() : Optional.of(invitation);
+    return link == null || link.isSpent()
+        ? Optional.empty()
+        : Optional.of(invitations.get(link.invitation())).filter(one -> !one.hasEnded(nowMs));
+  }
+
+  /** Returns whether a link has admitted as many people as it may. */
+  public synchronized boolean isUsedUp(LinkDigest digest) {
+    return hasLink(digest) && links.get(digest).usedUp();
+  }
+
+  /** Returns the links of the invitation at an index, in order; none if there is no invitation. */
+  public synchronized List<Link> linksOf(long index) {
+    return has(index)
+        ? invitations.get(index).command().links().stream().map(links::get).toList()
+        : List.of();
   }
 
   /** Returns the invitation that lets a new or waiting user in. */
@@ -79,11 +101,31 @@ public final class Invitations {
     return ofLink(new LinkDigest(set.link()), set.timeMs()).filter(one -> one.isFor(set.name()));
   }
 
-  /** Returns the invitations that have not ended by this time, newest first. */
-  public synchronized List<Invitation> working(long nowMs) {
-    return invitations.descendingMap().values().stream()
-        .filter(one -> !one.hasEnded(nowMs))
-        .toList();
+  /** Returns all invitations, newest first. */
+  public synchronized List<Invitation> all() {
+    return List.copyOf(invitations.descendingMap().values());
+  }
+
+  /** Returns the invitations with a link that works at this time, newest first. */
+  public List<Invitation> working(long nowMs) {
+    return all().stream().filter(one -> one.works(nowMs)).toList();
+  }
+
+  /** Selects the finished invitations that are too old or too many to keep. */
+  Predicate<Invitation> stale(long nowMs) {
+    Set<Long> stale = new TreeSet<>();
+    long finishedLinks = 0;
+    for (Invitation one : all()) {
+      if (!one.works(nowMs)) {
+        finishedLinks += one.command().digests().size();
+        if (!one.isFor("")
+            || one.hasEnded(nowMs - EXPIRED_KEPT_MS)
+            || finishedLinks > FINISHED_LINKS_MAX) {
+          stale.add(one.index());
+        }
+      }
+    }
+    return one -> stale.contains(one.index());
   }
 
   /** Returns how many links work at this time. */
@@ -100,7 +142,7 @@ public final class Invitations {
     return links.containsKey(digest);
   }
 
-  synchronized boolean has(long index) {
+  private synchronized boolean has(long index) {
     return invitations.containsKey(index);
   }
 
@@ -119,19 +161,29 @@ public final class Invitations {
   }
 
   synchronized void add(long index, Deed deed, Command.AddLinks add) {
-    invitations.put(index, new Invitation(index, deed, add, 0));
+    invitations.put(index, new Invitation(index, deed, add, 0, add.digests().size()));
     uses.put(index, new ArrayList<>());
-    add.links().forEach(digest -> links.put(digest, new Link(index)));
+    add.links().forEach(digest -> links.put(digest, new Link(index, 0, false, false)));
   }
 
   /** Counts that the command at this index has used a link. */
   synchronized void use(Command.Joining joining, long index) {
-    Link link = links.get(new LinkDigest(joining.link()));
-    link.used++;
-    uses.get(link.invitation).add(index);
-    invitations.compute(
-        link.invitation,
-        (same, was) -> new Invitation(same, was.deed(), was.command(), was.used() + 1));
+    LinkDigest digest = new LinkDigest(joining.link());
+    Link link = links.get(digest);
+    Invitation invitation = invitations.get(link.invitation());
+    boolean usedUp = link.used() + 1 == invitation.command().people();
+    links.put(digest, new Link(link.invitation(), link.used() + 1, usedUp, false));
+    uses.get(link.invitation()).add(index);
+    invitations.put(link.invitation(), invitation.after(1, usedUp ? 1 : 0));
+  }
+
+  /** Withdraws the single link that the command at this index names. */
+  synchronized void withdraw(Command.RemoveLinks remove, long index) {
+    Invitation invitation = invitations.get(remove.index());
+    LinkDigest digest = new LinkDigest(invitation.command().digests().get(remove.link() - 1));
+    links.put(digest, new Link(remove.index(), links.get(digest).used(), false, true));
+    uses.get(remove.index()).add(index);
+    invitations.put(remove.index(), invitation.after(0, 1));
   }
 
   synchronized void remove(long index) {

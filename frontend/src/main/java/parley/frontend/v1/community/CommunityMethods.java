@@ -90,6 +90,7 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
                     : "")
             .setInvitationMistyped(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
+            .setInvitationUsed(view.linkUsedUp())
             .setWaiting(view.waiting())
             .setOpenReports(view.reports().size());
     view.ofLink().map(InvitationMethods::encodeForInvited).ifPresent(encoded::setInvitation);

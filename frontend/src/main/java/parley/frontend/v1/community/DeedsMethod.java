@@ -90,7 +90,11 @@ public record DeedsMethod(Pages pages) {
               Action.CREATE_PASSWORD_LINK,
               "made a link that gives %s a new password".formatted(user));
     } else if (command instanceof Command.RemoveLinks remove) {
-      return deed(Action.WITHDRAW_INVITATION, "withdrew invitation " + remove.index());
+      return remove.link() == 0
+          ? deed(Action.WITHDRAW_INVITATION, "withdrew invitation " + remove.index())
+          : deed(
+              Action.WITHDRAW_LINK,
+              "withdrew link %d of invitation %d".formatted(remove.link(), remove.index()));
     } else if (command instanceof Command.CloseReport close) {
       return describe(close);
     } else if (command instanceof Command.RemovePost) {

@@ -1,6 +1,7 @@
 package parley.frontend.v1.community;
 
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -30,15 +31,19 @@ import parley.proto.v1.AddInvitationsRequest;
 import parley.proto.v1.AddInvitationsResponse;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.Invitation;
+import parley.proto.v1.InvitationLink;
+import parley.proto.v1.ListInvitationLinksRequest;
+import parley.proto.v1.ListInvitationLinksResponse;
 import parley.proto.v1.ListInvitationsRequest;
 import parley.proto.v1.ListInvitationsResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.RemoveInvitationRequest;
 import parley.proto.v1.RemoveInvitationResponse;
+import parley.proto.v1.WithdrawInvitationLinkRequest;
 
 /**
- * Answers AddInvitations, ListInvitations and RemoveInvitation. Only the answer to AddInvitations
- * has the codes of links. No error and no log file may repeat one.
+ * Answers the calls about invitations and their links. Only the answer to AddInvitations has the
+ * codes of links. No error and no log file may repeat one.
  */
 public record InvitationMethods(FrontendServices services, Pages pages) {
   public static final List<Rpc<InvitationMethods>> CALLS =
@@ -61,7 +66,17 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
                   ParleyGrpc.getRemoveInvitationMethod(),
                   "DELETE /v1/invitations/{index}",
                   InvitationMethods::remove)
-              .since(EntryCodec.COMMUNITY_FORMAT));
+              .since(EntryCodec.COMMUNITY_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getListInvitationLinksMethod(),
+                  "GET /v1/invitations/{index}/links",
+                  InvitationMethods::listLinks)
+              .since(EntryCodec.MODERATION_FORMAT),
+          Rpc.of(
+                  ParleyGrpc.getWithdrawInvitationLinkMethod(),
+                  "DELETE /v1/invitations/{index}/links/{number}",
+                  InvitationMethods::withdrawLink)
+              .since(EntryCodec.MODERATION_FORMAT));
 
   private static final int MEMBER_DAYS = 7;
   private static final int PASSWORD_DAYS = 1;
@@ -86,6 +101,10 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
 
   private AddInvitationsResponse add(Call call, AddInvitationsRequest request) {
     Wish wish = wish(request);
+    if (request.getLabelsCount() > 0) {
+      checkLabels(request.getLabelsList(), wish);
+      call.requireFormat(EntryCodec.MODERATION_FORMAT);
+    }
     call.requireRoom("blocks, reports or links");
     // A frontend that has just started learns the cluster's time with the newest index.
     call.sync();
@@ -100,7 +119,8 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
             wish.people(),
             untilMs,
             services.timeline().cluster(),
-            exactNames(call, request.getGroupsList()));
+            exactNames(call, request.getGroupsList()),
+            request.getLabelsList());
     call.submitIfFits("links", command)
         .failWith(CallError.noUser(new NamedUser("for_user", wish.forUser())), Outcome.INVALID_USER)
         .failWith(MANY_LINKS, Outcome.TOO_MANY)
@@ -164,7 +184,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     int usualDays = forUser.isEmpty() ? MEMBER_DAYS : PASSWORD_DAYS;
     Wish wish =
         new Wish(
-            Math.max(1, request.getLinks()),
+            request.getLinks() == 0 ? Math.max(1, request.getLabelsCount()) : request.getLinks(),
             forUser,
             request.hasPeople() ? request.getPeople() : 1,
             request.hasDays() ? request.getDays() : usualDays);
@@ -180,6 +200,23 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
       }
     }
     return wish;
+  }
+
+  private static void checkLabels(List<String> labels, Wish wish) {
+    InputRules.checkCount(
+        "labels", labels.size(), Command.AddLinks.LINKS_MAX, "labels", "for an invitation");
+    if (!wish.forUser().isEmpty()) {
+      throw new InvalidInput(
+          "labels", "a link for a new password can't have a label: leave it out");
+    }
+    if (labels.size() != wish.links()) {
+      throw new InvalidInput(
+          "labels", "%d links need as many labels, not %d".formatted(wish.links(), labels.size()));
+    }
+    for (String label : labels) {
+      InputRules.checkChars("labels", label, Command.AddLinks.LABEL_CHARS_MAX);
+      InputRules.checkOneLine("labels", label);
+    }
   }
 
   private static void checkNumber(String field, int number, int max) {
@@ -198,29 +235,105 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
 
     int size = PageSize.of(request.getPageSize());
     Stretch stretch = pages.range(call, ResumeToken.INVITATIONS, request.getPageToken());
+    boolean withFinished = request.getWithFinished() && call.knows(EntryCodec.MODERATION_FORMAT);
     List<CommunityView.Invitation> rest =
-        call.community().invitations().stream()
-            .filter(one -> one.cluster() == services.timeline().cluster())
-            .filter(one -> one.index() <= stretch.upTo())
-            .filter(one -> group.isEmpty() || one.groups().contains(group))
-            .toList();
+        (withFinished ? stored(call, 0) : call.community().invitations())
+            .stream()
+                .filter(one -> withFinished || !isFinished(one))
+                .filter(one -> one.index() <= stretch.upTo())
+                .filter(one -> group.isEmpty() || one.groups().contains(group))
+                .toList();
     return ListInvitationsResponse.newBuilder()
-        .addAllInvitations(rest.stream().limit(size).map(InvitationMethods::encode).toList())
+        .addAllInvitations(rest.stream().limit(size).map(this::encode).toList())
         .setNextPageToken(stretch.token(rest.size() > size ? rest.get(size - 1).index() : 0))
         .build();
   }
 
   private RemoveInvitationResponse remove(Call call, RemoveInvitationRequest request) {
     long index = request.getIndex();
-    Destination to = administers(call) ? Destination.COMMUNITY : asManager(call, index);
-    InputRules.checkIndex("index", index);
-    ApiError gone = CallError.nothingAt(ErrorReason.INVITATION_NOT_FOUND, "invitation", index);
-    call.submitTo(to, "index", new Command.RemoveLinks(index))
+    Destination to = authorize(call, index);
+    boolean evenIfFinished =
+        request.getEvenIfFinished() && call.knows(EntryCodec.MODERATION_FORMAT);
+    submit(call, to, new Command.RemoveLinks(index, 0, evenIfFinished));
+    return RemoveInvitationResponse.getDefaultInstance();
+  }
+
+  private ListInvitationLinksResponse listLinks(Call call, ListInvitationLinksRequest request) {
+    authorize(call, request.getIndex());
+    return ListInvitationLinksResponse.newBuilder()
+        .addAllLinks(links(call, request.getIndex()))
+        .build();
+  }
+
+  private InvitationLink withdrawLink(Call call, WithdrawInvitationLinkRequest request) {
+    long index = request.getIndex();
+    int number = request.getNumber();
+    Destination to = authorize(call, index);
+    if (number < 1) {
+      throw new InvalidInput("number", "the number is %d; links start at 1".formatted(number));
+    }
+    int count = links(call, index).size();
+    if (number > count) {
+      throw new InvalidInput("number", "the number is %d; use 1 to %d".formatted(number, count));
+    }
+    submit(call, to, new Command.RemoveLinks(index, number, false));
+    return links(call, index).get(number - 1);
+  }
+
+  private static void submit(Call call, Destination to, Command.RemoveLinks remove) {
+    call.submitTo(to, "index", remove)
         .in(to.group())
         .asAdministrator()
-        .failWith(gone, Outcome.NO_SUCH_POST)
-        .check();
-    return RemoveInvitationResponse.getDefaultInstance();
+        .failWith(notFound(remove.index()), Outcome.NO_SUCH_POST)
+        .check(Outcome.ALREADY_FOLLOWING);
+  }
+
+  private static ApiError notFound(long index) {
+    return CallError.nothingAt(ErrorReason.INVITATION_NOT_FOUND, "invitation", index);
+  }
+
+  /** Includes finished invitations. A replica of an older release returns all that work instead. */
+  private static List<CommunityView.Invitation> stored(Call call, long only) {
+    CommunityView view =
+        call.ask(call.reader(), (replica, then) -> replica.invitations(only, call.asOf(), then));
+    return view.invitations();
+  }
+
+  private List<InvitationLink> links(Call call, long index) {
+    call.sync();
+    CommunityView.Invitation invitation =
+        stored(call, index).stream().findFirst().orElseThrow(() -> notFound(index));
+    List<InvitationLink> links = new ArrayList<>();
+    for (CommunityView.Link link : invitation.singleLinks()) {
+      links.add(
+          InvitationLink.newBuilder()
+              .setNumber(links.size() + 1)
+              .setLabel(link.label())
+              .setUsed(link.used())
+              .setState(state(link, invitation))
+              .build());
+    }
+    return links;
+  }
+
+  private InvitationLink.State state(CommunityView.Link link, CommunityView.Invitation invitation) {
+    if (link.usedUp()) {
+      return InvitationLink.State.USED;
+    } else if (link.withdrawn()) {
+      return InvitationLink.State.WITHDRAWN;
+    }
+    return isFinished(invitation) ? InvitationLink.State.EXPIRED : InvitationLink.State.VALID;
+  }
+
+  private boolean isFinished(CommunityView.Invitation invitation) {
+    return invitation.finished() || invitation.cluster() != services.timeline().cluster();
+  }
+
+  /** Fails unless the caller may manage the invitation. Returns where the caller's commands act. */
+  private static Destination authorize(Call call, long index) {
+    Destination to = administers(call) ? Destination.COMMUNITY : asManager(call, index);
+    InputRules.checkIndex("index", index);
+    return to;
   }
 
   /** Also knows of a promotion that was committed a moment ago. */
@@ -234,7 +347,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   /** Fails unless the invitation names a group that the caller manages. */
   private static Destination asManager(Call call, long index) {
     List<String> named =
-        call.community().invitations().stream()
+        stored(call, index).stream()
             .filter(one -> one.index() == index)
             .flatMap(one -> one.groups().stream())
             .toList();
@@ -245,13 +358,15 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
         .orElseThrow(() -> CallError.notAdministrator(call.caller()));
   }
 
-  private static Invitation encode(CommunityView.Invitation invitation) {
+  private Invitation encode(CommunityView.Invitation invitation) {
     Invitation.Builder encoded =
         encodeForInvited(invitation).toBuilder()
             .setIndex(invitation.index())
             .setLinks(invitation.links())
             .setPeople(invitation.people())
-            .setUsed(invitation.used());
+            .setUsed(invitation.used())
+            .setFinished(isFinished(invitation))
+            .setFirstLabel(invitation.firstLabel());
     if (invitation.timeMs() != 0) {
       encoded.setCreateTime(PostMapping.time(invitation.timeMs()));
     }

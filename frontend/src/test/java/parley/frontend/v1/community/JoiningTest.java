@@ -9,8 +9,11 @@ import static parley.proto.v1.ParleyGrpc.getAddInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
 import static parley.proto.v1.ParleyGrpc.getBlockUserMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateUserMethod;
+import static parley.proto.v1.ParleyGrpc.getEncodeQrCodesMethod;
 import static parley.proto.v1.ParleyGrpc.getGetCommunityMethod;
 import static parley.proto.v1.ParleyGrpc.getGetUserMethod;
+import static parley.proto.v1.ParleyGrpc.getListDeedsMethod;
+import static parley.proto.v1.ParleyGrpc.getListInvitationLinksMethod;
 import static parley.proto.v1.ParleyGrpc.getListInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getListUsersMethod;
 import static parley.proto.v1.ParleyGrpc.getRemoveInvitationMethod;
@@ -18,6 +21,7 @@ import static parley.proto.v1.ParleyGrpc.getSetPasswordMethod;
 import static parley.proto.v1.ParleyGrpc.getSetStandingMethod;
 import static parley.proto.v1.ParleyGrpc.getSignInMethod;
 import static parley.proto.v1.ParleyGrpc.getUnblockUserMethod;
+import static parley.proto.v1.ParleyGrpc.getWithdrawInvitationLinkMethod;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -117,6 +121,78 @@ class JoiningTest {
     ann.call(getRemoveInvitationMethod(), "index: " + invitation.getIndex());
     assertEnded(made.getCodes(1));
     assertThat(ann.call(getListInvitationsMethod(), "").getInvitationsList()).isEmpty();
+  }
+
+  private List<String> linksOf(String index) {
+    return ann.call(getListInvitationLinksMethod(), index).getLinksList().stream()
+        .map(link -> link.getLabel() + " " + link.getState())
+        .toList();
+  }
+
+  @Test
+  void eachLinkHasItsOwnLabelAndState() {
+    AddInvitationsResponse made =
+        ann.call(getAddInvitationsMethod(), "labels: ['Adler', 'Berg', 'Çelik']");
+    String index = "index: " + made.getInvitation().getIndex();
+    assertThat(lookAt(made.getCodes(0)).toString()).doesNotContain("Adler");
+    join("bob", made.getCodes(0));
+    for (int number : List.of(1, 2, 2)) {
+      assertThat(
+              ann.call(getWithdrawInvitationLinkMethod(), index + " number: " + number)
+                  .getState()
+                  .name())
+          .isEqualTo(number == 1 ? "USED" : "WITHDRAWN");
+    }
+    assertRefused(
+        Code.INVALID_ARGUMENT,
+        "use 1 to 3",
+        () -> ann.call(getWithdrawInvitationLinkMethod(), index + " number: 4"));
+
+    assertThat(linksOf(index)).containsExactly("Adler USED", "Berg WITHDRAWN", "Çelik VALID");
+    assertThat(made.getCodesList())
+        .map(code -> lookAt(code).getInvitationUsed())
+        .containsExactly(true, false, false);
+    assertEnded(made.getCodes(1));
+    assertThat(lookAt(made.getCodes(2)).hasInvitation()).isTrue();
+
+    store.setTime(NOW_MS + TimeUnit.DAYS.toMillis(8));
+    runUntil(() -> !lookAt(made.getCodes(2)).hasInvitation());
+    assertThat(linksOf(index)).containsExactly("Adler USED", "Berg WITHDRAWN", "Çelik EXPIRED");
+    assertThat(ann.call(getListDeedsMethod(), "").toString())
+        .containsOnlyOnce("withdrew link")
+        .doesNotContain("Berg");
+  }
+
+  @Test
+  void aUsedUpInvitationStaysOnlyForCallersWhoAskForIt() {
+    AddInvitationsResponse made = ann.call(getAddInvitationsMethod(), "labels: 'Adler'");
+    String index = "index: " + made.getInvitation().getIndex();
+    join("bob", made.getCodes(0));
+
+    assertThat(lookAt(made.getCodes(0)).getInvitationUsed()).isTrue();
+    assertThat(ann.call(getListInvitationsMethod(), "").getInvitationsList()).isEmpty();
+    assertRefused(
+        Code.NOT_FOUND, "no invitation", () -> ann.call(getRemoveInvitationMethod(), index));
+    assertThat(ann.call(getListInvitationsMethod(), "with_finished: true").getInvitationsList())
+        .containsExactly(
+            made.getInvitation().toBuilder()
+                .setUsed(1)
+                .setFinished(true)
+                .setFirstLabel("Adler")
+                .build());
+
+    ann.call(getRemoveInvitationMethod(), index + " even_if_finished: true");
+    assertRefused(Code.NOT_FOUND, "no invitation", () -> linksOf(index));
+    assertThat(ann.call(getListDeedsMethod(), "").toString()).contains("made a link");
+  }
+
+  @Test
+  void aQrCodeHasItsFinderPatternsInThreeCorners() {
+    String request = "texts: 'https://talk.example.org/invite/%s'".formatted("a1".repeat(16));
+    List<String> rows = ann.call(getEncodeQrCodesMethod(), request).getCodes(0).getRowsList();
+    assertThat(rows).hasSize(37).allMatch(row -> row.matches("[01]{37}"));
+    assertThat(rows.get(2)).startsWith("10111010").endsWith("01011101");
+    assertThat(rows.get(34)).startsWith("10111010");
   }
 
   @Test

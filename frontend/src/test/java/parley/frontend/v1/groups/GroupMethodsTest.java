@@ -14,12 +14,15 @@ import static parley.proto.v1.ParleyGrpc.getJoinGroupMethod;
 import static parley.proto.v1.ParleyGrpc.getListGroupMembersMethod;
 import static parley.proto.v1.ParleyGrpc.getListGroupsMethod;
 import static parley.proto.v1.ParleyGrpc.getListHomeTimelineMethod;
+import static parley.proto.v1.ParleyGrpc.getListInvitationLinksMethod;
 import static parley.proto.v1.ParleyGrpc.getListInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getRemoveInvitationMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateGroupChoicesMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateGroupMethod;
+import static parley.proto.v1.ParleyGrpc.getWithdrawInvitationLinkMethod;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -237,6 +240,34 @@ class GroupMethodsTest {
         () -> otto.inClass(getJoinGroupMethod(), "invitation: '%s'".formatted(other.getCodes(0))));
     tina.call(getRemoveInvitationMethod(), "index: " + own.getIndex());
     assertThat(ann.inClass(getListInvitationsMethod(), "").getInvitationsList()).isEmpty();
+  }
+
+  @Test
+  void managersSeeAndWithdrawOnlyTheSingleLinksOfTheirGroup() {
+    String own =
+        "index: "
+            + ann.call(getAddInvitationsMethod(), "groups: 'class5b' labels: 'Adler'")
+                .getInvitation()
+                .getIndex();
+    String other = "index: " + ann.call(getAddInvitationsMethod(), "").getInvitation().getIndex();
+    Map.of(mia, own, tina, other)
+        .forEach(
+            (caller, index) -> {
+              assertRefused(
+                  ErrorReason.ADMINISTRATORS_ONLY,
+                  () -> caller.call(getListInvitationLinksMethod(), index));
+              assertRefused(
+                  ErrorReason.ADMINISTRATORS_ONLY,
+                  () -> caller.call(getWithdrawInvitationLinkMethod(), index + " number: 1"));
+            });
+
+    tina.call(getWithdrawInvitationLinkMethod(), own + " number: 1");
+    assertThat(tina.call(getListInvitationLinksMethod(), own).getLinksList())
+        .extracting(link -> link.getLabel() + " " + link.getState())
+        .containsExactly("Adler WITHDRAWN");
+    tina.call(getRemoveInvitationMethod(), own + " even_if_finished: true");
+    assertThat(tina.inClass(getListInvitationsMethod(), "with_finished: true").getInvitationsList())
+        .isEmpty();
   }
 
   @Test

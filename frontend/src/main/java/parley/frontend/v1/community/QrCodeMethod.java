@@ -1,0 +1,57 @@
+package parley.frontend.v1.community;
+
+import com.google.protobuf.ByteString;
+import io.nayuki.qrcodegen.QrCode;
+import java.util.List;
+import parley.frontend.call.Audience;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.Rpc;
+import parley.proto.v1.EncodeQrCodesRequest;
+import parley.proto.v1.EncodeQrCodesResponse;
+import parley.proto.v1.ParleyGrpc;
+
+/**
+ * Answers EncodeQrCodes. The texts are secret links, so they come in the body, and no error repeats
+ * one.
+ */
+public final class QrCodeMethod {
+  public static final List<Rpc<QrCodeMethod>> CALLS =
+      List.of(
+          Rpc.of(ParleyGrpc.getEncodeQrCodesMethod(), "POST /v1/qr-codes", QrCodeMethod::encode)
+              .allow(Audience.ADMINISTRATORS));
+
+  /** Small, because the loop does the encoding. */
+  private static final int TEXTS_MAX = 10;
+
+  /** Fits a link with the longest domain name. */
+  private static final int TEXT_BYTES_MAX = 320;
+
+  private EncodeQrCodesResponse encode(Call call, EncodeQrCodesRequest request) {
+    InputRules.checkCount("texts", request.getTextsCount(), TEXTS_MAX, "texts", "for one call");
+    EncodeQrCodesResponse.Builder response = EncodeQrCodesResponse.newBuilder();
+    for (ByteString text : request.getTextsList().asByteStringList()) {
+      if (text.size() > TEXT_BYTES_MAX) {
+        throw new InvalidInput(
+            "texts",
+            "one of the texts has %d bytes, and the limit is %d"
+                .formatted(text.size(), TEXT_BYTES_MAX));
+      }
+      response.addCodes(matrix(QrCode.encodeBinary(text.toByteArray(), QrCode.Ecc.MEDIUM)));
+    }
+    return response.build();
+  }
+
+  private static EncodeQrCodesResponse.Matrix matrix(QrCode code) {
+    EncodeQrCodesResponse.Matrix.Builder matrix = EncodeQrCodesResponse.Matrix.newBuilder();
+    for (int y = 0; y < code.size; y++) {
+      StringBuilder row = new StringBuilder(code.size);
+      for (int x = 0; x < code.size; x++) {
+        row.append(code.getModule(x, y) ? '1' : '0');
+      }
+      matrix.addRows(row.toString());
+    }
+    return matrix.build();
+  }
+}
