@@ -123,7 +123,7 @@ return performance.getEntriesByType('resource')
     dora.goTo("/@teacher");
     dora.await("[data-follow=teacher][data-following=true]");
     dora.goTo(link);
-    dora.awaitShown("This link no longer works.");
+    dora.awaitShown("This link has already been used.");
   }
 
   private static void askToJoin(Reader teacher, Reader carol) {
@@ -218,7 +218,8 @@ return performance.getEntriesByType('resource')
     teacher.choose(CONFIRM);
     teacher.await("#navigation [data-to-decide='0']");
     teacher.goTo("/community?show=links");
-    teacher.awaitShown("No link works at the moment.");
+    teacher.awaitShown("1 of 1 used · ended");
+    assertThat(teacher.run("return document.querySelector('[data-action=withdraw]')")).isNull();
     teacher.goTo("/community?show=log");
     teacher.awaitShown("teacher suspended carol");
     teacher.awaitShown("teacher closed a report about carol and took action");

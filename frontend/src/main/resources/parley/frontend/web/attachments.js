@@ -1,8 +1,8 @@
 /** The pictures and documents of a post that is being written. They are uploaded and described meanwhile. */
 import { DocumentUploads, isDocument } from './document/uploads.js';
 import { h, icon, say } from './dom.js';
+import { t } from './i18n/translate.js';
 import { image } from './pictures.js';
-import { count } from './text.js';
 import { isExpired, readPicture, uploadPicture } from './upload.js';
 
 const PICTURES_MAX = 4;
@@ -12,7 +12,7 @@ export class Attachments {
   #items = [];
   #reminder = h('p', { class: 'reminder' });
   #sensitive = h('input', { type: 'checkbox', name: 'sensitive' });
-  #list = h('ul', { 'aria-label': 'Pictures' });
+  #list = h('ul', { 'aria-label': t('Pictures') });
   #files = h('input', {
     type: 'file',
     accept: 'image/*',
@@ -28,7 +28,7 @@ export class Attachments {
     { class: 'attachments' },
     this.#list,
     this.#reminder,
-    h('label', { class: 'choice' }, this.#sensitive, 'Hide the pictures until people ask for them'),
+    h('label', { class: 'choice' }, this.#sensitive, t('Hide the pictures until people ask for them')),
     this.#files,
   );
   documentUploads = new DocumentUploads(() => this.onchange());
@@ -97,12 +97,16 @@ export class Attachments {
     if (this.takesDocuments) {
       this.documentUploads.add(all.filter(isDocument));
     } else if (all.some(isDocument)) {
-      say('An edit can’t add documents. Add them to a reply instead.');
+      say(t('An edit can’t add documents. Add them to a reply instead.'));
     }
     const files = all.filter(file => !isDocument(file));
     const room = PICTURES_MAX - this.#items.length;
     if (files.length > room) {
-      say(`A post can have up to ${PICTURES_MAX} pictures.`);
+      say(
+        t('{count, plural, one {A post can have up to # picture.} other {A post can have up to # pictures.}}', {
+          count: PICTURES_MAX,
+        }),
+      );
     }
     for (const file of files.slice(0, room)) {
       const item = { description: '' };
@@ -131,13 +135,13 @@ export class Attachments {
         // The browser's preview is the first picture of the animation. People see another one.
         item.element.querySelector('canvas')?.replaceWith(image(item.picture, { small: true, alt: '' }));
       }
-      item.note.textContent = item.read.isStill ? 'It won’t move: people see this picture of it.' : '';
-      say('Picture uploaded', true);
+      item.note.textContent = item.read.isStill ? t('It won’t move: people see this picture of it.') : '';
+      say(t('Picture uploaded'), true);
     } catch (error) {
       item.problem = error.message;
       item.status.append(item.problem, ' ');
       if (item.read && ![400, 403].includes(error.status)) {
-        const again = error.isGone ? 'Try another host' : 'Try again';
+        const again = error.isGone ? t('Try another host') : t('Try again');
         item.status.append(
           h('button', { type: 'button', class: 'link', onclick: () => this.#upload(item, file) }, again),
         );
@@ -158,15 +162,15 @@ export class Attachments {
 
   #show(item, preview) {
     this.#items.push(item);
-    item.progress = h('progress', { 'aria-label': 'Upload', max: '1', hidden: true });
+    item.progress = h('progress', { 'aria-label': t('Upload'), max: '1', hidden: true });
     item.status = h('p', { class: 'problem', role: 'alert' });
     item.note = h('p', { class: 'reminder', role: 'status' });
     const description = h('textarea', {
       rows: '2',
       dir: 'auto',
       maxlength: DESCRIPTION_CHARS_MAX,
-      'aria-label': 'Picture description',
-      placeholder: 'Describe it for people who can’t see it',
+      'aria-label': t('Picture description'),
+      placeholder: t('Describe it for people who can’t see it'),
       oninput: () => {
         item.description = description.value;
         this.#changed();
@@ -184,8 +188,8 @@ export class Attachments {
           type: 'button',
           class: 'quiet',
           'data-action': 'detach',
-          'aria-label': 'Remove picture',
-          title: 'Remove',
+          'aria-label': t('Remove picture'),
+          title: t('Remove'),
           onclick: () => this.#remove(item),
         },
         icon('close'),
@@ -201,7 +205,11 @@ export class Attachments {
 
   #draw() {
     const silent = this.#items.filter(item => !item.description.trim()).length;
-    this.#reminder.textContent = silent ? `${count(silent, 'picture')} without a description` : '';
+    this.#reminder.textContent = silent
+      ? t('{count, plural, one {# picture without a description} other {# pictures without a description}}', {
+          count: silent,
+        })
+      : '';
     this.#picturePart.hidden = !this.#items.length;
   }
 }

@@ -29,6 +29,9 @@ const PASSWORD_BYTES_MAX = 72;
 const JOIN_REASON_CHARACTERS_MAX = 1_000;
 const WAITING_POLL_MS = 5_000;
 const LINK_ENDED = t('This link no longer works. Ask the person who sent it for a new one.');
+const LINK_USED = t(
+  'This link has already been used. If that was you, you already have an account. If not, tell the person who sent it.',
+);
 const LINK_MISTYPED = t(
   'This link isn’t valid. Check that it is complete and has no typos, or ask the person who sent it for a new one.',
 );
@@ -486,14 +489,14 @@ function newPasswordForm(name, invitation, done) {
 
 /** The view of a link. It lets a new member sign up, or a member choose a new password. */
 export async function inviteView({ code, go }) {
-  const [{ invitation, invitationMistyped }] = await Promise.all([
+  const [{ invitation, invitationMistyped, invitationUsed }] = await Promise.all([
     call('GET', `/v1/community${query({ invitation: code })}`),
     communityKnown(),
   ]);
   if (!invitation) {
     return entrance(
-      invitationMistyped ? t('Check the link') : t('Link expired'),
-      notice(invitationMistyped ? LINK_MISTYPED : LINK_ENDED),
+      invitationMistyped ? t('Check the link') : invitationUsed ? t('Link already used') : t('Link expired'),
+      notice(invitationMistyped ? LINK_MISTYPED : invitationUsed ? LINK_USED : LINK_ENDED),
       me() ? h('a', { class: 'button', href: '/' }, t('Go to Home')) : orSignIn(),
     );
   }

@@ -1,5 +1,6 @@
 /** Shows pictures: small ones in posts, and a large one in a dialog. */
 import { h, icon, openDialog } from './dom.js';
+import { t } from './i18n/translate.js';
 import { fileAddress, hostCount } from './net.js';
 import { Zoom } from './zoom.js';
 
@@ -36,11 +37,11 @@ export function pictureGrid({ pictures = [] }) {
         { 'data-action': 'picture', 'aria-haspopup': 'dialog', onclick: () => openPictures(pictures, i) },
         image(picture, {
           small: true,
-          alt: picture.description || 'Picture without a description',
+          alt: picture.description || t('Picture without a description'),
           // The description replaces a picture that is gone.
-          lost: () => button.replaceChildren(picture.description || 'This picture is no longer available.'),
+          lost: () => button.replaceChildren(picture.description || t('This picture is no longer available.')),
         }),
-        picture.animated && h('span', { class: 'moving' }, 'GIF'),
+        picture.animated && h('span', { class: 'moving', translate: 'no' }, 'GIF'),
       );
       button.style.setProperty('--width', picture.width);
       button.style.setProperty('--ratio', Math.max(TALLEST, picture.width / picture.height));
@@ -56,6 +57,7 @@ function openPictures(pictures, first) {
   const frame = h('div', { class: 'frame' }, sheet);
   const caption = h('p', { class: 'caption', role: 'status', dir: 'auto' });
   const zoom = new Zoom(frame, sheet);
+  const rightward = document.documentElement.dir === 'rtl' ? -1 : 1;
   let shown;
 
   function show(i) {
@@ -69,23 +71,23 @@ function openPictures(pictures, first) {
     sheet.style.setProperty('--width', picture.width);
     sheet.style.setProperty('--ratio', picture.width / picture.height);
     zoom.restart(picture.width);
-    const place = pictures.length > 1 && h('span', { class: 'place' }, `${shown + 1} of ${pictures.length} `);
-    caption.replaceChildren(...[place, picture.description || 'No description'].filter(Boolean));
+    const place = pictures.length > 1 && h('span', { class: 'place' }, t('picture|{number} of {total}', { number: shown + 1, total: pictures.length }), ' ');
+    caption.replaceChildren(...[place, picture.description || t('No description')].filter(Boolean));
     caption.classList.toggle('muted', !picture.description);
   }
 
   const button = (action, name, label, onclick) =>
     h('button', { 'data-action': action, 'aria-label': label, title: label, onclick }, icon(name));
-  const enlarge = button('enlarge', 'search', 'Enlarge', () => zoom.toggle());
+  const enlarge = button('enlarge', 'search', t('Enlarge'), () => zoom.toggle());
   const { dialog } = openDialog(
-    pictures.length > 1 ? 'Pictures' : 'Picture',
+    pictures.length > 1 ? t('Pictures') : t('Picture'),
     frame,
     caption,
-    button('close', 'close', 'Close', () => dialog.close()),
+    button('close', 'close', t('Close'), () => dialog.close()),
     enlarge,
     pictures.length > 1 && [
-      button('previous', 'previous', 'Previous picture', () => show(shown - 1)),
-      button('next', 'next', 'Next picture', () => show(shown + 1)),
+      button('previous', 'previous', t('Previous picture'), () => show(shown - 1)),
+      button('next', 'next', t('Next picture'), () => show(shown + 1)),
     ],
   );
   dialog.classList.add('viewer');
@@ -93,10 +95,10 @@ function openPictures(pictures, first) {
     enlarge.setAttribute('aria-pressed', zoom.isEnlarged);
     frame.classList.toggle('enlarged', zoom.isEnlarged);
   };
-  zoom.onpush = way => Math.abs(way) > SWIPE_PX && pictures.length > 1 && show(shown - Math.sign(way));
+  zoom.onpush = way => Math.abs(way) > SWIPE_PX && pictures.length > 1 && show(shown - Math.sign(way) * rightward);
   zoom.onleave = () => dialog.close();
   dialog.addEventListener('keydown', event => {
-    const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    const by = { ArrowRight: rightward, ArrowLeft: -rightward }[event.key];
     if (event.ctrlKey || event.metaKey || event.altKey) {
       return; // the browser zooms the page
     }

@@ -1,5 +1,6 @@
 /** Reads pictures that people choose, makes them smaller, and uploads them. */
 import { h } from './dom.js';
+import { t } from './i18n/translate.js';
 import { path, upload } from './net.js';
 import { me, token } from './session.js';
 
@@ -94,7 +95,11 @@ export async function readPicture(file, { avatar } = {}) {
   try {
     await image.decode();
   } catch {
-    throw new Error(`This browser can’t read ${file.name || 'this file'} as a picture.`);
+    throw new Error(
+      file.name
+        ? t('This browser can’t read {file} as a picture.', { file: file.name })
+        : t('This browser can’t read this file as a picture.'),
+    );
   }
   const preview = draw(image, within(PREVIEW_LONG), avatar);
   const read = { file, preview, isStill: false };
@@ -119,7 +124,7 @@ export async function readPicture(file, { avatar } = {}) {
 /** Uploads what `readPicture` returned, and returns the picture. The message of an error is for people. */
 export async function uploadPicture(read, { progress = () => {}, signal = new AbortController().signal } = {}) {
   if (!token()) {
-    throw new Error('Only accounts with a password can add pictures.');
+    throw new Error(t('Only accounts with a password can add pictures.'));
   }
   const send = () => upload(path`/v1/users/${me()}/pictures`, read.file, { progress, signal });
   try {

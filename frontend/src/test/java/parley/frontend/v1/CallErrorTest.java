@@ -554,7 +554,7 @@ class CallErrorTest {
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
-      "(Add|Delete)Picture|UpdateCommunity|SetStanding|.*Invitations?|ListReports|CloseReport|ListDeeds";
+      "(Add|Delete)Picture|UpdateCommunity|SetStanding|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|ListDeeds";
 
   /** The methods that need a token of their user. */
   private static final String BY_EVE = ".*(Messages?|Talks?|Document|Push)";

@@ -812,7 +812,7 @@ class GateTest {
             .replaceAll("\\{(name|user|author|follower|member|owner)}", visitor.name())
             .replaceAll("\\{(followee|muted|other|blocked)}", "bob")
             .replace("{reaction}", "LIKE")
-            .replace("{position}", "0")
+            .replace("{position}", "0").replace("{number}", "1")
             .replace("{group}", "club")
             .replace("{tag}", "tea")
             .replaceAll("\\{(action|code)}", "x")

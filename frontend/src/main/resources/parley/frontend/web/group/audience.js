@@ -1,6 +1,7 @@
 /** The part of the composer that chooses and shows who will read a post. */
 import { administers, audience } from '../community.js';
 import { choice, h } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { fullName, groupAudience } from './labels.js';
 import { groupNamed, isManager, mayPost, myGroups } from './memberships.js';
 
@@ -15,7 +16,7 @@ export class Audience {
   #announceText = h('span');
   #announceEffect = h('small');
 
-  picker = h('label', { class: 'post-to' }, h('span', {}, 'Post to'), this.#select);
+  picker = h('label', { class: 'post-to' }, h('span', {}, t('Post to')), this.#select);
   announceBox = choice({ type: 'checkbox', name: 'announce' }, this.#announceText, this.#announceEffect);
   line = h('small', { 'data-audience': true });
 
@@ -54,15 +55,15 @@ export class Audience {
     this.line.dataset.audience = group;
     this.line.replaceChildren(...(group ? groupAudience(group) : audience()));
     this.announceBox.hidden = !this.#mayAnnounce();
-    this.#announceText.textContent = group ? 'Announce to the group' : 'Announce to everybody';
+    this.#announceText.textContent = group ? t('Announce to the group') : t('Announce to everybody');
     this.#announceEffect.textContent = group
-      ? 'Phones ring, and all members see it above Home until they have read it.'
-      : 'Phones ring, and everybody sees it above Home until they have read it.';
+      ? t('Phones ring, and all members see it above Home until they have read it.')
+      : t('Phones ring, and everybody sees it above Home until they have read it.');
 
     const writable = myGroups().filter(mayPost);
     const names = this.#isFixed ? [] : [...new Set([...writable.map(each => each.name), group])].filter(Boolean);
     const options = [
-      h('option', { value: '' }, 'Everybody'),
+      h('option', { value: '' }, t('Everybody')),
       ...names.map(name => h('option', { value: name, translate: 'no' }, fullName(groupNamed(name)))),
     ];
     // Replacing the options would close an open list.

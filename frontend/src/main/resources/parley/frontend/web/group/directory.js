@@ -1,9 +1,9 @@
 /** The view in which people find, join and create groups. */
 import { actionButton, choice, field, form, h, icon, openDialog, say, wrong } from '../dom.js';
 import { pagedFeed } from '../feed.js';
+import { rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { hear, me, tell, token } from '../session.js';
-import { count, sentence } from '../text.js';
 import { searchForm } from '../timelines.js';
 import { groupAddress, unreadBadge } from './labels.js';
 import {
@@ -23,8 +23,8 @@ import {
 /** Explains why the reader cannot join groups. Returns null for a reader who can. */
 export function signInNotice() {
   const words = me()
-    ? 'Groups need a password, because anybody can use your name now. Ask an administrator for a link that sets one.'
-    : h('a', { href: '/login' }, 'Sign in to join a group.');
+    ? t('Groups need a password, because anybody can use your name now. Ask an administrator for a link that sets one.')
+    : h('a', { href: '/login' }, t('Sign in to join a group.'));
   return token() ? null : h('p', { class: 'notice' }, words);
 }
 
@@ -33,7 +33,9 @@ export const groupIcon = group => h('span', { class: 'group-icon' }, icon(group.
 
 /** @param {Group} group */
 export const groupFacts = group =>
-  `${group.closed ? 'Closed group' : 'Open group'} · ${count(group.memberCount, 'member')}`;
+  group.closed
+    ? t('{count, plural, one {Closed group · # member} other {Closed group · # members}}', { count: group.memberCount })
+    : t('{count, plural, one {Open group · # member} other {Open group · # members}}', { count: group.memberCount });
 
 /** Creates the button that joins, asks to join, or withdraws the request. Members get none. @param {Group} group */
 export function joinButton(group) {
@@ -42,27 +44,31 @@ export function joinButton(group) {
   }
   const withdraw = async () => {
     await removeMember(group.name, me());
-    say('You withdrew your request.');
+    say(t('You withdrew your request.'));
   };
   const enter = async () => {
-    const text = isMember(await join(group.name)) ? 'You joined {group}.' : 'You asked to join {group}.';
-    say(sentence(text, { group: titleOf(group) }));
+    const values = { group: titleOf(group) };
+    say(
+      isMember(await join(group.name))
+        ? rich('You joined {group}.', values)
+        : rich('You asked to join {group}.', values),
+    );
   };
   return group.role === 'REQUESTED'
-    ? actionButton('withdraw-request', 'Withdraw request', withdraw)
-    : actionButton('join', group.closed ? 'Ask to join' : 'Join', enter, { class: 'primary' });
+    ? actionButton('withdraw-request', t('Withdraw request'), withdraw)
+    : actionButton('join', group.closed ? t('Ask to join') : t('Join'), enter, { class: 'primary' });
 }
 
 /** Creates the fields in which a group describes itself. @param {Partial<Group>} group */
 export const descriptionFields = ({ displayName, about }) => [
   field(
-    'Display name (optional)',
+    t('Display name (optional)'),
     h('input', { name: 'displayName', value: displayName, dir: 'auto', autocomplete: 'off' }),
   ),
   field(
-    'Description (optional)',
+    t('Description (optional)'),
     h('textarea', { name: 'about', rows: '2', dir: 'auto' }, about),
-    'People outside the group also see its names, description and size.',
+    t('People outside the group also see its names, description and size.'),
   ),
 ];
 
@@ -70,7 +76,7 @@ export const descriptionFields = ({ displayName, about }) => [
 async function create({ group: typed, displayName, about, access }) {
   const group = typed.trim().replace(/^@/, '');
   if (!/^[\w.-]+$/.test(group)) {
-    throw wrong('group', 'Enter a short name that has only a–z, digits, _ - and dots.');
+    throw wrong('group', t('Enter a short name that has only a–z, digits, _ - and dots.'));
   }
   const body = { user: me(), group, displayName, about, closed: access === 'closed' };
   return call('POST', '/v1/groups', { body, limited: true }).catch(async error => {
@@ -80,7 +86,7 @@ async function create({ group: typed, displayName, about, access }) {
     // An attempt whose answer was lost may have taken the name.
     const existing = error.unsure && (await call('GET', path`/v1/groups/${group}`));
     if (!isManager(existing)) {
-      throw wrong('group', 'A person or a group already has that name. Try another.');
+      throw wrong('group', t('A person or a group already has that name. Try another.'));
     }
     return existing;
   });
@@ -91,34 +97,34 @@ function openCreation() {
   const name = h('input', { name: 'group', maxlength, required: true, autocomplete: 'off', autocapitalize: 'none' });
   const element = form(
     [
-      h('h2', {}, 'New group'),
-      field('Short name', name, 'Use a–z, digits, _ - and dots, as in class5b. You can’t change it later.'),
+      h('h2', {}, t('New group')),
+      field(t('Short name'), name, t('Use a–z, digits, _ - and dots, as in class5b. You can’t change it later.')),
       ...descriptionFields({}),
       h(
         'fieldset',
         { class: 'stacked' },
-        h('legend', {}, 'Who can join?'),
+        h('legend', {}, t('Who can join?')),
         choice(
           { type: 'radio', name: 'access', value: 'closed', checked: true },
-          'Closed group',
-          h('small', {}, 'Managers decide who joins. A closed group can never be opened.'),
+          t('Closed group'),
+          h('small', {}, t('Managers decide who joins. A closed group can never be opened.')),
         ),
         choice(
           { type: 'radio', name: 'access', value: 'open' },
-          'Open group',
-          h('small', {}, 'Anybody here can join, and then read all of its posts.'),
+          t('kind of group|Open group'),
+          h('small', {}, t('Anybody here can join, and then read all of its posts.')),
         ),
       ),
     ],
-    'Create group',
+    t('Create group'),
     async (/** @type {Record<string, string>} */ values) => {
       const group = learnGroup(await create(values));
       dialog.close();
       tell('open', groupAddress(group.name));
     },
   );
-  element.lastChild.prepend(h('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel'));
-  const { dialog } = openDialog('New group', element);
+  element.lastChild.prepend(h('button', { type: 'button', onclick: () => dialog.close() }, t('Cancel')));
+  const { dialog } = openDialog(t('New group'), element);
 }
 
 /** Creates a row whose `draw` shows the reader's present role. @param {Group} listed */
@@ -139,7 +145,7 @@ export function groupRow(listed) {
           h('bdi', { class: 'name' }, titleOf(group)),
           h('bdi', { class: 'handle' }, `@${name}`),
         ),
-        isMember(group) && h('span', { class: 'tag' }, isManager(group) ? 'manager' : 'member'),
+        isMember(group) && h('span', { class: 'tag' }, isManager(group) ? t('manager') : t('member')),
         group.about && h('p', { dir: 'auto' }, group.about),
         h('small', {}, groupFacts(group)),
       ),
@@ -168,12 +174,12 @@ export async function groupsView({ q = '' }) {
   await refreshGroups();
   const mine = q ? [] : myGroups();
   const feed = pagedFeed('/v1/groups', 'groups', {
-    label: 'Groups',
+    label: t('Groups'),
     nothing: q
-      ? sentence('No group matches “{words}”.', { words: q })
+      ? rich('No group matches “{words}”.', { words: q })
       : mine.length
-        ? 'There are no other groups.'
-        : 'There are no groups yet.',
+        ? t('There are no other groups.')
+        : t('There are no groups yet.'),
     render: groupRow,
     key: (/** @type {Group} */ group) => group.name,
     parameters: { query: q },
@@ -185,15 +191,15 @@ export async function groupsView({ q = '' }) {
     h(
       'header',
       {},
-      h('h1', { tabindex: '-1' }, 'Groups'),
-      token() && h('button', { 'data-action': 'new-group', onclick: openCreation }, 'New group'),
+      h('h1', { tabindex: '-1' }, t('Groups')),
+      token() && h('button', { 'data-action': 'new-group', onclick: openCreation }, t('New group')),
     ),
     signInNotice(),
-    searchForm(q, 'Find groups', null, '/groups'),
-    mine.length > 0 && h('section', {}, h('h2', {}, 'Your groups'), h('div', { class: 'list' }, mine.map(groupRow))),
-    mine.length > 0 && h('h2', {}, 'Other groups'),
+    searchForm(q, t('Find groups'), null, '/groups'),
+    mine.length > 0 && h('section', {}, h('h2', {}, t('Your groups')), h('div', { class: 'list' }, mine.map(groupRow))),
+    mine.length > 0 && h('h2', {}, t('Other groups')),
     feed.element,
   );
   const end = redrawGroupRows(element);
-  return { title: 'Groups', element, feed, end };
+  return { title: t('Groups'), element, feed, end };
 }

@@ -1,7 +1,7 @@
 /** Shows groups outside their own views: in the navigation, on posts, and below the composer. */
 import { drawCount, h, icon } from '../dom.js';
+import { rich } from '../i18n/translate.js';
 import { path } from '../net.js';
-import { sentence } from '../text.js';
 import { groupNamed, isManager, isMember, mayPost, myGroups, titleOf } from './memberships.js';
 
 /** @typedef {import('./memberships.js').Group} Group */
@@ -17,19 +17,18 @@ export const fullName = ({ name, displayName }) => (displayName ? `${displayName
 /** Returns the sentence that says who reads a post in a group. @param {string} name */
 export function groupAudience(name) {
   const group = groupNamed(name);
-  const text =
-    isMember(group) && !mayPost(group)
-      ? 'Only managers can post in {group}.'
-      : isMember(group) && !group.closed
-        ? 'Members of {group} can read this. Anybody here can join.'
-        : 'Only members of {group} can read this.';
-  return sentence(text, { group: fullName(group) });
+  const values = { group: fullName(group) };
+  return isMember(group) && !mayPost(group)
+    ? rich('Only managers can post in {group}.', values)
+    : isMember(group) && !group.closed
+      ? rich('Members of {group} can read this. Anybody here can join.', values)
+      : rich('Only members of {group} can read this.', values);
 }
 
 /** @param {HTMLElement} mark */
 function drawMark(mark) {
   const group = groupNamed(mark.dataset.groupMark ?? '');
-  const words = h('span', {}, sentence('Only in {group}', { group: titleOf(group) }));
+  const words = h('span', {}, rich('Only in {group}', { group: titleOf(group) }));
   if (mark.title !== fullName(group)) {
     mark.title = fullName(group);
     mark.replaceChildren(icon('group'), words);
@@ -56,7 +55,7 @@ export function forManagers(element, name) {
 /** Creates a number that {@link drawGroups} keeps up to date. @param {Group} group */
 export function unreadBadge({ name }) {
   const badge = h('b', { class: 'number', 'data-unread-in': name });
-  drawCount(badge, groupNamed(name).unreadCount, ' new');
+  drawCount(badge, groupNamed(name).unreadCount);
   return badge;
 }
 
@@ -92,8 +91,8 @@ export function drawGroups() {
     'data-my-groups': drawLinks,
     'data-group-mark': drawMark,
     'data-for-managers': forManagers,
-    'data-unread-groups': element => drawCount(element, unread, ' new'),
-    'data-unread-in': (element, name) => drawCount(element, groupNamed(name).unreadCount, ' new'),
+    'data-unread-groups': element => drawCount(element, unread),
+    'data-unread-in': (element, name) => drawCount(element, groupNamed(name).unreadCount),
   };
   for (const [attribute, draw] of Object.entries(parts)) {
     for (const element of document.querySelectorAll(`[${attribute}]`)) {

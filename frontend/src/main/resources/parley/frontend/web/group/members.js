@@ -1,11 +1,11 @@
 /** Lists a group's members and requests. Managers and administrators change them here. */
 import { actionButton, ask, field, form, h, openDialog, say, wrong } from '../dom.js';
 import { pagedFeed, settle } from '../feed.js';
+import { rich, t } from '../i18n/translate.js';
 import { nameCompletion } from '../names.js';
 import { call, path, Refused } from '../net.js';
-import { avatar, meet, nameLink } from '../people.js';
+import { avatar, displayName, meet, nameLink } from '../people.js';
 import { me, tell } from '../session.js';
-import { sentence } from '../text.js';
 import { isManager, refreshGroups, removeMember } from './memberships.js';
 
 /**
@@ -17,27 +17,31 @@ import { isManager, refreshGroups, removeMember } from './memberships.js';
 const setMember = (group, member, role) =>
   call('PUT', path`/v1/groups/${group.name}/members/${member}`, { body: { user: me(), role }, limited: true });
 
-/** The label, question and explanation for each new role. */
-const CHANGES = {
+/** Anybody can take any display name. @param {string} name */
+const bothNames = name => (displayName(name) === name ? name : `${displayName(name)} (@${name})`);
+
+/** The label, question and explanation for each new role. @param {{user: string}} values */
+const changesFor = values => ({
   MANAGER: [
-    'Make manager',
-    'Make {user} a manager?',
-    'Managers add and remove members, including you. They can also delete posts, and the whole group.',
+    t('Make manager'),
+    rich('Make {user} a manager?', values),
+    t('Managers add and remove members, including you. They can also delete posts, and the whole group.'),
   ],
-  GROUP_MEMBER: ['Remove as manager', 'Remove {user} as manager?', 'They stay a member.'],
+  GROUP_MEMBER: [t('Remove as manager'), rich('Remove {user} as manager?', values), t('They stay a member.')],
   NONE: [
-    'Remove from group',
-    'Remove {user} from the group?',
-    'Their posts stay. They can come back if the group is open, or if they have a link that still works.',
+    t('Remove from group'),
+    rich('Remove {user} from the group?', values),
+    t('Their posts stay. They can come back if the group is open, or if they have a link that still works.'),
   ],
-};
+});
 
 /** Asks what to do with a member, and does it. Returns the new role, if any. @param {Group} group @param {Member} member */
 async function manage(group, { user, role }) {
-  const values = { user: user.name };
-  const heading = h('h2', {}, sentence('Manage {user}', values));
-  const offered = Object.entries(CHANGES).filter(([value]) => value !== role);
-  /** @type {keyof CHANGES | ''} */
+  const values = { user: bothNames(user.name) };
+  const changes = changesFor(values);
+  const heading = h('h2', {}, rich('Manage {user}', values));
+  const offered = Object.entries(changes).filter(([value]) => value !== role);
+  /** @type {keyof typeof changes | ''} */
   const chosen = await openDialog(
     heading.textContent,
     heading,
@@ -45,16 +49,16 @@ async function manage(group, { user, role }) {
       'form',
       { method: 'dialog', class: 'menu' },
       offered.map(([value, [label]]) => h('button', { value }, label)),
-      h('button', { value: '', class: 'link' }, 'Cancel'),
+      h('button', { value: '', class: 'link' }, t('Cancel')),
     ),
   ).closed;
   if (!chosen) {
     return undefined;
   }
-  const [label, question, effect] = CHANGES[chosen];
+  const [label, question, effect] = changes[chosen];
   const change = () =>
     chosen === 'NONE' ? removeMember(group.name, user.name) : setMember(group, user.name, chosen).then(refreshGroups);
-  return (await ask(sentence(question, values), [h('p', {}, effect)], label, change)) ? chosen : undefined;
+  return (await ask(question, [h('p', {}, effect)], label, change)) ? chosen : undefined;
 }
 
 /** @param {Member} member @param {HTMLElement | null} buttons @param {HTMLElement} [tag] */
@@ -71,18 +75,20 @@ function row({ user, outcome }, buttons, tag) {
 
 /** @param {Group} group @param {Member} member @param {boolean} manages */
 function memberRow(group, member, manages) {
-  const tag = h('span', { class: 'tag', hidden: member.role !== 'MANAGER' }, 'manager');
+  const tag = h('span', { class: 'tag', hidden: member.role !== 'MANAGER' }, t('manager'));
   const act = async () => {
     const role = await manage(group, member);
     if (role === 'NONE') {
-      settle(member, button, 'Removed');
+      settle(member, button, t('Removed'));
     } else if (role) {
       member.role = role;
       tag.hidden = role !== 'MANAGER';
-      say('The role was changed.', true);
+      say(t('The role was changed.'), true);
     }
   };
-  const button = actionButton('manage-member', 'Manage', act, { 'aria-label': `Manage ${member.user.name}` });
+  const button = actionButton('manage-member', t('Manage'), act, {
+    'aria-label': t('Manage {user}', { user: member.user.name }),
+  });
   return row(member, manages ? button : null, tag);
 }
 
@@ -91,7 +97,7 @@ function requestRow(group, member) {
   const { name } = member.user;
   const approve = async () => {
     await setMember(group, name);
-    settle(member, buttons, 'Approved');
+    settle(member, buttons, t('Approved'));
     await refreshGroups();
   };
   const decline = async () => {
@@ -102,13 +108,16 @@ function requestRow(group, member) {
     if (waits) {
       await removeMember(group.name, name);
     }
-    settle(member, buttons, waits ? 'Declined' : 'Decided already');
+    settle(member, buttons, waits ? t('Declined') : t('Decided already'));
   };
   const buttons = h(
     'div',
     { class: 'buttons' },
-    actionButton('decline', 'Decline', decline, { 'aria-label': `Decline ${name}` }),
-    actionButton('approve', 'Approve', approve, { 'aria-label': `Approve ${name}`, class: 'primary' }),
+    actionButton('decline', t('Decline'), decline, { 'aria-label': t('Decline {user}', { user: name }) }),
+    actionButton('approve', t('Approve'), approve, {
+      'aria-label': t('Approve {user}', { user: name }),
+      class: 'primary',
+    }),
   );
   return row(member, buttons);
 }
@@ -116,17 +125,17 @@ function requestRow(group, member) {
 /** Creates the form that adds people. Names that fail stay in its field. @param {Group} group @param {() => void} added */
 function additionForm(group, added) {
   const input = h('textarea', { name: 'members', rows: '1', autocapitalize: 'none', spellcheck: 'false' });
-  const hint = 'Separate usernames with commas or spaces. New members can read all earlier posts.';
+  const hint = t('Separate usernames with commas or spaces. New members can read all earlier posts.');
   const element = form(
     [
-      field('Add members', input, hint),
-      !isManager(group) && h('p', { class: 'muted' }, 'The managers are notified of everybody you add.'),
+      field(t('Add members'), input, hint),
+      !isManager(group) && h('p', { class: 'muted' }, t('The managers are notified of everybody you add.')),
     ],
-    'Add',
+    t('Add'),
     async () => {
       const names = new Set(String(input.value).match(/[^\s,;]+/g));
       if (!names.size) {
-        throw wrong('members', 'Enter a username.');
+        throw wrong('members', t('Enter a username.'));
       }
       const problems = new Map();
       for (const name of names) {
@@ -134,7 +143,7 @@ function additionForm(group, added) {
           if (!(error instanceof Refused)) {
             throw error;
           }
-          problems.set(name, `Couldn’t add ${name}: ${error.message}`);
+          problems.set(name, t('Couldn’t add {name}: {reason}', { name, reason: error.message }));
         });
       }
       input.value = [...problems.keys()].join(', ');
@@ -143,7 +152,7 @@ function additionForm(group, added) {
       if (problems.size) {
         throw wrong('members', [...problems.values()].join('\n'));
       }
-      say('Everybody was added.');
+      say(t('Everybody was added.'));
     },
   );
   element.append(nameCompletion(input, { plain: true }));
@@ -158,8 +167,8 @@ export function membersPart(group, { manages }) {
   const place = h('div');
   function list() {
     const feed = pagedFeed(path`/v1/groups/${group.name}/members`, 'members', {
-      label: 'Members',
-      nothing: 'This group has no members.',
+      label: t('Members'),
+      nothing: t('This group has no members.'),
       render: (/** @type {Member} */ member) => memberRow(group, member, manages),
       key,
     });
@@ -172,8 +181,8 @@ export function membersPart(group, { manages }) {
 /** @param {Group} group */
 export function requestsPart(group) {
   const feed = pagedFeed(path`/v1/groups/${group.name}/members`, 'members', {
-    label: 'Requests to join',
-    nothing: 'Nobody is waiting.',
+    label: t('Requests to join'),
+    nothing: t('Nobody is waiting.'),
     render: (/** @type {Member} */ member) => requestRow(group, member),
     key,
     parameters: { requests: true },

@@ -1,8 +1,8 @@
 /** A group's settings: each member's own choices, and what managers and administrators decide for all. */
 import { actionButton, ask, choice, field, form, h, say, sure, wrong } from '../dom.js';
+import { rich, t } from '../i18n/translate.js';
 import { call, inTurn, path, query, unlessGone } from '../net.js';
 import { me, tell } from '../session.js';
-import { sentence } from '../text.js';
 import { descriptionFields } from './directory.js';
 import { isMember, refreshGroups, removeMember, saveChoices, titleOf } from './memberships.js';
 
@@ -16,7 +16,7 @@ function ownChoice(group, name, label) {
     return saveChoices(group.name, { [name]: checked }).then(
       () => {
         saved = checked;
-        say('Your choice was saved.');
+        say(t('Your choice was saved.'));
       },
       error => {
         box.firstChild.checked = saved;
@@ -31,12 +31,12 @@ function ownChoice(group, name, label) {
 /** @param {Group} group */
 function leave(group) {
   const effect = group.closed
-    ? 'Your posts stay, but you can no longer read or delete them. To come back, you need a manager or a link.'
-    : 'Your posts stay. You can join again while the group is open.';
-  return ask(sentence('Leave {group}?', { group: titleOf(group) }), [h('p', {}, effect)], 'Leave group', () =>
+    ? t('Your posts stay, but you can no longer read or delete them. To come back, you need a manager or a link.')
+    : t('Your posts stay. You can join again while the group is open.');
+  return ask(rich('Leave {group}?', { group: titleOf(group) }), [h('p', {}, effect)], t('Leave group'), () =>
     removeMember(group.name, me()).catch(error => {
       throw error.reason === 'LAST_GROUP_MANAGER'
-        ? new Error('You are the last manager. Make another member a manager first.')
+        ? new Error(t('You are the last manager. Make another member a manager first.'))
         : error;
     }),
   );
@@ -48,7 +48,7 @@ function settingsForm(group) {
   async function save({ displayName, about, closed, managersOnly }) {
     if (
       closed &&
-      !(await sure('Close this group?', 'All members stay. It can never be opened again.', 'Close group'))
+      !(await sure(t('Close this group?'), t('All members stay. It can never be opened again.'), t('Close group')))
     ) {
       return;
     }
@@ -61,7 +61,7 @@ function settingsForm(group) {
     };
     await call('PATCH', path`/v1/groups/${group.name}`, { body });
     await refreshGroups();
-    say('The settings were saved.');
+    say(t('The settings were saved.'));
     tell('redraw');
   }
   return form(
@@ -69,12 +69,12 @@ function settingsForm(group) {
       ...descriptionFields(group),
       choice(
         { type: 'checkbox', name: 'managersOnly', checked: group.managersOnly },
-        'Only managers can post and reply',
+        t('Only managers can post and reply'),
       ),
       !group.closed &&
-        choice({ type: 'checkbox', name: 'closed' }, 'Close the group, so that managers decide who joins'),
+        choice({ type: 'checkbox', name: 'closed' }, t('Close the group, so that managers decide who joins')),
     ],
-    'Save',
+    t('Save'),
     save,
   );
 }
@@ -83,21 +83,25 @@ function settingsForm(group) {
 async function remove(group) {
   const status = h('p', { class: 'status', role: 'status' });
   const isGone = await ask(
-    sentence('Delete {group}?', { group: titleOf(group) }),
+    rich('Delete {group}?', { group: titleOf(group) }),
     [
-      h('p', {}, 'This deletes all of its posts for everyone. It can’t be undone, and no one can use its name again.'),
+      h(
+        'p',
+        {},
+        t('This deletes all of its posts for everyone. It can’t be undone, and no one can use its name again.'),
+      ),
       field(
-        sentence('Type {name} to confirm.', { name: group.name }),
+        rich('Type {name} to confirm.', { name: group.name }),
         h('input', { name: 'name', autocomplete: 'off', autocapitalize: 'none' }),
       ),
       status,
     ],
-    'Delete group',
+    t('Delete group'),
     async (/** @type {{name: string}} */ { name }) => {
       if (name.trim().toLowerCase() !== group.name.toLowerCase()) {
-        throw wrong('name', 'That is not the short name of this group.');
+        throw wrong('name', t('That is not the short name of this group.'));
       }
-      status.textContent = 'Keep this page open. If the deletion is interrupted, start it again.';
+      status.textContent = t('Keep this page open. If the deletion is interrupted, start it again.');
       const address = path`/v1/groups/${group.name}` + query({ user: me() });
       for (let isDone = false; !isDone; ) {
         const answer = await unlessGone(call('DELETE', address));
@@ -106,7 +110,7 @@ async function remove(group) {
     },
   );
   if (isGone) {
-    say('The group was deleted.');
+    say(t('The group was deleted.'));
     tell('redraw', '/groups');
   }
 }
@@ -116,21 +120,21 @@ export function settingsPart(group, { manages }) {
   const own = h(
     'section',
     {},
-    h('h2', {}, 'Your choices'),
-    ownChoice(group, 'notify', 'Notify me of every post'),
-    ownChoice(group, 'hideFromHome', 'Keep this group’s posts out of Home'),
+    h('h2', {}, t('Your choices')),
+    ownChoice(group, 'notify', t('Notify me of every post')),
+    ownChoice(group, 'hideFromHome', t('Keep this group’s posts out of Home')),
   );
   return {
     content: h(
       'div',
       { class: 'settings' },
       isMember(group) && own,
-      manages && h('section', {}, h('h2', {}, 'Settings for all members'), settingsForm(group)),
+      manages && h('section', {}, h('h2', {}, t('Settings for all members')), settingsForm(group)),
       h(
         'div',
         { class: 'buttons start' },
-        isMember(group) && actionButton('leave', 'Leave group', () => leave(group)),
-        manages && actionButton('delete-group', 'Delete group', () => remove(group), { class: 'danger' }),
+        isMember(group) && actionButton('leave', t('Leave group'), () => leave(group)),
+        manages && actionButton('delete-group', t('Delete group'), () => remove(group), { class: 'danger' }),
       ),
     ),
   };

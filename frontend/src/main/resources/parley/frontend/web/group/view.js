@@ -2,6 +2,7 @@
 import { administers, communityKnown } from '../community.js';
 import { composer } from '../composer.js';
 import { drawCount, h, icon } from '../dom.js';
+import { t } from '../i18n/translate.js';
 import { linksPart } from '../invitations.js';
 import { linked } from '../links.js';
 import { call, path, query } from '../net.js';
@@ -27,8 +28,14 @@ const MARKING_MS = 1_000;
 /** @type {Part} */
 function postsPart(group, { place }) {
   const { name } = group;
-  const nothing = 'Nobody has posted in this group yet.';
-  const { feed, end, seenIndex } = pollingFeed(path`/v1/groups/${name}/posts`, 'Posts of the group', nothing, {}, name);
+  const nothing = t('Nobody has posted in this group yet.');
+  const { feed, end, seenIndex } = pollingFeed(
+    path`/v1/groups/${name}/posts`,
+    t('Posts of the group'),
+    nothing,
+    {},
+    name,
+  );
   const outbox = unsentList((/** @type {{group?: string}} */ entry) => entry.group === name);
   const drawOutbox = () => feed.above(outbox.draw);
   const endListening = hear({ outbox: drawOutbox, connection: drawOutbox });
@@ -48,7 +55,7 @@ function postsPart(group, { place }) {
   const form = mayPost(group) && composer({ group: name });
   return {
     ...list,
-    content: [form || h('p', { class: 'notice' }, 'Only managers can post in this group.'), outbox, feed.element],
+    content: [form || h('p', { class: 'notice' }, t('Only managers can post in this group.')), outbox, feed.element],
     shown: form.resume,
     end: () => {
       list.end();
@@ -61,7 +68,7 @@ function postsPart(group, { place }) {
 /** @type {Part} */
 function searchPart({ name }, { q }) {
   const stay = h('input', { type: 'hidden', name: 'show', value: 'search' });
-  const form = searchForm(q, 'Search this group', stay, groupAddress(name));
+  const form = searchForm(q, t('Search this group'), stay, groupAddress(name));
   const feed = q.trim() ? searchFeed(path`/v1/groups/${name}/posts`, q) : undefined;
   return { feed, content: [form, feed?.element], shown: () => feed || form.elements.q.focus() };
 }
@@ -70,8 +77,8 @@ function searchPart({ name }, { q }) {
 function outsidePart(group) {
   const text =
     group.role === 'REQUESTED'
-      ? 'You have asked to join. You can read this group once a manager approves.'
-      : 'Only members can read the posts of this group.';
+      ? t('You have asked to join. You can read this group once a manager approves.')
+      : t('Only members can read the posts of this group.');
   return { content: [h('p', { class: 'notice' }, text), signInNotice()] };
 }
 
@@ -84,14 +91,14 @@ function outsidePart(group) {
  */
 function tabsOf(group, manages) {
   const reads = isMember(group);
-  const requests = ['Requests', h('b', { class: 'number', 'data-requests': true })];
-  const search = [icon('search'), h('span', { class: 'unseen' }, 'Search this group')];
+  const requests = [t('Requests'), h('b', { class: 'number', 'data-requests': true })];
+  const search = [icon('search'), h('span', { class: 'unseen' }, t('Search this group'))];
   return [
-    { label: 'Posts', part: reads ? postsPart : outsidePart, isShown: true },
-    { show: 'members', label: 'Members', part: membersPart, isShown: reads || manages },
+    { label: t('Posts'), part: reads ? postsPart : outsidePart, isShown: true },
+    { show: 'members', label: t('Members'), part: membersPart, isShown: reads || manages },
     { show: 'requests', label: requests, part: requestsPart, isShown: manages && group.closed },
-    { show: 'links', label: 'Links', part: () => linksPart({ group: group.name }), isShown: manages },
-    { show: 'settings', label: 'Settings', part: settingsPart, isShown: reads || manages },
+    { show: 'links', label: t('Links'), part: () => linksPart({ group: group.name }), isShown: manages },
+    { show: 'settings', label: t('Settings'), part: settingsPart, isShown: reads || manages },
     { show: 'search', label: search, part: searchPart, isShown: reads },
   ].filter(tab => tab.isShown);
 }
@@ -133,7 +140,7 @@ export async function groupView({ name: written, show, q = '', place }) {
       joinButton(group),
       group.about && h('div', { class: 'about' }, h('p', { class: 'text', dir: 'auto' }, linked(group.about, []))),
     ),
-    tabs.length > 1 && h('nav', { class: 'views', 'aria-label': 'Group' }, links),
+    tabs.length > 1 && h('nav', { class: 'views', 'aria-label': t('Group') }, links),
     content,
   );
 
@@ -141,7 +148,7 @@ export async function groupView({ name: written, show, q = '', place }) {
     const now = isMember(groupNamed(name)) ? groupNamed(name) : group;
     facts.textContent = groupFacts(now);
     for (const badge of element.querySelectorAll('[data-requests]')) {
-      drawCount(badge, now.requestCount, ' open');
+      drawCount(badge, now.requestCount, 'open');
     }
   }
   draw();

@@ -1,0 +1,78 @@
+/** Lists the single links of an invitation, and withdraws them. */
+import { actionButton, ask, h } from '../dom.js';
+import { rich, t } from '../i18n/translate.js';
+import { call, path } from '../net.js';
+
+/**
+ * @typedef {{index: string, people?: number}} Invitation
+ * @typedef {{number: number, label?: string, state: 'VALID' | 'USED' | 'WITHDRAWN' | 'EXPIRED', used?: number}} Link
+ */
+
+/** @param {Invitation} invitation @param {Link} link */
+function stateWords({ people }, { state, used = 0 }) {
+  if (state !== 'VALID') {
+    return { USED: t('link|used'), WITHDRAWN: t('link|withdrawn'), EXPIRED: t('link|expired') }[state];
+  }
+  if (!used) {
+    return t('link|not used yet');
+  }
+  return people
+    ? t('{used} of {total} used', { used, total: people })
+    : t('{count, plural, one {used # time} other {used # times}}', { count: used });
+}
+
+/** @param {Invitation} invitation @param {Link} link @returns {HTMLElement} */
+function linkRow(invitation, link) {
+  const { number, state } = link;
+  const label = link.label || t('Link {number}', { number });
+  async function withdraw() {
+    let after = link;
+    const send = async () => {
+      after = await call('DELETE', path`/v1/invitations/${invitation.index}/links/${number}`);
+    };
+    const effect = h('p', {}, t('This can’t be undone. The other links keep working.'));
+    if (await ask(rich('Withdraw the link “{label}”?', { label }), [effect], t('Withdraw'), send)) {
+      const redrawn = linkRow(invitation, after);
+      row.replaceWith(redrawn);
+      redrawn.focus();
+    }
+  }
+  const row = h(
+    'li',
+    { 'data-link': number, 'data-state': state, tabindex: '-1' },
+    h(
+      'div',
+      {},
+      h('bdi', {}, label),
+      h('small', {}, stateWords(invitation, link)),
+      state === 'VALID' &&
+        actionButton('withdraw-link', t('Withdraw'), withdraw, {
+          class: 'link',
+          'aria-label': t('Withdraw the link “{label}”', { label }),
+        }),
+    ),
+  );
+  return row;
+}
+
+/** Creates a list that loads each time that it is opened. @param {Invitation} invitation */
+export function singleLinks(invitation) {
+  const rows = h('ol');
+  const problem = h('p', { class: 'problem', role: 'alert' });
+  const load = () =>
+    call('GET', path`/v1/invitations/${invitation.index}/links`).then(
+      (/** @type {{links: Link[]}} */ { links }) => {
+        rows.replaceChildren(...links.map(link => linkRow(invitation, link)));
+        problem.replaceChildren();
+      },
+      error => problem.replaceChildren(error.message),
+    );
+  const details = h(
+    'details',
+    { class: 'single-links', ontoggle: () => details.open && load() },
+    h('summary', { 'data-action': 'single-links' }, t('Show each link')),
+    problem,
+    rows,
+  );
+  return details;
+}

@@ -1,0 +1,198 @@
+/** Shows new links as cards with QR codes, to print and cut, and as text. */
+import { community } from '../community.js';
+import { h, openDialog } from '../dom.js';
+import { rich, t } from '../i18n/translate.js';
+import { call } from '../net.js';
+import { until } from '../text.js';
+
+/**
+ * @typedef {object} Card
+ * @property {string} address
+ * @property {number} number within its invitation, from 1
+ * @property {string} [label]
+ * @property {{forUser?: string, people?: number, endTime?: string}} invitation
+ */
+
+const SVG = 'http://www.w3.org/2000/svg';
+const CODES_PER_CALL = 10;
+/** Scanners need this many light modules around a code. */
+const QUIET_ZONE = 4;
+
+/** Returns a label for each line that has one. Columns from a spreadsheet become words. @param {string} text */
+export const readLabels = text =>
+  text
+    .split(/[\r\n]/)
+    .map(line => line.replace(/[\s\p{Cc}]+/gu, ' ').trim())
+    .filter(Boolean);
+
+/** @param {string[]} rows "1" is a dark module */
+function qrCode(rows) {
+  const runs = rows.flatMap((row, y) =>
+    [...row.matchAll(/1+/g)].map(run => `M${run.index} ${y}h${run[0].length}v1H${run.index}z`),
+  );
+  const modules = document.createElementNS(SVG, 'path');
+  modules.setAttribute('d', runs.join(''));
+  const side = rows.length + 2 * QUIET_ZONE;
+  const svg = document.createElementNS(SVG, 'svg');
+  svg.setAttribute('viewBox', `${-QUIET_ZONE} ${-QUIET_ZONE} ${side} ${side}`);
+  svg.append(modules);
+  return svg;
+}
+
+/** @param {Card} card */
+function cardElement({ address, number, label, invitation: { forUser, people, endTime } }) {
+  return h(
+    'div',
+    { class: 'link-card' },
+    h('div', { class: 'qr', 'aria-hidden': 'true' }),
+    h(
+      'div',
+      {},
+      label && h('strong', {}, h('bdi', {}, label)),
+      h(
+        'p',
+        {},
+        forUser
+          ? t('Scan the code or open the link to choose a new password.')
+          : rich('Scan the code or open the link to join {community}.', { community: community.name || 'Parley' }),
+      ),
+      people &&
+        h('small', {}, t('{count, plural, one {Valid for # person.} other {Valid for # people.}}', { count: people })),
+      endTime && h('small', {}, t('Valid until {time}.', { time: until(endTime) })),
+      !forUser && h('small', {}, t('Link {number}', { number })),
+    ),
+    h('code', { dir: 'ltr' }, address),
+  );
+}
+
+/** @param {HTMLElement} sheet @param {Card[]} cards */
+async function drawCodes(sheet, cards) {
+  const places = sheet.querySelectorAll('.qr');
+  for (let first = 0; first < cards.length && sheet.isConnected; first += CODES_PER_CALL) {
+    const texts = cards.slice(first, first + CODES_PER_CALL).map(card => card.address);
+    const { codes } = await call('POST', '/v1/qr-codes', { body: { texts } });
+    for (const [i, { rows }] of codes.entries()) {
+      places[first + i].replaceChildren(qrCode(rows));
+    }
+  }
+}
+
+/**
+ * Shows new links. The cluster cannot show them again, so the dialog warns before they are lost.
+ *
+ * @param {Card[]} cards
+ * @param {string} explanation
+ * @param {string} [caution]
+ */
+export async function handOver(cards, explanation, caution) {
+  const count = cards.length;
+  const title = t('{count, plural, one {Your link} other {Your # links}}', { count });
+  const text = cards.map(({ label, address }) => (label && count > 1 ? `${label}\t${address}` : address)).join('\n');
+  const sheet = h(
+    'div',
+    { class: 'link-sheet', role: 'group', 'aria-label': t('Print preview'), tabindex: '0' },
+    cards.map(cardElement),
+  );
+  const status = h('p', { class: 'status', role: 'status' });
+  let mayClose = false;
+  const kept = (/** @type {string} */ words) => {
+    mayClose = true;
+    status.textContent = words;
+  };
+  const lines = h(
+    'textarea',
+    {
+      class: 'links',
+      readonly: true,
+      dir: 'ltr',
+      translate: 'no',
+      'aria-label': title,
+      oncopy: () => kept(t('Copied.')),
+    },
+    text,
+  );
+  const copy = (/** @type {{currentTarget: HTMLElement}} */ { currentTarget }) => {
+    lines.select();
+    document.execCommand('copy'); // pages without encryption have no navigator.clipboard
+    currentTarget.focus();
+  };
+  const draw = () =>
+    drawCodes(sheet, cards).then(
+      () => true,
+      error => {
+        status.textContent = t('Couldn’t make the QR codes: {reason}', { reason: error.message });
+        return false;
+      },
+    );
+  const printSheet = async () => {
+    status.textContent = t('Making the QR codes…');
+    drawn = drawn.then(isDrawn => isDrawn || draw());
+    if ((await drawn) && dialog.open) {
+      kept(t('Check the printout before you close this.'));
+      window.print();
+    }
+  };
+  const warn = (/** @type {Event} */ event) => {
+    if (!mayClose) {
+      event.preventDefault();
+      kept(
+        t(
+          '{count, plural, one {You haven’t copied it yet. Close again to lose it.} other {You haven’t printed or copied them yet. Close again to lose them.}}',
+          { count },
+        ),
+      );
+    }
+  };
+  const file = { href: URL.createObjectURL(new Blob([text, '\n'], { type: 'text/plain' })), download: 'links.txt' };
+  const primary = { class: 'primary', autofocus: true };
+  const { dialog, closed } = openDialog(
+    title,
+    h('h2', {}, title),
+    h(
+      'p',
+      {},
+      explanation,
+      ' ',
+      h(
+        'strong',
+        {},
+        t(
+          '{count, plural, one {Print, copy or download it now: Parley can’t show it again.} other {Print, copy or download them now: Parley can’t show them again.}}',
+          { count },
+        ),
+      ),
+    ),
+    caution && h('p', { class: 'caution' }, caution),
+    sheet,
+    lines,
+    status,
+    h(
+      'form',
+      { method: 'dialog', class: 'buttons', onsubmit: warn },
+      h(
+        'button',
+        { type: 'button', 'data-action': 'print', onclick: printSheet, ...(count > 1 && primary) },
+        t('Print'),
+      ),
+      h('button', { type: 'button', 'data-action': 'copy', onclick: copy, ...(count === 1 && primary) }, t('Copy')),
+      h(
+        'a',
+        { class: 'button', 'data-action': 'download-links', ...file, onclick: () => kept(t('Saved as links.txt.')) },
+        t('Download'),
+      ),
+      h('button', { 'data-action': 'close' }, t('Close')),
+    ),
+  );
+  dialog.addEventListener('cancel', warn);
+  let drawn = draw();
+
+  // A modal dialog does not break across pages, so the printer gets a copy outside it.
+  const printout = h('div', { class: 'printout' });
+  const fillPrintout = () => printout.replaceChildren(sheet.cloneNode(true));
+  document.body.append(printout);
+  window.addEventListener('beforeprint', fillPrintout);
+  await closed;
+  window.removeEventListener('beforeprint', fillPrintout);
+  printout.remove();
+  URL.revokeObjectURL(file.href);
+}
