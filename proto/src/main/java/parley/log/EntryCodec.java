@@ -76,7 +76,7 @@ public final class EntryCodec {
   /** The first format with single sign-on, see {@link Identity}. */
   public static final int SIGN_ON_FORMAT = 12;
 
-  /** The first format that records the result of a report. */
+  /** The first format with results of reports, and labels and states of single invitation links. */
   public static final int MODERATION_FORMAT = 13;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */

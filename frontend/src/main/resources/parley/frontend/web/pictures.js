@@ -71,7 +71,8 @@ function openPictures(pictures, first) {
     sheet.style.setProperty('--width', picture.width);
     sheet.style.setProperty('--ratio', picture.width / picture.height);
     zoom.restart(picture.width);
-    const place = pictures.length > 1 && h('span', { class: 'place' }, t('picture|{number} of {total}', { number: shown + 1, total: pictures.length }), ' ');
+    const position = t('picture|{number} of {total}', { number: shown + 1, total: pictures.length });
+    const place = pictures.length > 1 && h('span', { class: 'place' }, position, ' ');
     caption.replaceChildren(...[place, picture.description || t('No description')].filter(Boolean));
     caption.classList.toggle('muted', !picture.description);
   }

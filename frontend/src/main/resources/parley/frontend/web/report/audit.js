@@ -37,6 +37,7 @@ const SENTENCES = {
   MAKE_MEMBER: ({ by, user }) => rich('{by} made {user} a member', { by, user }),
   CREATE_PASSWORD_LINK: ({ by, user }) => rich('{by} made a link that gives {user} a new password', { by, user }),
   WITHDRAW_INVITATION: ({ by }) => rich('{by} withdrew an invitation', { by }),
+  WITHDRAW_LINK: ({ by }) => rich('{by} withdrew one link of an invitation', { by }),
   DELETE_POST: ({ by, user }) => rich('{by} deleted a post by {user}', { by, user }),
   DELETE_MESSAGE: ({ by, user }) => rich('{by} deleted a message by {user}', { by, user }),
   DELETE_PICTURE: ({ by, user }) => rich('{by} deleted a picture by {user}', { by, user }),
