@@ -56,6 +56,7 @@ if [[ $target == system || $target == operations ]] && { $ci || [[ $(id -u) == 0
     need toot toot
     [[ -d /usr/lib/python3/dist-packages/mastodon ]] || missing+=(python3-mastodon)
     need_on_debian pebble-challtestsrv pebble
+    need_on_debian debootstrap debootstrap
   fi
 fi
 if [[ $target == evaluation ]]; then

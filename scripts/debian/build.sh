@@ -26,6 +26,7 @@ ln -s ../share/parley/scripts/parley "$root/usr/bin/parley"
 ln -s /etc/parley "$share/zk-conf"
 ln -s /var/lib/parley "$share/data"
 ln -s /var/cache/parley "$share/cache"
+ln -s /var/cache/parley/public.conf "$root/etc/parley/public.conf"
 chmod -R u=rwX,go=rX "$root"
 
 cp "$here"/{preinst,postinst,prerm,postrm} "$root/DEBIAN"
@@ -39,7 +40,7 @@ Section: net
 Priority: optional
 Maintainer: Parley <parley@localhost>
 Installed-Size: $(du -sk "$root" | cut -f1)
-Depends: default-jre-headless (>= 2:1.17) | java17-runtime-headless, util-linux, adduser
+Depends: default-jre-headless (>= 2:1.17) | java17-runtime-headless, util-linux, adduser, init-system-helpers
 Description: timeline service on three machines that keeps working whatever breaks
  Users, followers and posts: a small Twitter. Nothing that was acknowledged is
  lost, whichever process, machine or network interface fails.

@@ -97,7 +97,8 @@ public final class ClusterProbe implements AutoCloseable {
         views.stream()
             .filter(Cluster::hasLastChange)
             .map(view -> change(view.getLastChange()))
-            .findFirst());
+            .findFirst(),
+        views.stream().mapToInt(Cluster::getHostsCount).max().orElse(0));
   }
 
   /** Commits a write through each frontend. The write changes nothing that users see. */

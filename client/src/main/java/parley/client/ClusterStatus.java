@@ -10,8 +10,11 @@ import java.util.Optional;
  *
  * @param users without deleted ones
  * @param lastChange names the last new primary, and the reason; empty if none is known
+ * @param copies how many hosts the cluster has, including those that are down or were not asked; 0
+ *     if unknown
  */
-public record ClusterStatus(List<Host> hosts, long users, long posts, Optional<Change> lastChange) {
+public record ClusterStatus(
+    List<Host> hosts, long users, long posts, Optional<Change> lastChange, int copies) {
 
   /** An event, with the time of the cluster's clock. */
   public record Change(Instant time, String text) {}
@@ -124,6 +127,11 @@ public record ClusterStatus(List<Host> hosts, long users, long posts, Optional<C
 
   public ClusterStatus {
     hosts = List.copyOf(hosts);
+  }
+
+  /** Creates the state of a cluster of unknown size. */
+  public ClusterStatus(List<Host> hosts, long users, long posts, Optional<Change> lastChange) {
+    this(hosts, users, posts, lastChange, 0);
   }
 
   /**

@@ -19,7 +19,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * Runs the tests of one class, in the laboratory, and writes what became of each of them: {@code
  * TestsInLaboratoryMain CLASS RESULTFILE}.
  */
-final class TestsInLaboratoryMain {
+public final class TestsInLaboratoryMain {
   /** What may become of a test. */
   enum Kind {
     SUCCESSFUL,
@@ -32,7 +32,7 @@ final class TestsInLaboratoryMain {
   private TestsInLaboratoryMain() {}
 
   /** Whether this JVM is the one that really runs the tests. */
-  static boolean isRunning() {
+  public static boolean isRunning() {
     return Boolean.getBoolean(RUNNING);
   }
 

@@ -142,6 +142,20 @@ class DebianPackageIT {
   }
 
   @Test
+  void onlyTheServiceReadsTheSettingsAlsoAfterAnUpgrade() throws Exception {
+    String steps =
+        """
+        mode() { stat -c '%U:%G %a' /etc/parley/parley.conf; }
+        install 1.deb; mode
+        # As an earlier release left it.
+        chgrp root /etc/parley/parley.conf; chmod 644 /etc/parley/parley.conf
+        install 2.deb; mode
+        """;
+
+    assertThat(on(steps)).isEqualTo("root:parley 640\nroot:parley 640\n");
+  }
+
+  @Test
   void whatAnOperatorHasMaskedStaysSo() throws Exception {
     String steps =
         """

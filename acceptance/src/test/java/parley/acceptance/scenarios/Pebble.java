@@ -70,6 +70,11 @@ final class Pebble implements AutoCloseable {
     return "https.account.id=kid-1\nhttps.account.secret=%s\n".formatted(ACCOUNT_KEY);
   }
 
+  /** Returns the PEM certificate of its ACME server. */
+  Path certificate() {
+    return folder.resolve("certificate.pem");
+  }
+
   /** Where its ACME server is. */
   String directory() {
     return "https://%s:%d/dir".formatted(address, PORT);

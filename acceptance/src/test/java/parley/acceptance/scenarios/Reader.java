@@ -76,23 +76,31 @@ final class Reader implements AutoCloseable {
   private static final Deque<ChromeDriver> FREE = new ArrayDeque<>();
 
   private final ChromeDriver driver;
-  private final ServerAddress host;
+  private final String origin;
   private final ProgressWait progressWait;
 
-  private Reader(ChromeDriver driver, ServerAddress host, ProgressWait progressWait) {
+  private Reader(ChromeDriver driver, String origin, ProgressWait progressWait) {
     this.driver = driver;
-    this.host = host;
+    this.origin = origin;
     this.progressWait = progressWait;
   }
 
   /** Opens the page of a host. Where there is no browser, the test is left out and says so. */
   static Reader open(ServerAddress host, ProgressWait progressWait) {
-    Reader reader = new Reader(FREE.isEmpty() ? start() : FREE.pop(), host, progressWait);
+    Reader reader =
+        new Reader(FREE.isEmpty() ? start() : FREE.pop(), "http://" + host, progressWait);
     reader.goTo("/");
     return reader;
   }
 
-  private static ChromeDriver start() {
+  /** Starts a browser that finds a domain at this address, and accepts a test CA's certificate. */
+  static Reader openHttps(String domain, String address, ProgressWait progressWait) {
+    String names = "--host-resolver-rules=MAP %s %s, MAP * ~NOTFOUND".formatted(domain, address);
+    return new Reader(
+        start(names, "--ignore-certificate-errors"), "https://" + domain, progressWait);
+  }
+
+  private static ChromeDriver start(String... arguments) {
     assumeThat(List.of(BROWSER, DRIVER))
         .as(
             "whether Debian's packages chromium and chromium-driver are installed,"
@@ -107,6 +115,7 @@ final class Reader implements AutoCloseable {
     ChromeOptions options =
         new ChromeOptions()
             .setBinary(BROWSER.toFile())
+            .addArguments(arguments)
             .addArguments(
                 "--headless=new",
                 "--window-size=1000,900",
@@ -122,7 +131,7 @@ final class Reader implements AutoCloseable {
 
   /** Loads a view of the page anew, as by typing its address. */
   void goTo(String path) {
-    driver.get("http://" + host + path);
+    driver.get(origin + path);
   }
 
   /** Lets a minute of the page's timers take a second, in pages that are loaded from now on. */
@@ -141,7 +150,7 @@ final class Reader implements AutoCloseable {
         "Browser.setPermission",
         Map.of(
             "origin",
-            "http://" + host,
+            origin,
             "permission",
             Map.of("name", "notifications"),
             "setting",
@@ -156,7 +165,7 @@ final class Reader implements AutoCloseable {
     for (int id = 0; id < REGISTRATIONS_MAX; id++) {
       driver.executeCdpCommand(
           "ServiceWorker.deliverPushMessage",
-          Map.of("origin", "http://" + host, "registrationId", "" + id, "data", message));
+          Map.of("origin", origin, "registrationId", "" + id, "data", message));
     }
   }
 
@@ -431,8 +440,7 @@ final class Reader implements AutoCloseable {
   void setHostReachable(boolean reachable) {
     driver.executeCdpCommand("Network.enable", Map.of());
     driver.executeCdpCommand(
-        "Network.setBlockedURLs",
-        Map.of("urls", reachable ? List.of() : List.of("http://" + host + "/*")));
+        "Network.setBlockedURLs", Map.of("urls", reachable ? List.of() : List.of(origin + "/*")));
   }
 
   /** Closes the tab, deletes all that pages have stored, and leaves the browser to the next one. */

@@ -21,6 +21,7 @@ import parley.client.cli.community.InviteCommand;
 import parley.client.cli.community.MemberCommand;
 import parley.client.cli.load.LoadCommand;
 import parley.client.cli.load.ReplayCommand;
+import parley.client.cli.setup.SetupCommand;
 import parley.client.cli.shared.ExitCode;
 import parley.client.cli.shared.Style;
 import parley.client.cli.shared.TargetOption;
@@ -65,6 +66,7 @@ final class Parley implements Runnable {
   private static final Map<String, Class<?>> COMMANDS = new LinkedHashMap<>();
 
   static {
+    COMMANDS.put("setup", SetupCommand.class);
     COMMANDS.put("shell", ShellCommand.class);
     COMMANDS.put("post", PostCommand.class);
     COMMANDS.put("edit", EditCommand.class);

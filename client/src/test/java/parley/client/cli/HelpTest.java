@@ -25,9 +25,9 @@ class HelpTest {
         .contains("Example", "parley " + command);
   }
 
-  /** Only {@code certs} connects to no cluster. */
+  /** Leaves out the commands that prepare the files of a host. */
   static Stream<String> connectingCommands() {
-    return Stream.of(commands()).filter(name -> !name.equals("certs"));
+    return Stream.of(commands()).filter(name -> !List.of("certs", "setup").contains(name));
   }
 
   @ParameterizedTest

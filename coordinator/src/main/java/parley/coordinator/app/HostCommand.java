@@ -12,6 +12,7 @@ import parley.common.config.ConfigException;
 import parley.common.config.Host;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
+import parley.common.terminal.FileProblem;
 import parley.common.terminal.Utf8Input;
 import parley.coordinator.supervision.ArchiveMaker;
 import parley.coordinator.supervision.HostArguments;
@@ -74,6 +75,13 @@ public final class HostCommand {
     Host host = config.host(arguments.hostId());
     HostStart start = new HostStart(home, arguments, config);
     Map<ProcessKind, String> obstacles = takenPorts(start, new Ports(config, host));
+    try {
+      config.publishPorts();
+    } catch (IOException e) {
+      // A host must start even if its disk is full.
+      System.err.println(
+          "parley: other users' commands may use outdated ports: " + FileProblem.words(e));
+    }
     Files.writeString(PLAN_OUTPUT, start.plan(host.address(), obstacles), StandardOpenOption.WRITE);
   }
 

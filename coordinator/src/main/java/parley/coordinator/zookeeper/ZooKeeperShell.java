@@ -30,7 +30,7 @@ public final class ZooKeeperShell {
     }
     List<String> command = Arrays.asList(Utf8Input.arguments(args)).subList(2, args.length);
     try {
-      run(ClusterConfig.load(Path.of(args[1])), command);
+      run(ClusterConfig.loadForClient(Path.of(args[1])), command);
     } catch (ConfigException e) {
       System.err.println("zkCli.sh: " + e.getMessage());
       System.exit(2);

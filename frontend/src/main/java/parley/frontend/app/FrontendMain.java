@@ -181,8 +181,8 @@ public final class FrontendMain {
         challenges.map(
             known ->
                 new HttpsPorts(
-                    host.forEverybody(settings.httpsPort()),
-                    host.forEverybody(Settings.HTTP_PORT),
+                    settings.httpsSocket(host, settings.httpsPort()),
+                    settings.httpsSocket(host, Settings.HTTP_PORT),
                     new Port80(known, settings::httpsAddress)));
     return ClusterKey.of(config.folder())
         .map(
@@ -201,7 +201,7 @@ public final class FrontendMain {
     if (!settings.hasTls()) {
       return Optional.empty();
     }
-    Path own = folder.https().resolve(settings.httpsName() + ".pem");
+    Path own = folder.certificate(settings.httpsName());
     PublicCertificate certificate =
         settings.asksAuthority()
             ? PublicCertificate.requested(own)

@@ -56,6 +56,7 @@ public final class Web implements AutoCloseable {
           "/community",
           "/invite/{code}",
           "/login",
+          "/setup",
           "/signup");
 
   /** QR codes turn a link into capitals, and mail programs append a slash or more. */

@@ -121,6 +121,8 @@ function routeOf(url, place) {
       return ['cluster', module => module.clusterView()];
     case '/settings':
       return ['account', module => module.settingsView()];
+    case '/setup':
+      return ['setup', module => module.setupView({ ...parameters, go })];
     case '/login':
       return ['entrance', module => module.loginView({ ...parameters, go })];
     case '/signup':

@@ -7,7 +7,7 @@ import { call } from './net.js';
 import { tell } from './session.js';
 
 const RULES_MAX = 30;
-const CHARACTERS_MAX = { name: 200, about: 2_000, contact: 500, rule: 500 };
+export const CHARACTERS_MAX = { name: 200, about: 2_000, contact: 500, rule: 500 };
 
 /** Saves some settings. The others stay, also if another administrator has just changed them. */
 async function save(body) {

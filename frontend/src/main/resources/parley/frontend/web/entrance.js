@@ -514,6 +514,13 @@ export async function inviteView({ code, go }) {
     });
     return entrance(title, notice(words), signOutButton());
   }
+  if (forUser && takesPasswords && location.hash === '#setup') {
+    return entrance(
+      t('Choose your password'),
+      h('p', { class: 'muted' }, t('Step {number} of {total}', { number: 1, total: 3 })),
+      newPasswordForm(forUser, code, () => leave('/setup')),
+    );
+  }
   if (forUser) {
     return entrance(
       title,

@@ -234,6 +234,7 @@ class GateTest {
       401 401 401 401 401 GET /invite/{code} JSON
       200 200 200 200 200 GET /login
       200 200 200 200 200 GET /signup
+      200 200 200 200 200 GET /setup
       303 303 303 303 303 GET /about
       303 303 303 303 303 GET /about/more
       303 303 303 303 303 GET /privacy-policy
@@ -812,7 +813,8 @@ class GateTest {
             .replaceAll("\\{(name|user|author|follower|member|owner)}", visitor.name())
             .replaceAll("\\{(followee|muted|other|blocked)}", "bob")
             .replace("{reaction}", "LIKE")
-            .replace("{position}", "0").replace("{number}", "1")
+            .replace("{position}", "0")
+            .replace("{number}", "1")
             .replace("{group}", "club")
             .replace("{tag}", "tea")
             .replaceAll("\\{(action|code)}", "x")

@@ -1,11 +1,14 @@
 package parley.common.config;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -24,6 +27,8 @@ import java.util.stream.Collectors;
  */
 public final class ClusterConfig {
   private static final String CLIENT_PORT = "clientPort";
+  private static final String SETTINGS = "parley.conf";
+  private static final String PUBLIC_SETTINGS = "public.conf";
 
   /**
    * The properties that ZooKeeper uses if zoo.cfg has no others. With them, it notices within 2 s
@@ -56,6 +61,36 @@ public final class ClusterConfig {
    * @throws ConfigException if the folder or zoo.cfg is missing, or if a line can't be used
    */
   public static ClusterConfig load(Path confDir) throws ConfigException {
+    return read(confDir, confDir.resolve(SETTINGS));
+  }
+
+  /**
+   * Reads the configuration for a command that only connects to the hosts. If this user may not
+   * read {@code parley.conf}, the ports come from {@link #publishPorts}, and other settings have
+   * their defaults.
+   *
+   * @throws ConfigException as {@link #load} does
+   */
+  public static ClusterConfig loadForClient(Path confDir) throws ConfigException {
+    Path published = confDir.resolve(PUBLIC_SETTINGS);
+    return !Files.isReadable(confDir.resolve(SETTINGS))
+            && Files.exists(published, LinkOption.NOFOLLOW_LINKS)
+        ? read(confDir, published)
+        : load(confDir);
+  }
+
+  /** Writes the ports to {@code public.conf} for all users, if the folder has that file or link. */
+  public void publishPorts() throws IOException {
+    Path published = folder.resolve(PUBLIC_SETTINGS);
+    if (Files.exists(published, LinkOption.NOFOLLOW_LINKS)) {
+      Files.writeString(
+          published,
+          "# Written at each start. Edit parley.conf instead.\n" + settings.publicLines());
+      Files.setPosixFilePermissions(published, PosixFilePermissions.fromString("rw-r--r--"));
+    }
+  }
+
+  private static ClusterConfig read(Path confDir, Path parleyConf) throws ConfigException {
     if (!Files.isDirectory(confDir)) {
       throw new ConfigException(
           confDir + ": no such folder; pass --conf DIR, a folder with a zoo.cfg in it.");
@@ -65,7 +100,7 @@ public final class ClusterConfig {
       throw new ConfigException(
           zooCfg + ": no such file; pass --conf DIR, a folder with a zoo.cfg in it.");
     }
-    Path parleyConf = confDir.resolve("parley.conf");
+
     Settings settings =
         Settings.read(
             Files.exists(parleyConf)

@@ -36,4 +36,9 @@ public record Host(int id, String address, boolean observes) {
   public String name() {
     return "host" + id;
   }
+
+  /** Tells whether the address is only for documentation (RFC 5737), as in the shipped zoo.cfg. */
+  public boolean isExample() {
+    return address.startsWith("192.0.2.");
+  }
 }

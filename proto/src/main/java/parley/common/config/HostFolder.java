@@ -75,6 +75,11 @@ public record HostFolder(Path path) {
     return path.resolve("https");
   }
 
+  /** Returns the file with the certificate that the host has obtained for a domain, and its key. */
+  public Path certificate(String domain) {
+    return https().resolve(domain + ".pem");
+  }
+
   /**
    * Returns the folder with the locks, information files and session files of running processes.
    */

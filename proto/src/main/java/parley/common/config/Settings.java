@@ -2,6 +2,7 @@ package parley.common.config;
 
 import java.net.IDN;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  *     end, or empty
  * @param httpsPort https.port: public HTTPS port. Port 80 then redirects to it. 0 for none:
  *     web.port speaks HTTPS if there is a certificate
+ * @param httpsListensOnAll https.listen=all: whether HTTPS is public even on a loopback host
  * @param httpsName https.name: the domain name of all hosts, or empty
  * @param httpsAuthority https.authority: the directory of the ACME server that certifies this name
  * @param httpsAccountId https.account.id: names the operator's account at this authority, or empty
@@ -91,6 +93,7 @@ public record Settings(
     Set<InetAddress> webProxies,
     String webAddress,
     int httpsPort,
+    boolean httpsListensOnAll,
     String httpsName,
     String httpsAuthority,
     String httpsAccountId,
@@ -185,6 +188,7 @@ public record Settings(
             keys.addresses("web.proxies"),
             keys.origin("web.address"),
             httpsPort == 0 && !httpsName.isEmpty() ? HTTPS_PORT : httpsPort,
+            keys.word("https.listen", "auto", "all").equals("all"),
             httpsName,
             keys.text("https.authority", LETS_ENCRYPT),
             keys.text("https.account.id"),
@@ -226,6 +230,26 @@ public record Settings(
     keys.refuseOthers();
     settings.refuseContradictions(file);
     return settings;
+  }
+
+  /** Returns the settings that clients need, in the syntax of the file. They include no secret. */
+  String publicLines() {
+    return "frontend.port="
+        + frontendPort
+        + "\ntls.port="
+        + tlsPort
+        + "\ntimeline.port="
+        + timelinePort
+        + "\nweb.port="
+        + webPort
+        + "\nzookeeper.session.ms="
+        + zooKeeperSessionMs
+        + "\n";
+  }
+
+  /** Returns the address at which a host opens one of the {@link #httpsPorts}. */
+  public InetSocketAddress httpsSocket(Host host, int port) {
+    return httpsListensOnAll ? new InetSocketAddress(port) : host.forEverybody(port);
   }
 
   /** Tells whether clients may use TLS. */

@@ -39,6 +39,38 @@ class ClusterConfigTest {
   }
 
   @Test
+  void clientsFindThePortsButNoSecretInThePublicFile() throws Exception {
+    Path published =
+        Files.createSymbolicLink(folder.resolve("public.conf"), folder.resolve("cached"));
+    assertThat(ClusterConfig.loadForClient(folder).settings()).isEqualTo(Settings.defaults());
+    Path settings =
+        Files.writeString(
+            folder.resolve("parley.conf"),
+            "frontend.port=8055\n"
+                + "web.port=0\n"
+                + "oidc.issuer=https://id.test\n"
+                + "oidc.client.id=a\n"
+                + "oidc.client.secret=hush\n");
+
+    ClusterConfig.load(folder).publishPorts();
+    Files.delete(settings); // Root could read it with any mode.
+
+    assertThat(published).content().doesNotContain("hush");
+    assertThat(ClusterConfig.loadForClient(folder).settings().frontendPort()).isEqualTo(8055);
+    assertThat(ClusterConfig.load(folder).settings()).isEqualTo(Settings.defaults());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"auto, false", "all, true"})
+  void loopbackHostHasPublicHttpsOnlyOnRequest(String value, boolean isPublic) throws Exception {
+    Files.writeString(folder.resolve("parley.conf"), "https.listen=" + value);
+    Settings settings = ClusterConfig.load(folder).settings();
+
+    assertThat(settings.httpsSocket(new Host(1, "127.0.0.1"), 443).getAddress().isAnyLocalAddress())
+        .isEqualTo(isPublic);
+  }
+
+  @Test
   void hostsComeFromTheServerLinesAndDefaultsFillTheRest() throws Exception {
     ClusterConfig config = ClusterConfig.load(folder);
 

@@ -23,9 +23,6 @@ public record DefaultCluster(String variable, String home) {
 
   static final String VARIABLE = "PARLEY_SERVER";
 
-  /** Begins addresses that are only for documentation (RFC 5737). The shipped zoo.cfg has them. */
-  private static final String EXAMPLE = "192.0.2.";
-
   /** For the help of options that name another one. */
   static final String HELP =
       "Default: the environment variable PARLEY_SERVER; on a host, its own cluster; elsewhere,"
@@ -59,7 +56,7 @@ public record DefaultCluster(String variable, String home) {
   private ClusterConfig config() throws ConfigException {
     Path folder = Path.of(home, "zk-conf");
     if (!home.isEmpty() && Files.exists(folder.resolve("zoo.cfg"))) {
-      ClusterConfig own = ClusterConfig.load(folder);
+      ClusterConfig own = ClusterConfig.loadForClient(folder);
       // If no host is this machine, the file is for other machines, or still as it was shipped.
       if (own.hosts().values().stream().anyMatch(DefaultCluster::isThisMachine)) {
         return own;
@@ -70,7 +67,7 @@ public record DefaultCluster(String variable, String home) {
 
   private static boolean isThisMachine(Host host) {
     try {
-      return !host.address().startsWith(EXAMPLE)
+      return !host.isExample()
           && Stream.of(InetAddress.getAllByName(host.address())).anyMatch(ClusterConfig::isOwn);
     } catch (UnknownHostException elsewhere) {
       return false;

@@ -106,7 +106,7 @@ public final class TargetOption {
     } else if (server != null) {
       return server;
     } else if (conf != null) {
-      return DefaultCluster.frontends(ClusterConfig.load(conf), tls);
+      return DefaultCluster.frontends(ClusterConfig.loadForClient(conf), tls);
     }
     DefaultCluster usual = DefaultCluster.ofThisProcess();
     String frontends = usual.frontends(tls);

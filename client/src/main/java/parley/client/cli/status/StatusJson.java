@@ -12,7 +12,12 @@ import parley.client.cli.shared.Json;
 final class StatusJson {
 
   private record ClusterFields(
-      Integer primary, Long users, Long posts, ChangeFields lastChange, List<HostFields> hosts) {}
+      Integer primary,
+      Long users,
+      Long posts,
+      Integer copies,
+      ChangeFields lastChange,
+      List<HostFields> hosts) {}
 
   private record ChangeFields(String time, String text) {}
 
@@ -44,6 +49,7 @@ final class StatusJson {
             cluster.primary().map(Host::id).orElse(null),
             cluster.isForStrangers() ? null : cluster.users(),
             cluster.isForStrangers() ? null : cluster.posts(),
+            cluster.copies() == 0 ? null : cluster.copies(),
             cluster
                 .lastChange()
                 .map(change -> new ChangeFields(change.time().toString(), change.text()))

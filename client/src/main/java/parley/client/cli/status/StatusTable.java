@@ -71,6 +71,11 @@ final class StatusTable {
           "Only members see more: type this on a host (with its --data DIR, if it has one), or sign"
               + " in with parley account NAME");
     }
+    if (cluster.copies() == 1) {
+      lines.add(
+          "There is only one copy of the data. Run parley backup regularly, and keep the backups on"
+              + " another machine.");
+    }
     cluster.lastChange().ifPresent(change -> lines.add(told(change)));
     for (Host host : cluster.hosts()) {
       host.replica()

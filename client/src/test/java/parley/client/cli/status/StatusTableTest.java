@@ -33,6 +33,17 @@ class StatusTableTest {
           Optional.of(new Change(Instant.EPOCH, "Host 1 leads: host 3 had ended.")));
 
   @Test
+  void onlyAClusterOfOneHostHasOneCopyHoweverManyWereAsked() {
+    var asked = List.of(host(1, "", "leader", 1, PRIMARY));
+    ClusterStatus single = new ClusterStatus(asked, 1, 1, Optional.empty(), 1);
+    ClusterStatus three = new ClusterStatus(asked, 1, 1, Optional.empty(), 3);
+
+    assertThat(new StatusTable(Style.PLAIN).of(single)).contains("only one copy", "parley backup");
+    assertThat(StatusJson.of(single)).contains("\"copies\":1");
+    assertThat(new StatusTable(Style.PLAIN).of(three)).doesNotContain("one copy");
+  }
+
+  @Test
   void oneLineForEachHostThenWhatConcernsAllThenWhatIsWrong() {
     List<String> lines = new StatusTable(Style.PLAIN).of(CLUSTER).lines().toList();
     assertThat(lines.subList(0, 4).stream().map(StatusTableTest::cells))

@@ -21,6 +21,7 @@ const MODULES = {
   notifications: () => import('../notifications.js'),
   reading: () => import('./reading.js'),
   search: () => import('../full-text/view.js'),
+  setup: () => import('../setup/view.js'),
   tags: () => import('../followed-tags/views.js'),
   talks: () => import('../talks.js'),
   thread: () => import('../thread.js'),

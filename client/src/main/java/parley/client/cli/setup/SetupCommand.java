@@ -1,0 +1,221 @@
+package parley.client.cli.setup;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import parley.client.cli.shared.ExitCode;
+import parley.client.cli.shared.LineQueue;
+import parley.client.cli.shared.Seconds;
+import parley.client.cli.shared.UserError;
+import parley.client.v1.ParleyClient;
+import parley.client.v1.ParleyException;
+import parley.common.config.ClusterConfig;
+import parley.common.config.ConfigException;
+import parley.common.terminal.Printable;
+import parley.common.terminal.Terminals;
+import parley.common.terminal.Utf8Input;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Turns a new installation into a closed community on one machine.
+ *
+ * <p>A new cluster is open, so the host first runs on loopback only. It gets its public ports after
+ * the community is closed. Each step checks what is already done, so an interrupted run can be
+ * repeated.
+ */
+@Command(
+    name = "setup",
+    description = {
+      "Starts a closed community with HTTPS on this machine.",
+      "Asks for the domain and the first administrator, and prints a link with which that person"
+          + " finishes the setup in a browser. The domain must point to this machine, and ports 80"
+          + " and 443 must be reachable. Requesting the certificate accepts the terms of Let's"
+          + " Encrypt, or of the https.authority in parley.conf.",
+      "It is safe to repeat, and never changes a cluster that was configured in another way. Only"
+          + " the link goes to standard output."
+    },
+    footer = {"", "Example: sudo parley setup --domain talk.example.org --administrator alice"},
+    mixinStandardHelpOptions = true)
+public final class SetupCommand implements Callable<Integer> {
+  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+
+  @Option(names = "--domain", paramLabel = "NAME", description = "The community's domain name.")
+  private String domain;
+
+  @Option(
+      names = "--administrator",
+      paramLabel = "NAME",
+      description = "The username of the first administrator.")
+  private String administrator;
+
+  @Option(
+      names = "--conf",
+      paramLabel = "DIR",
+      description = "The folder with zoo.cfg and parley.conf (default: this installation's).")
+  private Path conf;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "The data folder (default: this installation's).")
+  private Path data;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "120",
+      converter = Seconds.class,
+      description = "Seconds to wait for the certificate (${DEFAULT-VALUE}).")
+  private Duration timeout;
+
+  private LineQueue answers;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
+    Path home = Path.of(System.getProperty("parley.home", "")).toAbsolutePath();
+    try {
+      SetupFiles files =
+          SetupFiles.open(
+              conf == null ? home.resolve("zk-conf") : conf,
+              data == null ? home.resolve("data") : data);
+      setUp(files, new LocalHost(home, files));
+      return ExitCode.OK;
+    } catch (ConfigException e) {
+      throw new UserError(e.getMessage(), e);
+    }
+  }
+
+  private void setUp(SetupFiles files, LocalHost host)
+      throws ConfigException, IOException, InterruptedException, ParleyException, UserError {
+    boolean wasPublic = files.isPublic();
+    String oldDomain = files.config().settings().httpsName();
+    ClusterConfig wanted = files.preview(domain(oldDomain));
+    String newDomain = wanted.settings().httpsName();
+    if (!wasPublic) {
+      administrator();
+    }
+    NetworkChecks.resolve(newDomain).ifPresent(this::tell);
+
+    if (!wasPublic) {
+      host.stop();
+      NetworkChecks.requireFreePorts(wanted);
+      files.makePrivate();
+    }
+    tell("Starting Parley…");
+    host.start();
+    boolean isInUse = prepareCommunity(host, wasPublic);
+    boolean changesDomain = wasPublic && !newDomain.equals(oldDomain);
+    if (isInUse && changesDomain) {
+      throw new UserError(
+          "the community is already in use at %s; to move it to %s, change https.name in %s and restart Parley"
+              .formatted(oldDomain, newDomain, files.settings()));
+    }
+
+    // A restart also makes the host retry a certificate at once.
+    if (!wasPublic || changesDomain || host.httpsProblem().isPresent()) {
+      tell("Getting a certificate for %s…".formatted(newDomain));
+      host.stop();
+      files.makePublic(newDomain);
+      host.start();
+      host.awaitHttps(timeout);
+    }
+    report(host, wanted.settings().httpsAddress(newDomain), isInUse);
+  }
+
+  /** Creates the closed community if there is none, and returns whether people already use it. */
+  private boolean prepareCommunity(LocalHost host, boolean isPublic)
+      throws IOException, InterruptedException, ParleyException, UserError {
+    try (ParleyClient operator = host.connect()) {
+      FirstAdministrator first = new FirstAdministrator(operator);
+      List<String> present = ParleyClient.await(operator.community().overview()).administrators();
+      if (present.isEmpty()) {
+        first.create(administrator());
+        return false;
+      }
+      if (administrator != null && !present.contains(administrator)) {
+        throw new UserError(
+            "the administrator is already %s; to add one, run parley account %2$s, then parley member %2$s --administrator"
+                .formatted(present.get(0), administrator));
+      }
+      if (!isPublic) {
+        first.requireClosed();
+      }
+      administrator = administrator == null ? present.get(0) : administrator;
+      return first.hasBegun(administrator);
+    }
+  }
+
+  private void report(LocalHost host, String address, boolean isInUse)
+      throws IOException, InterruptedException, ParleyException {
+    host.bootAdvice().ifPresent(this::tell);
+    if (isInUse) {
+      tell(
+          "Parley is already set up at %s. To reset the password, run: parley invite --for %s"
+              .formatted(address, administrator));
+      return;
+    }
+    try (ParleyClient operator = host.connect()) {
+      String link = new FirstAdministrator(operator).replaceLink(administrator);
+      tell("This machine has the only copy of the data: see parley backup --help.");
+      tell(
+          "Parley is ready, and only invited people can join. Open this link to choose the password for %s. It works once, for one day:"
+              .formatted(administrator));
+      spec.commandLine().getOut().println(link);
+    }
+  }
+
+  /** Accepts the domain as people copy it from a browser. */
+  private String domain(String configured) throws IOException, InterruptedException {
+    if (domain == null) {
+      domain =
+          configured.isEmpty() ? ask("Domain, such as talk.example.org:", "--domain") : configured;
+    }
+    String name = domain.strip().replaceAll("(?i)^https?://|\\.?/?$", "");
+    if (!name.matches("[^\\s\\\\]+")) {
+      throw wrongUsage(
+          "'%s' is not a domain name; write it like talk.example.org".formatted(domain));
+    }
+    return name;
+  }
+
+  private String administrator() throws IOException, InterruptedException {
+    if (administrator == null) {
+      administrator = ask("Username of the first administrator, such as alice:", "--administrator");
+    }
+    if (!administrator.matches("[\\w.-]+")) {
+      throw wrongUsage(
+          "'%s' is not a username; use a-z, digits, '_', '-' and '.'".formatted(administrator));
+    }
+    return administrator;
+  }
+
+  private String ask(String question, String option) throws IOException, InterruptedException {
+    PrintWriter err = spec.commandLine().getErr();
+    err.print(question + " ");
+    err.flush();
+    if (answers == null) {
+      answers = new LineQueue(Utf8Input.reader(System.in));
+    }
+    String answer = answers.next();
+    if (answer == null || !Terminals.isIn()) {
+      err.println();
+    }
+    if (answer == null || answer.isBlank()) {
+      throw wrongUsage("answer the question, or pass %s NAME".formatted(option));
+    }
+    return answer.strip();
+  }
+
+  private CommandLine.ParameterException wrongUsage(String message) {
+    return new CommandLine.ParameterException(spec.commandLine(), message);
+  }
+
+  private void tell(String line) {
+    spec.commandLine().getErr().println(Printable.of(line));
+  }
+}

@@ -1,0 +1,167 @@
+package parley.client.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import parley.client.cli.shared.UserError;
+import parley.common.config.ClusterConfig;
+import parley.common.config.ConfigException;
+import parley.common.config.Host;
+import parley.common.config.HostFolder;
+import parley.common.config.Settings;
+import parley.common.terminal.Utf8Input;
+import parley.common.tls.ClusterKey;
+
+/** Edits the configuration of a single host. Keeps other settings, comments, owners and modes. */
+record SetupFiles(Path conf, Path data) {
+  static final Host HOST = new Host(1, "127.0.0.1");
+  static final int PEER_PORT = 2888;
+  static final int ELECTION_PORT = 3888;
+
+  /** Distinguishes this host from one that an operator has configured. */
+  private static final String MARKER = "# Written by parley setup.";
+
+  /** Below this size, the default reserve for posts is more than a tenth of the disk. */
+  private static final long SMALL_DISK_MB = 100_000;
+
+  private static final long RESERVE_MB_MIN = 2_000;
+
+  /** Fails unless the installation is new, or an earlier setup has configured it. */
+  static SetupFiles open(Path conf, Path data) throws ConfigException, IOException, UserError {
+    if (Files.exists(conf) && !Files.isWritable(conf)) {
+      throw new UserError(
+          "this user cannot change %s; run: sudo parley setup".formatted(conf.toRealPath()));
+    }
+    List<Host> hosts = List.copyOf(ClusterConfig.load(conf).hosts().values());
+    SetupFiles files =
+        new SetupFiles(
+            conf.toRealPath(), Files.exists(data) ? data.toRealPath() : data.toAbsolutePath());
+    if (hosts.equals(List.of(HOST)) && Utf8Input.text(files.zooCfg()).contains(MARKER)) {
+      return files;
+    }
+    if (!hosts.stream().allMatch(Host::isExample)) {
+      throw new UserError(
+          "%s already describes a cluster, so nothing was changed; see HTTPS and Closing a community in operations.md"
+              .formatted(files.zooCfg()));
+    }
+    if (!HostFolder.hosts(data).isEmpty()) {
+      throw new UserError(
+          "%s already holds a cluster's data, so nothing was changed; restore its zoo.cfg, or move the data away to start over"
+              .formatted(files.data()));
+    }
+    return files;
+  }
+
+  Path settings() {
+    return conf.resolve("parley.conf");
+  }
+
+  private Path zooCfg() {
+    return conf.resolve("zoo.cfg");
+  }
+
+  HostFolder folder() {
+    return HostFolder.of(data, HOST.id());
+  }
+
+  ClusterConfig config() throws ConfigException {
+    return ClusterConfig.load(conf);
+  }
+
+  /** Returns false if the data was deleted, because the next start creates an open cluster. */
+  boolean isPublic() throws ConfigException {
+    Settings settings = config().settings();
+    return settings.httpsListensOnAll()
+        && !settings.httpsName().isEmpty()
+        && Files.exists(folder().timeline());
+  }
+
+  /** Validates the final settings on a private copy, and returns them. */
+  ClusterConfig preview(String domain) throws IOException, UserError {
+    SetupFiles copy = new SetupFiles(Files.createTempDirectory("parley-setup"), data);
+    try {
+      Files.copy(zooCfg(), copy.zooCfg());
+      Files.copy(settings(), copy.settings());
+      copy.makePublic(domain);
+      return copy.config();
+    } catch (ConfigException e) {
+      throw new UserError(
+          e.getMessage().replace(copy.settings() + ": ", "").replace("https.name=", "the domain "),
+          e);
+    } finally {
+      Files.deleteIfExists(copy.zooCfg());
+      Files.deleteIfExists(copy.settings());
+      Files.delete(copy.conf());
+    }
+  }
+
+  /** Configures one host that no other machine can reach. */
+  void makePrivate() throws ConfigException, IOException {
+    if (!Files.isDirectory(data)) {
+      Files.createDirectories(data);
+    }
+    Settings present = config().settings();
+    String text = withHttps("", "auto");
+    long diskMb = data.toFile().getTotalSpace() / 1_000_000;
+    if (present.picturesDiskFreeMb() == 0 && diskMb < SMALL_DISK_MB) {
+      text =
+          with(text, "pictures.disk.free.mb", Long.toString(Math.max(RESERVE_MB_MIN, diskMb / 10)));
+    }
+    replace(settings(), text);
+
+    // Without the key, any local user could read the log through the internal ports.
+    if (!Files.exists(ClusterKey.file(conf))) {
+      ClusterKey.make(conf);
+    }
+    Files.setOwner(ClusterKey.file(conf), Files.getOwner(data));
+
+    String others =
+        Utf8Input.text(zooCfg()).replace(MARKER, "").replaceAll("(?m)^\\h*server\\..*\\R?", "");
+    replace(
+        zooCfg(),
+        "%s\n\n%s\nserver.%s=%s:%s\n"
+            .formatted(others.strip(), MARKER, HOST.id(), HOST.at(PEER_PORT), ELECTION_PORT));
+  }
+
+  /** Opens HTTPS to other machines from the next start on. */
+  void makePublic(String domain) throws IOException {
+    replace(settings(), withHttps(domain, "all"));
+  }
+
+  private String withHttps(String name, String listen) throws IOException {
+    String text = with(Utf8Input.text(settings()), "https.port", "0"); // 443 if there is a name
+    return with(with(text, "https.name", name), "https.listen", listen);
+  }
+
+  private static String with(String text, String key, String value) {
+    String line = key + "=" + value;
+    Matcher present =
+        Pattern.compile("(?m)^\\h*" + Pattern.quote(key) + "([=:\\h].*)?$").matcher(text);
+    return present.find()
+        ? present.replaceFirst(Matcher.quoteReplacement(line))
+        : text.stripTrailing() + "\n" + line + "\n";
+  }
+
+  private static void replace(Path path, String text) throws IOException {
+    Path file = path.toRealPath();
+    PosixFileAttributes old = Files.readAttributes(file, PosixFileAttributes.class);
+    Path next = Files.createTempFile(file.getParent(), "setup", null);
+    try {
+      Files.writeString(next, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+      PosixFileAttributeView view = Files.getFileAttributeView(next, PosixFileAttributeView.class);
+      view.setOwner(old.owner());
+      view.setGroup(old.group());
+      view.setPermissions(old.permissions());
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(next);
+    }
+  }
+}
