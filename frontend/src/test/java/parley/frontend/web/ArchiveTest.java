@@ -244,13 +244,25 @@ class ArchiveTest {
             "pictures/" + ((Command.AddPicture) store.command(lost)).picture().name() + "\n");
   }
 
+  private void postSeveralPages() {
+    Random random = new Random(1);
+    for (int i = 0; i < 300; i++) {
+      store.post("ann", noise(random, 4_000));
+    }
+  }
+
   @Test
   void namesADocumentThatIsDeletedMeanwhile() throws Exception {
-    long older = store.commit(post("ann", "", store.addDocument("ann", "a.pdf")));
-    store.commit(post("ann", "", store.addDocument("ann", "b.pdf")));
-    store.beforeNext("GetPicture", () -> store.commit(new Command.RemovePost("ann", older)));
+    postSeveralPages();
+    long newest = store.commit(post("ann", "", store.addDocument("ann", "a.pdf")));
+    BodyHandler<byte[]> deleting =
+        head -> {
+          store.commit(new Command.RemovePost("ann", newest));
+          return HttpResponse.BodySubscribers.ofByteArray();
+        };
 
-    assertThat(archive()).containsEntry("MISSING_FILES.txt", "documents/" + older + "-0-a.pdf\n");
+    assertThat(unzip(download(ann, deleting).body()))
+        .containsEntry("MISSING_FILES.txt", "documents/" + newest + "-0-a.pdf\n");
   }
 
   @Test
@@ -289,10 +301,7 @@ class ArchiveTest {
 
   @Test
   void aFailureMidwayEndsNeitherTheResponseNorTheZip() throws Exception {
-    Random random = new Random(1);
-    for (int i = 0; i < 300; i++) {
-      store.post("ann", noise(random, 4_000));
-    }
+    postSeveralPages();
     ByteArrayOutputStream received = new ByteArrayOutputStream();
     BodyHandler<Void> signingOut =
         head -> {
