@@ -29,9 +29,10 @@ class CommunityRandomTest {
       delimiter = '|',
       textBlock =
           """
-          a link is not counted | a link works | Invitations.java | link.used++; | ''
+          a link is not counted | a link works | Invitations.java \
+            | link.used() + 1, usedUp, false | link.used(), false, false
           an index is dropped too early | after a restart | CommandChanges.java \
-            | return invitation.hasOnePlaceLeft() \
+            | return format < EntryCodec.MODERATION_FORMAT && invitation.hasOnePlaceLeft() \
             | if (!invitation.hasOnePlaceLeft()) return join(List.of(inForce()), ended(index)); return true
           old removals free names | USER_REMOVED | CommandChanges.java \
             | format >= EntryCodec.SAFEGUARD_FORMAT && | ''

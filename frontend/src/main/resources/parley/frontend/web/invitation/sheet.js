@@ -41,6 +41,7 @@ function qrCode(rows) {
 
 /** @param {Card} card */
 function cardElement({ address, number, label, invitation: { forUser, people, endTime } }) {
+  const { name } = /** @type {{name?: string}} */ (community);
   return h(
     'div',
     { class: 'link-card' },
@@ -54,7 +55,7 @@ function cardElement({ address, number, label, invitation: { forUser, people, en
         {},
         forUser
           ? t('Scan the code or open the link to choose a new password.')
-          : rich('Scan the code or open the link to join {community}.', { community: community.name || 'Parley' }),
+          : rich('Scan the code or open the link to join {community}.', { community: name || 'Parley' }),
       ),
       people &&
         h('small', {}, t('{count, plural, one {Valid for # person.} other {Valid for # people.}}', { count: people })),
