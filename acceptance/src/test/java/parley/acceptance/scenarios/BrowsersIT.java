@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 class BrowsersIT extends SharedHosts
     implements AttachmentsOnThePage,
         Browsers,
+        ChoosingLanguage,
         Communities,
         Corrections,
         GroupsOnThePage,
