@@ -23,14 +23,13 @@ const UPLOAD_SILENCE_MS = 60_000;
 let bases = [...new Set([location.origin, ...(recall('hosts') ?? [])])];
 /** The number of hosts. They may share one address, and then the browser chooses among them. */
 let hosts = bases.length;
-const names = new Map();
 let failures = 0; // since the last answer of a host
 
 /**
  * The connection, as the page shows it. `state` is one of: connecting, connected, live (new posts appear by
- * themselves), reconnecting, cut (no host answers). `host` is a name for people.
+ * themselves), reconnecting, cut (no host answers).
  */
-export const connection = { state: 'connecting', host: '' };
+export const connection = { state: 'connecting' };
 
 /** Returns whether posts must wait until a host can be reached. */
 export const isCut = () => connection.state === 'reconnecting' || connection.state === 'cut';
@@ -71,12 +70,9 @@ export class Refused extends Error {
   }
 }
 
-const hostName = base => names.get(base) ?? new URL(base).host;
-
-function report(state, base) {
-  const host = hostName(base);
-  if (state !== connection.state || host !== connection.host) {
-    Object.assign(connection, { state, host });
+function report(state) {
+  if (state !== connection.state) {
+    connection.state = state;
     tell('connection');
   }
 }
@@ -86,7 +82,7 @@ function leave(base) {
   if (base === bases[0]) {
     bases.push(bases.shift());
     failures++;
-    report(failures < hosts && navigator.onLine ? 'reconnecting' : 'cut', base);
+    report(failures < hosts && navigator.onLine ? 'reconnecting' : 'cut');
   }
 }
 
@@ -188,7 +184,7 @@ export async function call(
         const answer = await (read ? read(response, idle.keepAlive) : response.json());
         failures = 0;
         if (connection.state !== 'live') {
-          report('connected', base);
+          report('connected');
         }
         return answer;
       }
@@ -331,16 +327,10 @@ export async function cluster() {
     // Browsers refuse some names that machines can resolve, such as web.1.
     if (host.webAddress && URL.canParse(address)) {
       const base = new URL(address).origin;
-      if (!names.has(base) || host.id === answer.answeringHost) {
-        names.set(base, t('host {id}', { id: host.id }));
-      }
       if (location.protocol === 'http:' || base.startsWith('https:')) {
         learnt.push(base);
       }
     }
-  }
-  if (!names.has(bases[0]) && answer.answeringHost) {
-    names.set(bases[0], t('host {id}', { id: answer.answeringHost }));
   }
   if (learnt.length) {
     learnt.sort(() => Math.random() - 0.5);
@@ -348,7 +338,6 @@ export async function cluster() {
     hosts = Math.max(bases.length, learnt.length);
     remember('hosts', learnt);
   }
-  report(connection.state, bases[0]);
   return answer;
 }
 
@@ -434,7 +423,7 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
       if (stopped) {
         return;
       }
-      report('live', base);
+      report('live');
       failures = attempt = timeouts = 0;
       take(event);
       cursor = event.id ?? cursor;

@@ -8,7 +8,6 @@ export const bytes = text => new TextEncoder().encode(text).length;
 /** Returns whether a text is invisible, because it has only blanks and characters without a shape. */
 export const isBlank = text => /^[\s\p{Cc}\p{Default_Ignorable_Code_Point}]*$/u.test(text);
 
-export const LANGUAGE = locale;
 const format = options => new Intl.DateTimeFormat(locale, options);
 const toTheSecond = format({ dateStyle: 'full', timeStyle: 'medium' });
 const clock = format({ hour: 'numeric', minute: '2-digit' });
@@ -86,21 +85,3 @@ const short = new Intl.NumberFormat(locale, { notation: 'compact' });
 
 /** Returns a short number: "950", "1.2K", and nothing for 0. */
 export const shortly = number => (Number(number) ? short.format(number) : '');
-
-/** Returns "bob", "bob and carol" or "bob, carol and dora". */
-export const listed = parts => parts.flatMap((part, i) => [i ? (i === parts.length - 1 ? ' and ' : ', ') : '', part]);
-
-/** Returns "1 post" or "1,200 posts". */
-export function count(number, one, many = `${one}s`) {
-  return `${Number(number ?? 0).toLocaleString(locale)} ${Number(number) === 1 ? one : many}`;
-}
-
-/**
- * Puts names into a whole sentence, such as "{user} joined {group}.", so that a translation can reorder them.
- *
- * @param {string} text
- * @param {Record<string, string>} names
- * @returns {(string | HTMLElement)[]}
- */
-export const sentence = (text, names) =>
-  text.split(/\{(\w+)}/).map((part, i) => (i % 2 ? h('bdi', {}, names[part]) : part));
