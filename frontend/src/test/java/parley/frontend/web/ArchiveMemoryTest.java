@@ -28,7 +28,7 @@ import parley.log.More;
 import parley.log.Picture;
 
 /** A frontend with a small heap streams an archive that is larger than this heap. */
-@Tag("system")
+@Tag("operations")
 class ArchiveMemoryTest {
   private static final int HEAP_MB = 48;
 
