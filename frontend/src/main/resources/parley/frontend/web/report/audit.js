@@ -71,7 +71,8 @@ const usesText = count =>
 function details({ readers, joiners, invitation, group }) {
   const names = (group ? [group] : (invitation?.groups ?? [])).map(name => h('bdi', {}, name));
   return [
-    readers && (readers === 'MEMBERS' ? t('Only members can read.') : t('Everybody can read.')),
+    readers === 'MEMBERS' && t('Only members can read.'),
+    readers === 'EVERYBODY' && t('Everybody can read.'),
     joiners && JOINERS[joiners],
     invitation && usesText(invitation.people),
     names.length &&

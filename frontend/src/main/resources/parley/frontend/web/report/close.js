@@ -33,7 +33,9 @@ export async function closeReport(index, isActedOn) {
     }
     const closed = await unlessGone(call('DELETE', path`/v1/reports/${index}` + query({ result })));
     outcome =
-      closed && !closed.result ? t('Closed. Nobody was told, because an upgrade is in progress.') : t('report|Closed');
+      closed && closed.result !== result
+        ? t('Closed. Nobody was told, because an upgrade is in progress.')
+        : t('report|Closed');
   }
   await ask(t('Close this report?'), fields, t('Close report'), send, 'primary');
   return outcome;
