@@ -218,11 +218,13 @@ function invitationRow(invitation) {
     }
   };
   const button = h('button', { 'data-action': finished ? 'delete-invitation' : 'withdraw', onclick }, label);
-  const details = count > 1 && !invitation.outcome ? singleLinks(invitation) : null;
+  const words = h('div', { class: 'who' }, linkWords(invitation));
+  const recount = used => words.replaceChildren(...linkWords({ ...invitation, used }).filter(Boolean));
+  const details = count > 1 && !invitation.outcome ? singleLinks(invitation, recount) : null;
   return h(
     'article',
     { class: 'person', 'data-invitation': index, tabindex: '-1' },
-    h('div', { class: 'who' }, linkWords(invitation)),
+    words,
     invitation.outcome ?? button,
     details,
   );

@@ -202,7 +202,7 @@ record Probes(
           .filter(it -> isSet.test(NewPoll.getDescriptor().findFieldByName("multiple")));
     }
     return switch (field.getJavaType()) {
-      case INT -> Optional.of(0).filter(it -> field.getName().equals("choices"));
+      case INT -> Optional.ofNullable(Map.of("choices", 0, "number", 1).get(field.getName()));
       case STRING -> text(field, name);
       case LONG -> Optional.of(isIndex(field) ? index : 1L);
       case BOOLEAN -> Optional.of(true);

@@ -55,8 +55,13 @@ function linkRow(invitation, link) {
   return row;
 }
 
-/** Creates a list that loads each time that it is opened. @param {Invitation} invitation */
-export function singleLinks(invitation) {
+/**
+ * Creates a list that loads each time that it is opened.
+ *
+ * @param {Invitation} invitation
+ * @param {(used: number) => void} counted gets how many people have joined by then
+ */
+export function singleLinks(invitation, counted) {
   const rows = h('ol');
   const problem = h('p', { class: 'problem', role: 'alert' });
   const load = () =>
@@ -64,6 +69,7 @@ export function singleLinks(invitation) {
       (/** @type {{links: Link[]}} */ { links }) => {
         rows.replaceChildren(...links.map(link => linkRow(invitation, link)));
         problem.replaceChildren();
+        counted(links.reduce((sum, link) => sum + (link.used ?? 0), 0));
       },
       error => problem.replaceChildren(error.message),
     );

@@ -57,7 +57,7 @@ function cardElement({ address, number, label, invitation: { forUser, people, en
           ? t('Scan the code or open the link to choose a new password.')
           : rich('Scan the code or open the link to join {community}.', { community: name || 'Parley' }),
       ),
-      people &&
+      Boolean(people) &&
         h('small', {}, t('{count, plural, one {Valid for # person.} other {Valid for # people.}}', { count: people })),
       endTime && h('small', {}, t('Valid until {time}.', { time: until(endTime) })),
       !forUser && h('small', {}, t('Link {number}', { number })),
