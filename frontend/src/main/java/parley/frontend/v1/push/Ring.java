@@ -19,6 +19,7 @@ import parley.proto.v1.TalkMessage;
  */
 record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   private static final int BODY_CHARS_MAX = 140;
+  private static final int DISPLAY_NAME_CHARS_MAX = 20;
   private static final String MENTION = "mention";
   private static final String FAVOURITE = "favourite";
   private static final String REBLOG = "reblog";
@@ -49,7 +50,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
    */
   static Ring of(Notification notification, PublicProfile actor) {
     String group = notification.getGroup();
-    String name = actor.name();
+    String name = label(actor);
     Words words = new Words(notification.getIndex(), actor);
     Post post = notification.getPost();
     return switch (notification.getKind()) {
@@ -111,7 +112,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
 
   /** Words an announcement at its version, which is the index of the post or of its correction. */
   static Ring announcement(long version, Post post, PublicProfile author) {
-    Text title = announcementTitle(post, author.name());
+    Text title = announcementTitle(post, label(author));
     return always(
         new PushMessage(version, MENTION, title, body(post), icon(author), url(post), "", true));
   }
@@ -168,7 +169,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
               message.getDocumentsCount());
       return ring(
           MENTION,
-          Text.of("{name} sent you a message", actor.name()),
+          Text.of("{name} sent you a message", label(actor)),
           body,
           "/messages/" + message.getTalk(),
           "");
@@ -181,7 +182,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
     Ring follow() {
       return ring(
           FOLLOW,
-          Text.of("{name} followed you", actor.name()),
+          Text.of("{name} followed you", label(actor)),
           cut(actor.own().about()),
           url(actor.name()),
           "");
@@ -231,10 +232,21 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   }
 
   private static Text cut(String text) {
-    return Text.verbatim(
-        text.codePointCount(0, text.length()) <= BODY_CHARS_MAX
-            ? text
-            : text.substring(0, text.offsetByCodePoints(0, BODY_CHARS_MAX - 1)) + "…");
+    return Text.verbatim(truncate(text, BODY_CHARS_MAX));
+  }
+
+  private static String truncate(String text, int codePoints) {
+    return text.codePointCount(0, text.length()) <= codePoints
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, codePoints - 1)) + "…";
+  }
+
+  /** Anybody can choose any display name, so it must not push the username off a phone's screen. */
+  private static String label(PublicProfile user) {
+    String displayName = user.own().displayName();
+    return displayName.isBlank()
+        ? user.name()
+        : "%s (@%s)".formatted(truncate(displayName, DISPLAY_NAME_CHARS_MAX), user.name());
   }
 
   private static String icon(PublicProfile user) {

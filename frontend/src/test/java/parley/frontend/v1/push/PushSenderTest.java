@@ -194,6 +194,17 @@ class PushSenderTest {
   }
 
   @Test
+  void aTitleHasTheStartOfTheDisplayNameAndTheUsername() {
+    Device device = device("bob", ALL);
+    store.commit(
+        new Command.SetProfile("alice", new Command.Profile("Frau Weber (Klasse 3b)", "")));
+
+    device.awaitId(mention("alice", "bob"));
+
+    assertThat(device.titles()).containsExactly("Frau Weber (Klasse … (@alice) mentioned you");
+  }
+
+  @Test
   void eachKindHasItsWordsAndItsAlert() {
     Device all = device("bob", ALL);
     Device follows = device("bob", "alerts: 'follow' ring: true");
