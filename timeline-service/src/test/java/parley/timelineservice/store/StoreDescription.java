@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import parley.log.Command;
+import parley.log.More;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.SocialGraph.Followees;
@@ -147,8 +148,14 @@ public final class StoreDescription {
           post.timeMs(),
           post.key().writer(),
           post.key().sequence());
-      if (!post.more().isEmpty()) {
-        add("  with %s", hex(post.more()));
+      // The mark of an announcement is derived on reading, so releases have not described it.
+      More more = More.decode(post.more());
+      var stored =
+          more.isAnnouncement()
+              ? more.withAnnouncement(false, more.isCorrected()).encode()
+              : post.more();
+      if (!stored.isEmpty()) {
+        add("  with %s", hex(stored));
       }
     }
     SocialGraph graph = reads.graph();
