@@ -10,6 +10,9 @@ async function search(q) {
   const tab = browser.open();
   tab.window.document.documentElement.dataset.pictureTypes = 'image/png';
   const { searchView } = await tab.load('full-text/view.js');
+  await settle();
+  await browser.take().answer({ readers: 'EVERYBODY' });
+  await browser.take().answer({}); // no announcements
   (await tab.load('people.js')).meet([{ name: 'bob' }]);
   const { element } = searchView({ q, show: 'posts' });
   tab.window.document.body.append(element);

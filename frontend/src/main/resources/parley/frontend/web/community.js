@@ -65,9 +65,6 @@ export const communityKnown = () => (first ??= refreshCommunity());
 
 // ------------------------------------------------------------ words
 
-/** Returns " of Class 3b", or nothing if the community has no name. */
-export const ofCommunity = () => (community.name ? [' of ', h('bdi', {}, community.name)] : []);
-
 /** Returns the sentence that says who can read. */
 export function audience() {
   if (!isClosed()) {
@@ -80,12 +77,6 @@ export function audience() {
 
 /** Returns the name of the timeline with all posts. In a closed community, nothing is public. */
 export const publicTitle = () => (isClosed() ? t('timeline|Everyone') : t('timeline|Public'));
-
-/** Returns "rule 2: “No insults”". A rule that was given up has only its number. */
-export function ruleWords(number) {
-  const text = community.rules?.[number - 1];
-  return text ? [`rule ${number}: “`, h('bdi', {}, text), '”'] : [`rule ${number}`];
-}
 
 /** Returns whether the `by` of a deed or link is the operator of a host, such as "(host 2)". */
 export const isOperator = by => by.startsWith('(');
