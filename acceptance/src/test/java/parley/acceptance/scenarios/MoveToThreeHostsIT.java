@@ -64,7 +64,7 @@ class MoveToThreeHostsIT {
       second.run("echo long-enough | parley account ben; parley post ben After the move");
       assertThat(second.run("parley timeline ben --posts"))
           .contains("Before the move", "After the move");
-      assertThat(second.run("parley status"))
+      assertThat(second.run("parley status --timeout 30"))
           .contains("2 users, 2 posts")
           .doesNotContain("one copy");
       try (HttpsClient stranger = new HttpsClient(machines.get(2).address(), DOMAIN)) {

@@ -56,10 +56,12 @@ class SetupIT {
       assertThat(machine.run(SETUP + DOMAIN)).as("a link to an account in use").isEmpty();
       assertThat(machine.fail(SETUP + TYPO)).contains("already in use at " + DOMAIN);
       assertThat(machine.fail("parley setup --administrator bob")).contains("already alice");
-      assertThat(machine.run("parley status")).contains("2 users, 1 post", "only one copy");
+      assertThat(machine.run("parley status --timeout 30"))
+          .contains("2 users, 1 post", "only one copy");
       assertThat(machine.fail(AS_USER + "cat /etc/parley/parley.conf"))
           .contains("Permission denied");
-      assertThat(machine.run(AS_USER + "parley status")).contains("primary", "only one copy");
+      assertThat(machine.run(AS_USER + "parley status --timeout 30"))
+          .contains("primary", "only one copy");
       for (int port : List.of(2181, 2888, 3888, 3056, 4055, 8055)) {
         assertThat(machine.accepts(port)).as("port %d", port).isFalse();
       }
@@ -130,11 +132,11 @@ class SetupIT {
     }
     try (Reader parent = open(invitation)) {
       parent.awaitShown("Oak School");
+      parent.type("[name=displayName]", "Ben Adler");
       parent.type("[name=name]", "ben");
       parent.type("[name=password]", "amber ladder 17 fjord");
       parent.type("main form button.primary", Keys.ENTER.toString());
-      parent.await("body.signed-in");
-      parent.await("main [data-composer]");
+      parent.await("[data-welcome]");
       parent.goTo("/");
       parent.write("Hello from a parent");
       parent.awaitRead(List.of("Hello from a parent"));
