@@ -132,6 +132,16 @@ final class Messages {
     }
 
     @Override
+    public boolean isAnnouncement() {
+      return message.getAnnouncement();
+    }
+
+    @Override
+    public boolean isCorrected() {
+      return message.getCorrected();
+    }
+
+    @Override
     public List<Picture> pictures() {
       return message.getPicturesList().stream().map(Messages::picture).toList();
     }

@@ -169,6 +169,18 @@ public interface PostDetails {
     return false;
   }
 
+  /**
+   * Returns whether an administrator has announced the post to everybody, or a manager to a group.
+   */
+  default boolean isAnnouncement() {
+    return false;
+  }
+
+  /** Returns whether the last edit announced the post again. */
+  default boolean isCorrected() {
+    return false;
+  }
+
   /** Returns the titles of the viewer's filters that match the post, in any context. */
   default List<String> matchedFilters() {
     return List.of();
