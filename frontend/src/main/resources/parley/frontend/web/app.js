@@ -474,19 +474,21 @@ function openArticle(article) {
 
 addEventListener('keydown', event => {
   const typing = event.target.closest('input, textarea, select, dialog');
+  // An Arabic or Cyrillic keyboard has no Latin letters, so there the key's position counts.
+  const key = /^[^\P{L}\p{Script=Latin}]/u.test(event.key) ? event.code.replace('Key', '').toLowerCase() : event.key;
   if (
     typing ||
     event.ctrlKey ||
     event.metaKey ||
     event.altKey ||
     recall('shortcuts') === false ||
-    !Object.hasOwn(ACTIONS, event.key) ||
+    !Object.hasOwn(ACTIONS, key) ||
     (event.key === 'Enter' && !event.target.matches('article'))
   ) {
     return;
   }
   event.preventDefault();
-  (shown?.keys?.[event.key] ?? ACTIONS[event.key])(); // a view may give a key its own meaning
+  (shown?.keys?.[key] ?? ACTIONS[key])(); // a view may give a key its own meaning
 });
 
 // ------------------------------------------------------------ start

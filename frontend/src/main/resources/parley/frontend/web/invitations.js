@@ -297,7 +297,7 @@ export function linksPart({ group } = {}) {
     async values => {
       const links = wholeNumber(values, 'links', LINKS_MAX);
       const people = wholeNumber(values, 'people', PEOPLE_MAX);
-      const groups = values.groups.match(/[^\s,;@]+/g) ?? undefined; // older hosts refuse the field
+      const groups = values.groups.match(/[^\s,;\u060C\u061B@]+/g) ?? undefined; // older hosts refuse the field
       const labels = readLabels(values.labels);
       const body = { links, people, groups, days: Number(values.days) };
       let caution;

@@ -24,7 +24,7 @@ export function messagesView({ part, to = '', go }) {
 
 /** Returns the others whom a text such as "@bob, carol" names, each once. */
 function namesIn(text) {
-  const names = text.match(/[^\s,;@\uFF20]+/g) ?? [];
+  const names = text.match(/[^\s,;\u060C\u061B@\uFF20]+/g) ?? [];
   const byLetters = new Map(names.map(name => [name.toLowerCase(), name]));
   byLetters.delete(me().toLowerCase());
   return [...byLetters.values()];

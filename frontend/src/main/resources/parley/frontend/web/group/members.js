@@ -133,7 +133,7 @@ function additionForm(group, added) {
     ],
     t('Add'),
     async () => {
-      const names = new Set(String(input.value).match(/[^\s,;]+/g));
+      const names = new Set(String(input.value).match(/[^\s,;\u060C\u061B]+/g));
       if (!names.size) {
         throw wrong('members', t('Enter a username.'));
       }
