@@ -221,6 +221,13 @@ public final class LocalCluster implements AutoCloseable {
     return beginStart(host).await(START_TIMEOUT);
   }
 
+  /** Removes the other hosts from the configuration, and returns when host 1 serves alone. */
+  public void startSingleHost() throws IOException, InterruptedException {
+    Path zoo = conf().resolve("zoo.cfg");
+    Files.writeString(zoo, Files.readString(zoo).replaceAll("(?m)^server\\.[23]=.*", ""));
+    start(1).orThrow();
+  }
+
   /** Starts the missing processes of one host, and does not wait. */
   public synchronized CommandRun beginStart(int host) throws IOException {
     requireOpen();

@@ -92,9 +92,7 @@ class MyDataIT {
 
   /** Starts a cluster with a single host, and opens Ann's settings there. */
   private static Reader join(LocalCluster cluster, String... others) throws Exception {
-    Path zoo = cluster.conf().resolve("zoo.cfg");
-    Files.writeString(zoo, Files.readString(zoo).replaceAll("(?m)^server\\.[23]=.*", ""));
-    cluster.start(1).orThrow();
+    cluster.startSingleHost();
     Reader ann = Reader.open(cluster.web(1), PATIENCE);
     ann.usePhone();
     assertThat(ann.runAsync(CREATE_USERS, List.of(others))).isNull();
