@@ -400,7 +400,7 @@ export function manageButton(name, changed, { label = t('Manage'), look = '' } =
   const attributes = {
     class: `for-administrators ${look}`,
     'data-manage': name,
-    'aria-label': t('Manage {name}', { name }),
+    'aria-label': t('Manage {name}', { name: displayName(name) }),
     onclick,
   };
   return name === me() ? null : h('button', attributes, label);

@@ -2,6 +2,7 @@
 import { h } from './dom.js';
 import { rich, t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
+import { displayName } from './people.js';
 import { threadMuteChoice } from './personal/controls.js';
 import { meetPosts, postElement } from './post.js';
 import { drawReactions, numbersOf } from './reactions.js';
@@ -159,7 +160,7 @@ export async function threadView({ name, index }) {
       h(
         'li',
         { 'aria-current': 'true' },
-        h('h1', { tabindex: '-1', class: 'unseen' }, rich('Post by {name}', { name })),
+        h('h1', { tabindex: '-1', class: 'unseen' }, rich('Post by {name}', { name: displayName(name) })),
         article,
       ),
     ),
@@ -172,7 +173,7 @@ export async function threadView({ name, index }) {
   replies.append(first.replies);
   draw();
   return {
-    title: t('Post by {name}', { name }),
+    title: t('Post by {name}', { name: displayName(name) }),
     group: post.group,
     element,
     feed: { reveal },

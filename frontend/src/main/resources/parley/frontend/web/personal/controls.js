@@ -2,6 +2,7 @@
 import { ask, choice, field, h, say } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path, query } from '../net.js';
+import { displayName } from '../people.js';
 import { me, tell } from '../session.js';
 
 /**
@@ -77,8 +78,8 @@ export function relationshipControls({ id, name }) {
     await call('PATCH', address, { body: { notify }, limited: true });
     say(
       notify
-        ? t('You’ll be notified when {name} posts.', { name })
-        : t('You won’t be notified when {name} posts.', { name }),
+        ? t('You’ll be notified when {name} posts.', { name: displayName(name) })
+        : t('You won’t be notified when {name} posts.', { name: displayName(name) }),
     );
   }
   call('GET', path`/v1/users/${me()}/relationships` + query({ ids: id })).then(

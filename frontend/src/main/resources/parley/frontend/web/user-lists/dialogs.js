@@ -2,6 +2,7 @@
 import { ask, choice, field, h, openDialog, say } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
+import { displayName } from '../people.js';
 import { me, tell } from '../session.js';
 
 /** @typedef {{id: string, title: string, repliesPolicy: string, exclusive?: boolean, memberIds?: string[]}} UserList */
@@ -77,7 +78,7 @@ export function memberChoice(list, userId, label) {
 /** @param {{id: string, name: string}} user */
 async function chooseLists(user) {
   const lists = await loadLists();
-  const title = t('Add {name} to lists', { name: user.name });
+  const title = t('Add {name} to lists', { name: displayName(user.name) });
   const { closed } = openDialog(
     title,
     h('h2', {}, title),
