@@ -17,7 +17,7 @@ async function open(lang, parleyCatalogue, languages = []) {
 test('plurals follow the language, and values are isolated from right to left', async () => {
   const { t } = await open('ar', { [POSTS]: '{count, plural, =0 {A} two {B} few {C} other {D}}', '{a}': '{a}!' });
   assert.equal([undefined, '2', 103, 11].map(count => t(POSTS, { count })).join(''), 'ABCD');
-  assert.equal(t('{a}', { a: 'bob' }), '\u2068bob\u2069!');
+  assert.equal(t('{a}', { a: 'bob' }), '\u200F\u2068bob\u2069!');
 });
 
 test('a missing or empty translation is English, with English plurals', async () => {

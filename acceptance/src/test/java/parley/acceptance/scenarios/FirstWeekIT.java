@@ -381,16 +381,18 @@ class FirstWeekIT implements Operated {
   }
 
   private void completeAndPostAPicture() throws IOException {
-    mother.open("/groups/" + group).fill(COMPOSER, " !");
+    mother.open("/groups/" + group).hasPageDirection(COMPOSER).fill(COMPOSER, " !");
     mother.reader().press(Keys.HOME + "@" + words.surname().substring(1, 4));
     String suggestion = ".names [data-name=" + teacher.username() + "]";
     mother.shows(suggestion, teacherLabel()).check("completion").tap(suggestion);
     mother.reader().press("#" + words.tag().substring(1, 4));
-    mother.tap(".names [data-tag='" + words.tag() + "']");
+    mother.tap(".names [data-tag='" + words.tag() + "']").hasPageDirection(COMPOSER);
 
     mother.reader().type("main .attachments [type=file]", whitePicture().toString());
     mother.has(".attachments li:has(progress[hidden])").check("attachment").act("post");
-    mother.shows(postBy(mother), "@%s #%s !".formatted(teacher.username(), words.tag()));
+    mother
+        .shows(postBy(mother), "@%s #%s !".formatted(teacher.username(), words.tag()))
+        .hasPageDirection(postBy(mother) + " .text");
     mother
         .until(
             "getComputedStyle(document.querySelector(arguments[0]), '::after').borderWidth ==="

@@ -27,7 +27,9 @@ final class Phone implements AutoCloseable {
   static final Optional<Path> SCREENSHOTS =
       Optional.ofNullable(System.getProperty("parley.screenshots")).map(Path::of);
 
-  /** Names of users, groups and files end with a digit. All else that people write here is Cyrillic. */
+  /**
+   * Names of users, groups and files end with a digit. All else that people write here is Cyrillic.
+   */
   private static final String NAMES = "Parley|\\b[a-z]+\\d(\\.pdf)?\\b";
 
   private final Reader reader;
@@ -153,6 +155,14 @@ final class Phone implements AutoCloseable {
           username + " sees " + reader.run("return `${location}\\n${document.body.innerText}`"), e);
     }
     return this;
+  }
+
+  /** Waits until a field or a text runs in the direction of the page. */
+  Phone hasPageDirection(String selector) {
+    return has(selector)
+        .until(
+            "getComputedStyle(document.querySelector(arguments[0])).direction === document.dir",
+            selector);
   }
 
   /** Evaluates a JavaScript expression. */

@@ -22,7 +22,7 @@
   };
 
   /** @param {string} text */
-  const plain = text => text.replace(/[\u2068\u2069]/g, '').replace(/\s+/g, ' ');
+  const plain = text => text.replace(/[\u200F\u2068\u2069]/g, '').replace(/\s+/g, ' ');
 
   /**
    * Returns the rendered matches, or none while the previous view is still on the screen.
@@ -96,9 +96,9 @@
     isIdle: () => !requests && !document.querySelector('main[aria-busy], body.starting'),
     requests: () =>
       performance.getEntriesByType('resource').map(entry => `${entry.responseStatus} ${new URL(entry.name).pathname}`),
-    // These clip or scroll their content, so a long word in them does not widen the page.
+    // Dialogs and posts scroll or clip their content, so a long word there does not widen the page.
     overflowing: () =>
-      shown('dialog, article, #navigation')
+      shown('html, dialog, article, #navigation')
         .filter(element => element.scrollWidth > element.clientWidth + 1)
         .map(element => element.textContent),
     count: selector => shown(selector).length,

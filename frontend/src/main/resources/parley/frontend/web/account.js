@@ -210,6 +210,7 @@ function devices(mine) {
             'span',
             {},
             one.device ? h('bdi', {}, one.device) : t('Unknown device'),
+            ' ',
             one.current && h('span', { class: 'tag' }, t('this device')),
             h('small', {}, t('Signed in {date}', { date: dayOf(one.createTime) })),
           ),

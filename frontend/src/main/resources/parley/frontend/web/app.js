@@ -383,7 +383,7 @@ function drawSession() {
   you.href = name ? `/@${name}` : '/login';
   you.replaceChildren(
     name && reading ? reading.avatar(name) : document.getElementById('face').content.cloneNode(true),
-    h('span', {}, name ? h('bdi', {}, name) : t('Sign in')),
+    h('span', { dir: name ? 'ltr' : null }, name ? h('bdi', {}, name) : t('Sign in')),
   );
 }
 

@@ -199,7 +199,7 @@ function memberRow(user) {
   const draw = () =>
     who.replaceChildren(
       nameLink(user.name),
-      standingTag(user) || '',
+      (user.standing !== 'ADMINISTRATOR' && standingTag(user)) || '',
       h(
         'small',
         {},

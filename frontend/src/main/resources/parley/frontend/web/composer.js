@@ -16,6 +16,9 @@ const LIMIT_BYTES = Number(document.documentElement.dataset.textBytesMax);
 const NEAR_BYTES = 200;
 const ANSWERS_MAX = 100;
 
+/** With `dir=auto`, the Latin mention that begins a reply would set its direction. */
+const RIGHT_TO_LEFT_REPLY = /^(@[\w.-]+\s+)+\P{L}*[\p{sc=Arabic}\p{sc=Hebrew}]/u;
+
 let forms = 0;
 
 /**
@@ -160,6 +163,7 @@ export function postForm(options) {
   });
 
   function draw() {
+    text.dir = RIGHT_TO_LEFT_REPLY.test(text.value) ? 'rtl' : 'auto';
     const room = LIMIT_BYTES - bytes(text.value) - bytes(warning.value);
     const problem = text.value.includes('\0')
       ? t('Posts can’t contain NUL characters')

@@ -6,6 +6,7 @@ import { list, rich, t } from './i18n/translate.js';
 import { singleLinks } from './invitation/links.js';
 import { handOver, readLabels } from './invitation/sheet.js';
 import { call, path, pages, query, unlessGone } from './net.js';
+import { nameLabel } from './people.js';
 import { unlinkWarning } from './sign-on/views.js';
 import { dayOf, until } from './text.js';
 
@@ -89,7 +90,7 @@ async function makeLinks(body, options, labels = body.labels) {
 export async function passwordLink({ name, singleSignOn }) {
   let links;
   const isMade = await ask(
-    rich('Make a link for a new password for {user}?', { user: name }),
+    rich('Make a link for a new password for {user}?', { user: nameLabel(name) }),
     [
       h('p', {}, t('Anyone who opens it can take over this account. Make sure that the right person has asked you.')),
       singleSignOn && unlinkWarning(),

@@ -142,7 +142,8 @@ export function linked(text, mentions) {
 
 function elementOf({ text, user }) {
   if (user || /^[#\uFF03]/.test(text)) {
-    return h('a', { href: user ? `/@${user}` : `/tags/${text.slice(1)}`, translate: 'no' }, text);
+    const dir = user ? 'ltr' : undefined; // an Arabic reply begins with a Latin mention
+    return h('a', { href: user ? `/@${user}` : `/tags/${text.slice(1)}`, dir, translate: 'no' }, text);
   }
   const attributes = { target: '_blank', rel: 'noopener nofollow noreferrer', dir: 'ltr', translate: 'no' };
   return URL.canParse(text) && h('a', { href: text, ...attributes }, text);

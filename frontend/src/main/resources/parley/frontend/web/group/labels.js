@@ -1,6 +1,6 @@
 /** Shows groups outside their own views: in the navigation, on posts, and below the composer. */
 import { drawCount, h, icon } from '../dom.js';
-import { rich } from '../i18n/translate.js';
+import { isolated, rich } from '../i18n/translate.js';
 import { path } from '../net.js';
 import { groupNamed, isManager, isMember, mayPost, myGroups, titleOf } from './memberships.js';
 
@@ -12,7 +12,8 @@ const LINKS_MAX = 8;
 export const groupAddress = name => path`/groups/${name}`;
 
 /** Returns both names, because any group can take any display name. @param {Group} group */
-export const fullName = ({ name, displayName }) => (displayName ? `${displayName} (@${name})` : `@${name}`);
+export const fullName = ({ name, displayName }) =>
+  displayName ? `${displayName} (${isolated(`@${name}`)})` : `@${name}`;
 
 /** Returns the sentence that says who reads a post in a group. @param {string} name */
 export function groupAudience(name) {

@@ -6,6 +6,7 @@ import { nameCompletion } from '../names.js';
 import { call, path, Refused } from '../net.js';
 import { avatar, displayName, meet, nameLink } from '../people.js';
 import { me, tell } from '../session.js';
+import { fullName } from './labels.js';
 import { isManager, refreshGroups, removeMember } from './memberships.js';
 
 /**
@@ -18,7 +19,7 @@ const setMember = (group, member, role) =>
   call('PUT', path`/v1/groups/${group.name}/members/${member}`, { body: { user: me(), role }, limited: true });
 
 /** Anybody can take any display name. @param {string} name */
-const bothNames = name => (displayName(name) === name ? name : `${displayName(name)} (@${name})`);
+const bothNames = name => (displayName(name) === name ? name : fullName({ name, displayName: displayName(name) }));
 
 /** The label, question and explanation for each new role. @param {{user: string}} values */
 const changesFor = values => ({

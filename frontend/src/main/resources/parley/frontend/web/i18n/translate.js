@@ -68,14 +68,20 @@ function format(key, values, isolate) {
 /** @param {unknown[]} pieces */
 const flatten = pieces => /** @type {Piece[]} */ (pieces.flat(Infinity).filter(Boolean));
 
+/** Keeps a value from reordering a right-to-left text around it. @param {string} text */
+export const isolated = text => (root.dir === 'rtl' ? `\u2068${text}\u2069` : text);
+
 /**
  * Returns a text in the page's language.
  *
  * @param {string} key
  * @param {Values} [values] strings, or numbers, which are formatted
  */
-export const t = (key, values = {}) =>
-  format(key, values, text => (root.dir === 'rtl' ? `\u2068${text}\u2069` : text)).join('');
+export function t(key, values = {}) {
+  const text = format(key, values, isolated).join('');
+  // Inside another text, the first letter sets the direction. A leading value must not.
+  return text.startsWith('\u2068') ? `\u200F${text}` : text;
+}
 
 /**
  * Returns a text that contains elements.

@@ -2,7 +2,6 @@
 import { ask, choice, field, h, openDialog, say } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
-import { displayName } from '../people.js';
 import { me, tell } from '../session.js';
 
 /** @typedef {{id: string, title: string, repliesPolicy: string, exclusive?: boolean, memberIds?: string[]}} UserList */
@@ -75,10 +74,10 @@ export function memberChoice(list, userId, label) {
   return choice({ type: 'checkbox', 'data-member': userId, checked: saved, onchange }, label);
 }
 
-/** @param {{id: string, name: string}} user */
+/** @param {{id: string, name: string, displayName?: string}} user */
 async function chooseLists(user) {
   const lists = await loadLists();
-  const title = t('Add {name} to lists', { name: displayName(user.name) });
+  const title = t('Add {name} to lists', { name: user.displayName || user.name });
   const { closed } = openDialog(
     title,
     h('h2', {}, title),
@@ -100,7 +99,7 @@ async function chooseLists(user) {
 /**
  * Creates the button for a profile. The style sheet shows it only while the reader follows the person.
  *
- * @param {{id: string, name: string}} user
+ * @param {{id: string, name: string, displayName?: string}} user
  */
 export function listsButton(user) {
   const onclick = () => chooseLists(user).catch(error => say(error.message));
