@@ -19,6 +19,7 @@ const LISTS = '"Chöre, 3b",bob@old.test\nTee,eve@old.test\n';
 for (const [form, content] of Object.entries({
   'as exported': LISTS,
   'with a BOM and CRLF': `\ufeff${LISTS.replaceAll('\n', '\r\n')}`,
+  'with a line break in a title': '"Chöre,\r\n\r\n3b","bob@old.test\n"\r\nTee,eve@old.test',
   'with CR': LISTS.replaceAll('\n', '\r'),
   'in UTF-16 with tabs': utf16('\ufeffChöre, 3b\tbob@old.test\r\nTee\teve@old.test'),
   'in big-endian UTF-16': utf16(`\ufeff${LISTS}`).swap16(),
@@ -37,6 +38,13 @@ test('removes only the apostrophe that guards a formula', async () => {
   const file = ["'=1+1", "''=2", "'tis", "'@home", '"a;=4"', '"a ""b"""'].map(title => `${title},'-x@y`).join('\n');
   const expected = ['=1+1', "'=2", "'tis", '@home', 'a;=4', 'a "b"'].map(title => `${title} -x`);
   assert.deepEqual(columns(await rows(file, 'lists'), 'list', 'name'), expected);
+});
+
+test('keeps a quoted cell with line breaks in its row', async () => {
+  for (const separator of ',;\t|') {
+    const file = `"oops\nbob@x${separator}"Knows ""them""\nmax@x\nzoe@x\nwell"\n"eve@x"`;
+    assert.deepEqual(columns(await rows(file, 'blocks'), 'line', 'address'), ['1 "oops', '2 bob@x', '3 eve@x']);
+  }
 });
 
 test('reads post alerts with and without a header', async () => {

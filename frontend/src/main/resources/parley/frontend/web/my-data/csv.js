@@ -5,7 +5,7 @@ import { t } from '../i18n/translate.js';
  * @typedef {'follows' | 'lists' | 'mutes' | 'blocks'} Kind
  * @typedef {{line: number, cells: string[]}} CsvRecord
  * @typedef {object} Row
- * @property {number} line from 1
+ * @property {number} line the number that a spreadsheet shows for the row, from 1
  * @property {string} address as in the file
  * @property {string} [name] absent unless the address is valid
  * @property {string} [domain]
@@ -17,6 +17,8 @@ const MEGABYTES_MAX = 2;
 const ROWS_MAX = 10_000;
 const SEPARATORS = [',', ';', '\t', '|'];
 const LINE_END = /\r?\n|\r/;
+/** Both quotes must be at the edges of a cell, so that a stray quote spoils only its own row. */
+const QUOTED_CELL = /(?:^|[,;\t|]) *"[^"]*(?:""[^"]*)*"(?= *(?:[,;\t|]|$))/gm;
 const ADDRESS = /^(?:acct:|mailto:|@)?(?<name>[\w.-]+)(?:@(?<domain>[\p{L}\d.:_[\]-]+))?$/u;
 const PROFILE_URL = /^https?:\/\/(?<domain>[^/\s]+)\/(?:@|users\/)(?<name>[\w.-]+)\/?$/;
 /** Spreadsheets translate "true" when they save. */
@@ -45,9 +47,10 @@ function decode(bytes) {
   }
 }
 
+/** Turns line breaks in quoted cells into spaces, because a list's title cannot have one. @param {string} text */
+const splitRows = text => text.replace(QUOTED_CELL, cell => cell.replace(/[\r\n]+/g, ' ')).split(LINE_END);
+
 /**
- * No valid cell has a line break, so a stray quote spoils only its own line.
- *
  * @param {string} separator
  * @returns {(line: string) => string[]}
  */
@@ -73,9 +76,9 @@ const isHeader = ({ cells }) => cells.map(columnName).includes('account address'
 
 /** Splits the lines at the separator that yields the most addresses. @param {string} text @returns {CsvRecord[]} */
 function parse(text) {
-  const lines = text
-    .split(LINE_END)
-    .flatMap((content, i) => (/^([\s",;|]*|"?sep=.*)$/.test(content) ? [] : { line: i + 1, content }));
+  const lines = splitRows(text).flatMap((content, i) =>
+    /^([\s",;|]*|"?sep=.*)$/.test(content) ? [] : { line: i + 1, content },
+  );
   if (lines.length > ROWS_MAX + 1) {
     throw new Error(t('This file has more than {limit} rows. Split it into smaller files.', { limit: ROWS_MAX }));
   }
