@@ -72,7 +72,7 @@ final class ReportEndpoints {
   private static Response answer(AppRequest request, JsonObject report) {
     report.addProperty("category", category(request));
     report.addProperty("comment", request.value("comment"));
-
+    report.add("rule_ids", rules(request).isEmpty() ? null : Json.array(rules(request)));
     return Response.json(report);
   }
 

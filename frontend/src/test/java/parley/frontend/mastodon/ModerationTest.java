@@ -151,6 +151,12 @@ class ModerationTest extends MastodonTest {
   }
 
   @Test
+  void theAnswerToAReportHasOnlyTheRulesThatTheAppSent() throws Exception {
+    var report = json(alice, REPORT, "comment", "Breaks rule 77.").getAsJsonObject();
+    assertThat(report.get("rule_ids").isJsonNull()).isTrue();
+  }
+
+  @Test
   void appsGetNoNotificationOfAResultBecauseMastodonHasNone() throws Exception {
     String report = fields(json(alice, REPORT, "comment", "Look"), "id");
     cluster

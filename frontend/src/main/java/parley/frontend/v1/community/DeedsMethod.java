@@ -122,14 +122,14 @@ public record DeedsMethod(Pages pages) {
   }
 
   private static Deed.Builder describe(Command.CloseReport close) {
-    String about = close.about().isEmpty() ? "" : " about " + close.about();
+    // Without a result, the text is the one that older clients know.
     String result =
         switch (close.result()) {
           case RESULT_UNSPECIFIED -> "";
-          case ACTION_TAKEN -> " and took action";
-          case NO_ACTION -> " and took no action";
+          case ACTION_TAKEN -> " about %s and took action".formatted(close.about());
+          case NO_ACTION -> " about %s and took no action".formatted(close.about());
         };
-    return deed(Action.CLOSE_REPORT, "closed report " + close.index() + about + result)
+    return deed(Action.CLOSE_REPORT, "closed report " + close.index() + result)
         .setReportResult(Report.Result.valueOf(close.result().name()));
   }
 

@@ -124,7 +124,7 @@ class ModerationTest {
   @CsvSource({
     "ACTION_TAKEN, about bob and took action",
     "NO_ACTION, about bob and took no action",
-    "RESULT_UNSPECIFIED, about bob"
+    "RESULT_UNSPECIFIED, ''"
   })
   void theReporterAndTheLogLearnTheResult(Report.Result result, String words) {
     WatchStream watch = cy.watch("user: 'cy' with_inbox: true with_report_results: true");
@@ -150,7 +150,7 @@ class ModerationTest {
                 .setUser("bob")
                 .setAction(Action.CLOSE_REPORT)
                 .setReportResult(result)
-                .setText("closed report %d %s".formatted(report.getIndex(), words))
+                .setText("closed report %d %s".formatted(report.getIndex(), words).strip())
                 .build());
   }
 
@@ -413,7 +413,7 @@ class ModerationTest {
             "ann suspended bob [bob] 2",
             "ann deleted a post by bob [bob] 0",
             "ann changed the profile of bob [bob] 0",
-            "ann closed report %d about bob [bob] 0".formatted(report),
+            "ann closed report %d [bob] 0".formatted(report),
             "ann made a link that gives cy a new password [cy] 0",
             "ann withdrew invitation %d [] 0".formatted(links),
             "ann made 30 links, each for one person [] 0",
