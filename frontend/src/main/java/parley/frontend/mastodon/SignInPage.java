@@ -30,7 +30,7 @@ public record SignInPage(Community community, Language language) {
       """
       <div class="sign-on narrow">
       <a class="button primary" href="%s">%s</a>
-      <p class="muted">or</p></div>
+      <p class="muted">%s</p></div>
       """;
   private static final String FORM =
       """
@@ -95,7 +95,8 @@ public record SignInPage(Community community, Language language) {
             ? ""
             : SIGN_ON.formatted(
                 Html.escape(app.signOnAddress()),
-                html(Text.of("Sign in with {provider}", provider)));
+                html(Text.of("Sign in with {provider}", provider)),
+                html(Text.of("or")));
     return page(
         "",
         heading()
@@ -127,7 +128,15 @@ public record SignInPage(Community community, Language language) {
                 + " people as you.",
             app.appName());
     Text destination = destination(app.parameters().get("redirect_uri"));
-    return "<p>" + html(access) + " " + Html.escape(destination.in(language)) + "</p>\n";
+    // Mastodon's API has no place for this notice, except in the announcement's own text.
+    Text receipts = Text.of("If the app marks an announcement as read, its author can see that.");
+    return "<p>"
+        + html(access)
+        + " "
+        + Html.escape(destination.in(language))
+        + "</p>\n<p>"
+        + html(receipts)
+        + "</p>\n";
   }
 
   /**

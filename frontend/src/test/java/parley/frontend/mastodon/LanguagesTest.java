@@ -79,6 +79,8 @@ class LanguagesTest extends MastodonTest {
             .body();
     assertThat(page).contains("lang=\"en-XA\" dir=\"ltr\"", "⟦Wrong username or password.⟧");
     assertThat(untranslated(page)).isEmpty();
+    assertThat(page)
+        .contains("⟦If the app marks an announcement as read, its author can see that.⟧");
   }
 
   @Test

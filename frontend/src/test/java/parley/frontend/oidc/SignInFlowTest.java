@@ -190,6 +190,15 @@ class SignInFlowTest {
         .json("POST /api/v1/apps?client_name=%3CApp%3E&redirect_uris=" + BACK, "");
   }
 
+  @Test
+  void theOfferOfSingleSignOnIsTranslated() throws Exception {
+    String form =
+        "/oauth/authorize?response_type=code&redirect_uri=%s&client_id=%s"
+            .formatted(BACK, fields(registerApp(), "client_id"));
+    assertThat(cluster.browser(1).get(form, "accept-language", "en-XA").body())
+        .contains("⟦Sign in with ", "⟦or⟧");
+  }
+
   private String linkFor(JsonObject app) throws Exception {
     return ann.open(
             "/oauth/authorize?response_type=code&state=a%26b&redirect_uri="
