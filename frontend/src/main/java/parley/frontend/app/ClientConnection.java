@@ -6,6 +6,7 @@ import io.grpc.netty.shaded.io.netty.buffer.UnpooledDirectByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledHeapByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.ChannelDuplexHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundBuffer;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
@@ -110,6 +111,7 @@ final class ClientConnection extends ChannelDuplexHandler {
   public void close(ChannelHandlerContext closing, ChannelPromise promise) {
     if (closing.channel() instanceof EpollSocketChannel socket
         && socket.isActive()
+        && !hasQueuedWrites(socket)
         && socket.tcpInfo().backoff() > 0) {
       socket.shutdownOutput();
       Future<?> end =
@@ -120,6 +122,15 @@ final class ClientConnection extends ChannelDuplexHandler {
     } else {
       closing.close(promise);
     }
+  }
+
+  /**
+   * With queued writes, Netty polls for room. A half-closed socket always reports room, so its
+   * thread would spin.
+   */
+  private static boolean hasQueuedWrites(EpollSocketChannel socket) {
+    ChannelOutboundBuffer queue = socket.unsafe().outboundBuffer();
+    return queue != null && !queue.isEmpty();
   }
 
   @Override
