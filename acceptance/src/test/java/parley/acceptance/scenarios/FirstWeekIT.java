@@ -356,7 +356,7 @@ class FirstWeekIT implements Operated {
         .open("/settings")
         .fill("[name=displayName]", impostor())
         .submit()
-        .says("#said", "Profile saved");
+        .shows(".own-picture .avatar", impostor().substring(0, 1));
     for (Phone author : List.of(head, teacher, father)) {
       String text = author == father ? words.remark() : words.teacher() + " #" + words.tag();
       author.open("/").fill(COMPOSER, text).act("post").shows("[data-post]", text);

@@ -100,7 +100,7 @@
     overflowing: () =>
       shown('html, dialog, article, #navigation')
         .filter(element => element.scrollWidth > element.clientWidth + 1)
-        .map(element => element.textContent),
+        .map(element => `${element.localName}: ${plain(element.innerText)}`),
     count: selector => shown(selector).length,
     shows: (selector, text) => shown(selector).some(element => plain(element.textContent).includes(plain(text))),
     tap(selector) {
