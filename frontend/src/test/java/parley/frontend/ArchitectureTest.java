@@ -160,7 +160,8 @@ class ArchitectureTest {
 
   /**
    * A question by the host itself sees posts that the user behind it may not see. So nothing of its
-   * answer may reach users, but whether a command of theirs is possible.
+   * answer may reach users, but whether a command of theirs is possible, and the display names of a
+   * working invitation link.
    */
   @ArchTest
   static final ArchRule onlyFewQuestionsHaveNoUserAsReader =

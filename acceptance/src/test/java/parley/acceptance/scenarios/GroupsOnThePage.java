@@ -220,7 +220,7 @@ interface GroupsOnThePage extends Operated {
     try (Reader singer = Reader.open(hosts().web(2), PATIENCE)) {
       singer.usePhone();
       singer.goTo(link);
-      singer.awaitShown("a member of these groups: choir and band.");
+      singer.awaitShown("a member of these groups: Choir (@choir) and Band (@band).");
       singer.assertAccessible();
       if (hasAccount) {
         singer.choose("main [href^='/login']");

@@ -17,7 +17,8 @@ public record Reader(
     String caller, String muting, boolean readsMessages, boolean readsGroups, Runnable onRefused) {
   /**
    * This frontend, which sees everything. Only for questions whose answers nobody is shown, such as
-   * whether a post exists already. A test of the architecture lists who may use it.
+   * whether a post exists already, and for the names that an invitation link reveals. A test of the
+   * architecture lists who may use it.
    */
   public static final Reader HOST =
       new Reader(

@@ -412,7 +412,7 @@ const KEYS = [
   ['e', t('Edit your post')],
   ['p', t('Show pictures')],
   ['n', t('New post')],
-  ['m', t('Messages, and there a new message')],
+  ['m', t('Open Messages; press again for a new message')],
   ['.', t('Show new posts')],
   ['/', t('Search')],
   ['?', t('Show this list')],

@@ -90,6 +90,7 @@ export function clusterView() {
               : t('All hosts are working.')
           : t('New posts are delayed: the cluster is choosing a new primary.'),
       ),
+      hosts.length === 1 ? h('p', {}, t('With one host, there is only one copy of the data. Back it up daily.')) : '',
       lastChange
         ? h('p', { class: 'muted', ...FROM_HOST }, lastChange.text, lastChange.time && [' · ', timeOf(lastChange.time)])
         : '',

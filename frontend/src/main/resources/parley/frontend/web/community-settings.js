@@ -59,7 +59,7 @@ function rules() {
       value,
       dir: 'auto',
       maxlength: CHARACTERS_MAX.rule,
-      placeholder: number <= shown.length ? t('rule|Given up') : null,
+      placeholder: number <= shown.length ? t('rule|No longer applies') : null,
       'aria-label': t('Rule {number}', { number }),
     });
     list.append(h('li', {}, input));

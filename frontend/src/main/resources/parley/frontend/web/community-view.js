@@ -250,7 +250,7 @@ function membersPart({ q = '', standing }) {
         { class: 'views', 'aria-label': t('Members') },
         filter(t('All')),
         filter(t('Administrators'), 'ADMINISTRATOR'),
-        filter(t('Suspended'), 'SUSPENDED'),
+        filter(t('filter|Suspended'), 'SUSPENDED'),
       ),
       feed.element,
     ],

@@ -13,7 +13,7 @@ import {
 } from './community.js';
 import { ask, field, form, h, say, sure, wrong } from './dom.js';
 import { groupAddress } from './group/labels.js';
-import { invitedGroups, joinForm } from './group/invited.js';
+import { invitationName, invitedGroups, joinForm } from './group/invited.js';
 import { rich, t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
 import { holdBack, unsent, unsentMessages } from './outbox.js';
@@ -506,7 +506,8 @@ export async function inviteView({ code, go }) {
   const leave = address => go(address, { replace: true }); // the back button would lead to a link that has ended
   if (me() && !waits && groups.length) {
     const other = h('p', { class: 'muted' }, t('If this link is for somebody else, sign out first.'));
-    return entrance(title, notice(invitedGroups(groups)), await joinForm(groups, code, leave), other, signOutButton());
+    const accept = await joinForm(groups, code, leave);
+    return entrance(title, notice(invitedGroups(invitation)), accept, other, signOutButton());
   }
   if (me() && me() !== forUser && !waits) {
     const words = rich('This link works, but you’re signed in as {user}. Pass it on, or sign out to use it.', {
@@ -541,12 +542,13 @@ export async function inviteView({ code, go }) {
     setNewcomer(true);
     await welcome();
   };
+  const inviter = invitationName(by, invitation.byDisplayName);
   const view = entrance(
     title,
     notice(
-      isOperator(by) ? t('This link lets you join.') : rich('{user} invites you to join.', { user: by }),
+      isOperator(by) ? t('This link lets you join.') : rich('{user} invites you to join.', { user: inviter }),
       ' ',
-      groups.length ? invitedGroups(groups) : audience(),
+      groups.length ? invitedGroups(invitation) : audience(),
     ),
     !waits && signOnButton(groups.length ? location.pathname : '/'),
     groups.length > 0 && orSignIn(code),

@@ -205,7 +205,7 @@ function invitationRow(invitation) {
     : count > 1
       ? [
           t('Withdraw all'),
-          t('{count, plural, one {Withdraw this # link?} other {Withdraw these # links?}}', { count }),
+          t('{count, plural, one {Withdraw this link?} other {Withdraw these # links?}}', { count }),
         ]
       : [t('Withdraw'), t('Withdraw this link?')];
   const onclick = async () => {

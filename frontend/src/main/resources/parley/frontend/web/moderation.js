@@ -343,7 +343,7 @@ function actionsFor({ standing, hasPassword }) {
       user => setStanding(user, 'MEMBER').then(() => true),
       t('Approved'),
     ],
-    suspend: hasPassword && (isMember || isAdministrator) && [t('Suspend'), suspend, t('Suspended')],
+    suspend: hasPassword && (isMember || isAdministrator) && [t('Suspend'), suspend, t('status|Suspended')],
     'end-suspension': standing === 'SUSPENDED' && [t('End suspension'), endSuspension, t('Suspension ended')],
     promote: hasPassword && isMember && [t('Make administrator'), promote, t('Made administrator')],
     demote: isAdministrator && [t('Remove as administrator'), demote, t('Removed as administrator')],

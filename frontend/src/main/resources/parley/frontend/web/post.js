@@ -1,5 +1,6 @@
 /** Shows one post, and loads posts for lists. */
 import { receiptRow } from './announcement/receipts.js';
+import { publicTitle } from './community.js';
 import { composer } from './composer.js';
 import { documentList } from './document/list.js';
 import { h, icon, say, sure } from './dom.js';
@@ -199,7 +200,12 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
         { class: 'byline' },
         nameLink(post.author, post),
         post.announcement && h('span', { class: 'tag announced' }, icon('announce'), t('Announcement')),
-        post.unlisted && h('span', { class: 'tag', title: t('Not in public timelines and searches') }, t('unlisted')),
+        post.unlisted &&
+          h(
+            'span',
+            { class: 'tag', title: t('Not in “{timeline}”, hashtags or search', { timeline: publicTitle() }) },
+            t('unlisted'),
+          ),
         edited,
         post.state === 'safe' && h('span', { class: 'tag safe' }, t('state of a post|posted')),
       ),

@@ -247,7 +247,7 @@ export async function userView({ name: written, show, place }) {
         ? t('Posts and replies by {name}', { name: displayName(name) })
         : t('Posts by {name}', { name: displayName(name) }),
       mine
-        ? t('Your posts appear here, and in your followers’ home timelines.')
+        ? t('Your posts appear here, and in your followers’ home timelines. Posts in groups don’t appear here.')
         : user.blockedByViewer
           ? rich('You’ve blocked {user}.', { user: nameLabel(name) })
           : rich('{user} hasn’t posted yet.', { user: nameLabel(name) }),

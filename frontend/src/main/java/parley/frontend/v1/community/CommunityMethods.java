@@ -58,8 +58,14 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
     String code = request.getInvitation();
     CommunityReader.checkCode(code);
     CommunityView view = current(call, code);
-    return encode(
-        pushKeys.maybeCreate(call, view) ? current(call, code) : view, call.caller(), code);
+    Community community =
+        encode(pushKeys.maybeCreate(call, view) ? current(call, code) : view, call.caller(), code);
+    if (!community.hasInvitation()) {
+      return community;
+    }
+    return community.toBuilder()
+        .setInvitation(CommunityReader.withDisplayNames(call, community.getInvitation()))
+        .build();
   }
 
   private static CommunityView current(Call call, String code) {

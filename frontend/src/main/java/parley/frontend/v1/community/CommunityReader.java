@@ -3,7 +3,9 @@ package parley.frontend.v1.community;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.common.InvitationCode;
@@ -13,7 +15,9 @@ import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.proto.v1.Invitation;
 
 /** Reads the community from a replica, and finds the links that people send. */
 public final class CommunityReader {
@@ -61,6 +65,26 @@ public final class CommunityReader {
   /** Does the same with all administrators, for a command. The caller must not see the answer. */
   public static CommunityView readAsHost(Call call, String code) {
     return read(call, Reader.HOST, code);
+  }
+
+  /**
+   * Adds the display names of the inviter and the groups. It reads as the host, because a working
+   * link entitles a stranger to these names, even in a closed community.
+   */
+  static Invitation withDisplayNames(Call call, Invitation ofWorkingLink) {
+    Invitation.Builder named = ofWorkingLink.toBuilder();
+    if (!Deed.isHost(named.getBy())) {
+      call.profile(Reader.HOST, named.getBy(), "")
+          .ifPresent(inviter -> named.setByDisplayName(inviter.own().displayName()));
+    }
+    List<String> groups = ofWorkingLink.getGroupsList();
+    if (!groups.isEmpty()) {
+      Map<String, String> displayNames = new HashMap<>();
+      call.groups(Reader.HOST, groups, List.of())
+          .forEach(group -> displayNames.put(group.ref().name(), group.displayName()));
+      groups.forEach(name -> named.addGroupDisplayNames(displayNames.getOrDefault(name, "")));
+    }
+    return named.build();
   }
 
   /**

@@ -12,7 +12,9 @@ async function setFollowing(tag, following) {
   const { name } = await call(following ? 'PUT' : 'DELETE', tagAddress(tag), { limited: true });
   tell('outdated');
   say(
-    following ? t('Posts with #{tag} now appear in Home.', { tag: name }) : t('You unfollowed #{tag}.', { tag: name }),
+    following
+      ? t('Posts with {tag} now appear in Home.', { tag: `#${name}` })
+      : t('You unfollowed {tag}.', { tag: `#${name}` }),
   );
 }
 
@@ -21,7 +23,8 @@ function followButton(tag, following) {
   function draw() {
     button.className = following ? 'follow' : 'follow primary';
     button.textContent = following ? t('Unfollow') : t('Follow');
-    button.setAttribute('aria-label', following ? t('Unfollow #{tag}', { tag }) : t('Follow #{tag}', { tag }));
+    const values = { tag: `#${tag}` };
+    button.setAttribute('aria-label', following ? t('Unfollow {tag}', values) : t('Follow {tag}', values));
   }
   function onclick() {
     const wanted = !following;

@@ -3,11 +3,21 @@ import { form, h, say } from '../dom.js';
 import { list, rich, t } from '../i18n/translate.js';
 import { me } from '../session.js';
 import { load } from '../shell/modules.js';
-import { groupAddress } from './labels.js';
+import { fullName, groupAddress } from './labels.js';
 import { groupNamed, isMember, join, refreshGroups } from './memberships.js';
 
-/** @param {string[]} names */
-export function invitedGroups(names) {
+/**
+ * Names the inviter or a group of a link.
+ *
+ * @param {string} name
+ * @param {string} [displayName]
+ */
+export const invitationName = (name, displayName) =>
+  displayName && displayName !== name ? fullName({ name, displayName }) : name;
+
+/** @param {{ groups: string[], groupDisplayNames?: string[] }} invitation */
+export function invitedGroups(invitation) {
+  const names = invitation.groups.map((name, i) => invitationName(name, invitation.groupDisplayNames?.[i]));
   const groups = list(names.map(name => h('bdi', {}, name)));
   return names.length > 1
     ? rich('This link makes you a member of these groups: {groups}.', { groups })

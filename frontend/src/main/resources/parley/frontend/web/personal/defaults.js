@@ -1,4 +1,5 @@
 /** The settings for the reader's new posts. */
+import { publicTitle } from '../community.js';
 import { choice, field, form, h, say } from '../dom.js';
 import { locale, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
@@ -29,7 +30,8 @@ export function postingSettings() {
   }
   call('GET', address).then(
     ({ unlisted, language = '' }) => {
-      const effect = h('small', {}, t('Unlisted posts stay out of the public timeline, hashtags and search.'));
+      const values = { timeline: publicTitle() };
+      const effect = h('small', {}, t('Unlisted posts stay out of “{timeline}”, hashtags and search.', values));
       const fields = [
         field(t('Language'), h('select', { name: 'language' }, languageOptions(language))),
         choice({ type: 'checkbox', name: 'unlisted', checked: unlisted }, t('Make new posts unlisted'), effect),

@@ -17,8 +17,10 @@ import static parley.proto.v1.ParleyGrpc.getListHomeTimelineMethod;
 import static parley.proto.v1.ParleyGrpc.getListInvitationLinksMethod;
 import static parley.proto.v1.ParleyGrpc.getListInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getRemoveInvitationMethod;
+import static parley.proto.v1.ParleyGrpc.getUpdateCommunityMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateGroupChoicesMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateGroupMethod;
+import static parley.proto.v1.ParleyGrpc.getUpdateUserMethod;
 import static parley.proto.v1.ParleyGrpc.getWithdrawInvitationLinkMethod;
 
 import java.util.List;
@@ -219,6 +221,28 @@ class GroupMethodsTest {
     assertThat(lastTold()).containsExactly("tina");
     assertThat(members(tina, "")).contains("paul GROUP_MEMBER", "otto GROUP_MEMBER");
     assertRefused(ErrorReason.INVITATION_ENDED, () -> ann.inClass(getJoinGroupMethod(), link));
+  }
+
+  @Test
+  void onlyAWorkingLinkShowsDisplayNamesToAStranger() {
+    store.createGroup("band", "tina");
+    tina.inClass(getUpdateGroupMethod(), "display_name: 'Year Five'");
+    ann.call(getUpdateUserMethod(), "name: 'ann' display_name: 'Ann Weber'");
+    ann.call(getUpdateCommunityMethod(), "readers: MEMBERS joiners: INVITED");
+    var made = ann.call(getAddInvitationsMethod(), "groups: 'class5b' groups: 'band'");
+    String link = "invitation: '%s'".formatted(made.getCodes(0));
+    ParleyClient stranger = cluster.parleyClient(1);
+
+    var shown = stranger.call(getGetCommunityMethod(), link).getInvitation();
+    assertThat(shown.getByDisplayName()).isEqualTo("Ann Weber");
+    assertThat(shown.getGroupsList()).containsExactly("class5b", "band");
+    assertThat(shown.getGroupDisplayNamesList()).containsExactly("Year Five", "");
+
+    ann.call(getRemoveInvitationMethod(), "index: " + made.getInvitation().getIndex());
+    for (String request : List.of(link, "invitation: 'mistyped'", "")) {
+      assertThat(stranger.call(getGetCommunityMethod(), request).toString())
+          .doesNotContain("Ann Weber", "Year Five");
+    }
   }
 
   @Test
