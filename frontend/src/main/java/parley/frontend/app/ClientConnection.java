@@ -2,6 +2,7 @@ package parley.frontend.app;
 
 import io.grpc.netty.shaded.io.netty.buffer.AbstractByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledDirectByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledHeapByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.ChannelDuplexHandler;
@@ -111,9 +112,13 @@ final class ClientConnection extends ChannelDuplexHandler {
   public void close(ChannelHandlerContext closing, ChannelPromise promise) {
     if (closing.channel() instanceof EpollSocketChannel socket
         && socket.isActive()
-        && !hasQueuedWrites(socket)
+        && (isGrpc(closing) || !hasQueuedWrites(socket))
         && socket.tcpInfo().backoff() > 0) {
-      socket.shutdownOutput();
+      if (hasQueuedWrites(socket)) {
+        closing.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> closing.close());
+      } else {
+        socket.shutdownOutput();
+      }
       Future<?> end =
           closing
               .executor()
@@ -124,9 +129,13 @@ final class ClientConnection extends ChannelDuplexHandler {
     }
   }
 
+  private static boolean isGrpc(ChannelHandlerContext own) {
+    return own.pipeline().get(Http2ConnectionHandler.class) != null;
+  }
+
   /**
    * With queued writes, Netty polls for room. A half-closed socket always reports room, so its
-   * thread would spin.
+   * thread would spin. gRPC therefore waits for the writes, and a paused download ends at once.
    */
   private static boolean hasQueuedWrites(EpollSocketChannel socket) {
     ChannelOutboundBuffer queue = socket.unsafe().outboundBuffer();
