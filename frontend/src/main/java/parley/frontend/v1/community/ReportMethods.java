@@ -221,9 +221,10 @@ public record ReportMethods(Pages pages, TalkReader talks) {
             Command.CloseReport.Result.valueOf(request.getResult().name()),
             call.services().logFormat().getAsInt());
     call.submit(close).asAdministrator().failWith(gone, Outcome.NO_SUCH_POST).check();
-    return CloseReportResponse.newBuilder()
-        .setResult(Report.Result.valueOf(close.result().name()))
-        .build();
+    Report.Result recorded = Report.Result.valueOf(close.result().name());
+    return recorded == Report.Result.RESULT_UNSPECIFIED
+        ? CloseReportResponse.getDefaultInstance()
+        : CloseReportResponse.newBuilder().setResult(recorded).build();
   }
 
   private static Report encode(long index, Command.Report report) {
