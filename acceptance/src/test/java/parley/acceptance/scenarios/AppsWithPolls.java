@@ -40,7 +40,7 @@ interface AppsWithPolls extends Apps {
   String LETTER_IN_PYTHON =
       """
       import requests
-      teacher, parent = sign_in('py-head', here), sign_in('py-parent', elsewhere)
+      teacher, parent = sign_in('py-rector', here), sign_in('py-mother', elsewhere)
       days = teacher.make_poll(['Mon', 'Tue', 'Wed'], 3600, multiple=True, hide_totals=True)
       question = teacher.status_post('When?', poll=days)
       assert abs((question.poll.expires_at - question.created_at).total_seconds() - 3600) < 60, question
@@ -49,7 +49,7 @@ interface AppsWithPolls extends Apps {
       poll = parent.status(question).poll
       assert (poll.own_votes, [option.votes_count for option in poll.options]) == ([0, 2], [None] * 3), poll
 
-      own, token = here + '/v1/users/py-head', {'authorization': 'Bearer ' + teacher.access_token}
+      own, token = here + '/v1/users/py-rector', {'authorization': 'Bearer ' + teacher.access_token}
       file = requests.post(own + '/documents', params={'name': 'Grüße.pdf'}, data=b'%PDF-1.7', headers=token).json()
       draft = {'text': 'The letter', 'requestId': '1', 'documents': [{'id': file['id'], 'name': file['name']}]}
       letter = parent.status(requests.post(own + '/posts', json=draft, headers=token).json()['index'])
@@ -68,8 +68,8 @@ interface AppsWithPolls extends Apps {
 
   String LETTER_IN_JAVASCRIPT =
       """
-      const teacher = await signIn('js-head', here);
-      const parent = await signIn('js-parent', elsewhere);
+      const teacher = await signIn('js-rector', here);
+      const parent = await signIn('js-mother', elsewhere);
       const { polls } = (await teacher.v2.instance.fetch()).configuration;
       const options = Array.from({ length: polls.maxOptions }, (_, i) => `${i}`.repeat(polls.maxCharactersPerOption));
       const poll = { options, expiresIn: polls.maxExpiration };
@@ -88,7 +88,7 @@ interface AppsWithPolls extends Apps {
       await assert.rejects(ballot.fetch(), { statusCode: 404 });
       assert.deepEqual(await pinned(), []);
 
-      const send = (path, type, body) => fetch(`${here}/v1/users/js-head/${path}`, {
+      const send = (path, type, body) => fetch(`${here}/v1/users/js-rector/${path}`, {
         method: 'POST', headers: { authorization: `Bearer ${teacher.accessToken}`, 'content-type': type }, body,
       }).then(response => response.json());
       const { id, name } = await send('documents?name=letter.pdf', 'application/pdf', '%PDF-1.7');
@@ -111,16 +111,16 @@ interface AppsWithPolls extends Apps {
   @Test
   default void aLibraryVotesPinsAndFindsADocument(@TempDir Path folder) throws Exception {
     Apps.assumeMastodonPy(folder);
-    newUser("py-head");
-    newUser("py-parent");
+    newUser("py-rector");
+    newUser("py-mother");
     Path program = Files.writeString(folder.resolve("letter.py"), SIGN_IN + LETTER_IN_PYTHON);
     assertDone(List.of(PYTHON, program.toString()), folder);
   }
 
   @Test
   default void aWebAppVotesPinsAndFindsADocument(@TempDir Path folder) throws Exception {
-    newUser("js-head");
-    newUser("js-parent");
+    newUser("js-rector");
+    newUser("js-mother");
     assertDone(Apps.masto(LETTER_IN_JAVASCRIPT, folder), folder);
   }
 }

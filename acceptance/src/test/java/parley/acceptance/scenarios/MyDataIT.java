@@ -38,6 +38,13 @@ class MyDataIT {
       await call('POST', '/v1/users/ann/lists', { body: { title: '=Chöre; "3b"', addMemberIds: [id], requestId: '1' } });
       """;
 
+  /** Lists draw only their rows near the screen. */
+  private static final String FIND_BLOCK =
+      """
+      document.querySelector('[data-action=export]')?.scrollIntoView({ block: 'end', behavior: 'instant' });
+      return Boolean(document.querySelector('[data-block=troll]'));
+      """;
+
   private static final List<String> FILES =
       List.of("following_accounts.csv", "lists.csv", "muted_accounts.csv", "blocked_accounts.csv");
 
@@ -74,7 +81,7 @@ class MyDataIT {
         preview(ann, exported.resolve(file));
         assertThat(confirm(ann)).contains("1 row was imported.").doesNotContain("not imported");
       }
-      ann.await("[data-block=troll]");
+      PATIENCE.await("Settings lists the block", () -> ann.run(FIND_BLOCK).equals(true));
 
       Path moved = export(ann);
       String at = "@" + second.web(1);
