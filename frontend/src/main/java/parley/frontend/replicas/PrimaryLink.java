@@ -21,6 +21,7 @@ import parley.proto.store.FrontendHello;
 import parley.proto.store.FrontendMessage;
 import parley.proto.store.Held;
 import parley.proto.store.PrimaryMessage;
+import parley.proto.store.ReadConfirmed;
 import parley.proto.store.Registered;
 import parley.proto.store.Release;
 import parley.proto.store.StoreGrpc;
@@ -335,9 +336,7 @@ public final class PrimaryLink {
         case STATUS -> onStatus(message.getStatus().getEpoch());
         case REGISTERED -> onRegistered(message.getRegistered());
         case SUBMITTED -> onSubmitted(message.getSubmitted());
-        case READ_CONFIRMED ->
-            reads.onConfirmed(
-                message.getReadConfirmed().getId(), message.getReadConfirmed().getIndex());
+        case READ_CONFIRMED -> onReadConfirmed(message.getReadConfirmed());
         case CLAIMED ->
             presence.onClaimed(message.getClaimed().getId(), message.getClaimed().getGranted());
         case RELEASED -> presence.onReleased(message.getReleased().getId());
@@ -361,6 +360,11 @@ public final class PrimaryLink {
     private void onStatus(long told) {
       epoch = epochTold ? Math.max(epoch, told) : told;
       epochTold = true;
+    }
+
+    private void onReadConfirmed(ReadConfirmed message) {
+      replicas.onLogFormat(message.getFormat());
+      reads.onConfirmed(message.getId(), message.getIndex());
     }
 
     private void onSubmitted(Submitted message) {

@@ -165,6 +165,10 @@ public final class Replicas {
     return logFormat;
   }
 
+  void onLogFormat(int reported) {
+    logFormat = Math.max(logFormat, reported);
+  }
+
   private final class Watch {
     final int host;
     final ManagedChannel channel;
@@ -188,7 +192,7 @@ public final class Replicas {
               statusUpdate = message;
               gone = false;
               heardNanos = loop.nanoTime();
-              logFormat = Math.max(logFormat, statusUpdate.getFormat());
+              onLogFormat(statusUpdate.getFormat());
               hasHeardPrimary |= statusUpdate.getServing();
               // A frontend may reach the primary only through others, and still needs a time.
               if (statusUpdate.getServing() || !hasHeardPrimary && isFresh(host)) {

@@ -136,6 +136,7 @@ public final class FakeStore implements AutoCloseable {
   private volatile boolean ignoresDetails;
   private long timeMs;
   private int format = EntryCodec.FORMAT;
+  private int statusFormatMax = Integer.MAX_VALUE;
 
   /** Starts all hosts; host 1 is primary. The store closes the network when it closes. */
   FakeStore(TestNetwork network) {
@@ -401,6 +402,11 @@ public final class FakeStore implements AutoCloseable {
    */
   public synchronized void restore() {
     identity++;
+  }
+
+  /** Lets status updates report no newer format, as if later updates were delayed. */
+  public synchronized void limitFormatInStatus(int max) {
+    statusFormatMax = max;
   }
 
   /** Not all hosts know more than this format of the log; until this is called they know all. */
@@ -673,7 +679,7 @@ public final class FakeStore implements AutoCloseable {
           .setPrimarySilentMs(isCutOff ? Integer.MAX_VALUE : 0)
           .setFull(full)
           .setTimeMs(timeMs)
-          .setFormat(format)
+          .setFormat(Math.min(format, statusFormatMax))
           .setCluster(identity)
           .build();
     }
@@ -990,6 +996,7 @@ public final class FakeStore implements AutoCloseable {
                 answer.setReadConfirmed(
                     ReadConfirmed.newBuilder()
                         .setId(message.getConfirmRead().getId())
+                        .setFormat(format)
                         .setIndex(index())));
         case CLAIM -> onClaim(message.getClaim());
         case RELEASE -> {

@@ -54,6 +54,14 @@ class UpgradeTest {
     assertTooEarly(() -> client.call(ParleyGrpc.getMuteUserMethod(), mute));
   }
 
+  @Test
+  void aCommittedFormatIsUsableBeforeAStatusUpdateReportsIt() {
+    store.limitFormatInStatus(0);
+    cluster.operator(1).call(ParleyGrpc.getUpdateCommunityMethod(), "name: 'Ours'");
+    assertThat(cluster.operator(1).call(ParleyGrpc.getGetCommunityMethod(), "").getName())
+        .isEqualTo("Ours");
+  }
+
   private static void assertTooEarly(Runnable call) {
     assertRefused(Code.FAILED_PRECONDITION, TOO_EARLY, call);
   }

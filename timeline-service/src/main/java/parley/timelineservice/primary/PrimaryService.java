@@ -192,7 +192,8 @@ public final class PrimaryService {
     while (!readsBySlot.isEmpty() && readsBySlot.firstKey() <= timeline.appliedSlot()) {
       for (Read read : readsBySlot.pollFirstEntry().getValue()) {
         if (streams.contains(read.stream())) {
-          read.stream().send(new ToFrontend.ReadConfirmed(read.id(), timeline.appliedIndex()));
+          long index = timeline.appliedIndex();
+          read.stream().send(new ToFrontend.ReadConfirmed(read.id(), index, timeline.format()));
         }
       }
     }

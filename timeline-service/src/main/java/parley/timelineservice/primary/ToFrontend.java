@@ -22,7 +22,7 @@ public sealed interface ToFrontend {
   /** The producer is unknown or fenced (R11). */
   record ProducerFenced(long firstSequence) implements ToFrontend {}
 
-  record ReadConfirmed(long id, long index) implements ToFrontend {}
+  record ReadConfirmed(long id, long index, int format) implements ToFrontend {}
 
   record Claimed(long id, boolean granted) implements ToFrontend {}
 

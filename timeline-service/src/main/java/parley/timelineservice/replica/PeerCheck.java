@@ -1,15 +1,14 @@
 package parley.timelineservice.replica;
 
+import com.google.common.collect.Iterables;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.timelineservice.state.PeerCheckStorage;
@@ -209,11 +208,13 @@ public final class PeerCheck {
 
   /** Returns the newest format of the log that all hosts know; 0 while one has not told (R18). */
   int commonFormat() {
-    return Stream.of(voters, observers)
-        .flatMap(Set::stream)
-        .mapToInt(other -> other == host ? format : formats.getOrDefault(other, 0))
-        .min()
-        .orElse(0);
+    int common = format;
+    for (int other : Iterables.concat(voters, observers)) {
+      if (other != host) {
+        common = Math.min(common, formats.getOrDefault(other, 0));
+      }
+    }
+    return common;
   }
 
   /**

@@ -118,7 +118,6 @@ public final class ReplicaDriver {
     core.tick();
     if (service != null) {
       service.tick(nanos);
-      service.onCommonFormat(environment.commonFormat());
     }
   }
 
@@ -206,6 +205,7 @@ public final class ReplicaDriver {
   private boolean proposeWaiting() {
     boolean proposed = false;
     while (service != null && core.canPropose()) {
+      service.onCommonFormat(environment.commonFormat());
       var batch = service.nextBatch();
       if (batch.isEmpty()) {
         break;

@@ -248,6 +248,7 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
         before.epoch() != now.epoch()
             || before.primaryHost() != now.primaryHost()
             || before.serving() != now.serving()
+            || before.logFormat() != now.logFormat()
             || before.appliedIndex() != now.appliedIndex();
     if (changed) {
       statusListeners.forEach(Runnable::run);

@@ -20,7 +20,8 @@ import parley.timelineservice.replica.ReplicaStatus;
  *
  * <p>Streams that tail the timeline hear of each change on the replica's loop. This saves each post
  * a change of threads. Other streams get status updates on the timer thread: at each heartbeat
- * interval, and at once when epoch, primary or serving has changed. No listener may block.
+ * interval, and at once when epoch, primary, serving or log format has changed. No listener may
+ * block.
  *
  * <p>Nothing is published before a majority was found to hold the same log (R17). Until then
  * frontends read elsewhere.
@@ -99,12 +100,13 @@ final class StatusPublisher implements AutoCloseable {
   private void onChange() {
     changeListeners.forEach(StatusPublisher::tell);
     ReplicaStatus status = replica.status();
-    boolean primaryChanged =
+    boolean isUrgent =
         status.epoch() != seen.epoch()
             || status.primaryHost() != seen.primaryHost()
-            || status.serving() != seen.serving();
+            || status.serving() != seen.serving()
+            || status.logFormat() != seen.logFormat();
     seen = status;
-    if (primaryChanged) {
+    if (isUrgent) {
       timer.execute(this::publish);
     }
   }

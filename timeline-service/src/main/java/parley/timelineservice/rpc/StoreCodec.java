@@ -119,7 +119,10 @@ final class StoreCodec {
           Submitted.newBuilder().setFirstSequence(unknown.firstSequence()).setProducerFenced(true));
     } else if (message instanceof ToFrontend.ReadConfirmed confirmed) {
       proto.setReadConfirmed(
-          ReadConfirmed.newBuilder().setId(confirmed.id()).setIndex(confirmed.index()));
+          ReadConfirmed.newBuilder()
+              .setId(confirmed.id())
+              .setIndex(confirmed.index())
+              .setFormat(confirmed.format()));
     } else if (message instanceof ToFrontend.Claimed claimed) {
       proto.setClaimed(Claimed.newBuilder().setId(claimed.id()).setGranted(claimed.granted()));
     } else if (message instanceof ToFrontend.Released released) {

@@ -2,6 +2,7 @@ package parley.timelineservice.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +18,11 @@ import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.Effect;
 import parley.timelineservice.paxos.Epoch;
+import parley.timelineservice.paxos.Message;
 import parley.timelineservice.paxos.PaxosConfig;
 import parley.timelineservice.paxos.PaxosReplica;
+import parley.timelineservice.replica.ReplicaDriver;
+import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.StateMachine;
 
 /** What goes into one slot together: a cluster of one host, whose disk the test itself is. */
@@ -72,6 +76,46 @@ class PrimaryServiceTest {
       assertThat(entriesProposed()).as("in slot %d", slot).isGreaterThan(1);
     }
     assertThat(core.underWay()).isEqualTo(PIPELINE);
+  }
+
+  // R18
+  @Test
+  void theFormatRisesBeforeTheFirstCommandAndReadsReportIt() {
+    List<ToFrontend> answers = new ArrayList<>();
+    FrontendStream frontend = new HeardStream((from, message) -> answers.add(message));
+    ReplicaDriver driver =
+        new ReplicaDriver(core, timeline, Set.of(1), BATCH_BYTES_MAX, new NewestRelease());
+    driver.runEffects();
+    driver.opened(frontend);
+    driver.onMessage(frontend, new FromFrontend.Hello(1, 100, List.of(), true, true, 0));
+    driver.runEffects();
+    driver.onMessage(frontend, new FromFrontend.ConfirmRead(5));
+    driver.runEffects();
+    assertThat(answers)
+        .containsExactly(
+            new ToFrontend.Registered(100), new ToFrontend.ReadConfirmed(5, 0, EntryCodec.FORMAT));
+  }
+
+  /** A single host that knows every format, and whose writes are durable at once. */
+  private final class NewestRelease implements ReplicaDriver.Environment {
+    @Override
+    public int commonFormat() {
+      return EntryCodec.FORMAT;
+    }
+
+    @Override
+    public void persist(Effect.Persist persist) {
+      core.onDurable(persist.writeNumber());
+    }
+
+    @Override
+    public void applied(AcceptedBatch chosen, AppliedSlot applied, List<Entry> entries) {}
+
+    @Override
+    public void send(int to, Message message) {}
+
+    @Override
+    public void sendCommitted(Effect.SendCommitted request) {}
   }
 
   /** A frontend wants to be registered; returns how long the entry is. */

@@ -97,7 +97,7 @@ class MessageCodecTest {
             new ToFrontend.Submitted(4, List.of(Outcome.values()), 7, 9),
             new ToFrontend.Resend(8, 5),
             new ToFrontend.ProducerFenced(6),
-            new ToFrontend.ReadConfirmed(1, 2),
+            new ToFrontend.ReadConfirmed(1, 2, 3),
             new ToFrontend.Claimed(3, true),
             new ToFrontend.Released(4),
             new ToFrontend.IsHeld(5, "ann"));

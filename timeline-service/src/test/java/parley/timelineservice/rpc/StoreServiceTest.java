@@ -159,7 +159,7 @@ class StoreServiceTest {
         client.send(message("confirm_read { id: " + id + " }"));
         assertThat(heard())
             .isEqualTo(new FakeReplica.FromStream(stream, new FromFrontend.ConfirmRead(id)));
-        stream.send(new ToFrontend.ReadConfirmed(id, 10 * id));
+        stream.send(new ToFrontend.ReadConfirmed(id, 10 * id, 0));
       }
       soon().until(() -> client.received.stream().filter(m -> !m.hasStatus()).count() == 100);
       assertThat(client.received.stream().filter(m -> !m.hasStatus()))
