@@ -30,7 +30,10 @@ async function save() {
   const locale = recall(key);
   if (locale !== null) {
     await call('PATCH', path`/v1/users/${me()}/preferences`, { body: { locale }, optional: true });
-    remember(key, null);
+    // The reader may have chosen again meanwhile. The next page then saves that choice.
+    if (recall(key) === locale) {
+      remember(key, null);
+    }
   }
 }
 
