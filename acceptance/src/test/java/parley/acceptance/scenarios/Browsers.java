@@ -200,6 +200,7 @@ interface Browsers extends Scenario {
       diarist.click("main [data-post='" + place + "'] .when");
       diarist.await("main .large");
       diarist.back();
+      diarist.await("main [data-composer]"); // the thread has the same post at its top
       diarist.awaitPlace(place);
       diarist.reload();
       diarist.awaitPlace(place);
@@ -229,7 +230,7 @@ interface Browsers extends Scenario {
       visitor.signUp("stayer", Communities.PASSWORD);
       PATIENCE.await(
           "a member's page loads the other views", () -> visitor.run(hasSettings).equals(true));
-      visitor.runAsync("await (await import('/shell/modules.js')).loadAll();");
+      visitor.awaitModules();
       visitor.setHostReachable(false);
       for (String view : List.of("groups", "messages", "search", "community", "settings")) {
         visitor.click("#navigation [href='/" + view + "']");
@@ -281,6 +282,7 @@ interface Browsers extends Scenario {
       reader.click("main [data-post] .text");
       reader.await("main .large");
       reader.back();
+      reader.awaitFocus(".profile h1"); // the thread shows the same post
       reader.awaitRead(List.of("chapter one"));
       reader.press("j");
       reader.press("\n");

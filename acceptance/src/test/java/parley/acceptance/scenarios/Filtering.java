@@ -54,6 +54,7 @@ interface Filtering extends Operated {
       picky.await("[name=muteThread]:checked");
 
       picky.goTo("/settings");
+      picky.awaitSettings();
       picky.click("[data-action=edit-filter]");
       picky.click("dialog [value=HIDE]");
       picky.click("dialog [data-action=confirm]");

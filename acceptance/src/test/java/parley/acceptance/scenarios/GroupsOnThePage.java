@@ -156,8 +156,8 @@ interface GroupsOnThePage extends Operated {
     father.awaitShown("I bring cake");
     tutor.choose("[data-author=father] [data-action=moderate]");
     tutor.choose(Communities.CONFIRM);
-    father.awaitRead(List.of("The bus leaves at eight", "@tutor With boots?", "We hike on Friday"));
     tutor.awaitShown("Post deleted");
+    father.awaitRead(List.of("The bus leaves at eight", "@tutor With boots?", "We hike on Friday"));
 
     openTab(tutor, "settings");
     tutor.assertAccessible();

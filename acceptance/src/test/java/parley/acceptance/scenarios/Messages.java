@@ -46,6 +46,7 @@ interface Messages extends Scenario {
       desk.await(UNREAD);
       phone.await(UNREAD);
 
+      desk.awaitModules();
       hosts().killFrontend(2);
       openFirst(phone);
       phone.awaitMessages(QUESTION);

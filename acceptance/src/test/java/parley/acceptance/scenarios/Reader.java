@@ -274,6 +274,16 @@ final class Reader implements AutoCloseable {
     await("[data-composer]");
   }
 
+  /** Waits for the sections of Settings that load on their own. Each moves the buttons below it. */
+  void awaitSettings() {
+    await(".settings:has([data-posting] form):not(:has(.gap, .devices:not(.filters):empty))");
+  }
+
+  /** Waits until the page has all its scripts, so that it no longer needs its own host. */
+  void awaitModules() {
+    runAsync("await (await import('/shell/modules.js')).loadAll();");
+  }
+
   /** Writes a post, on whatever view there is. */
   void write(String text) {
     type("main [data-composer] textarea", text);

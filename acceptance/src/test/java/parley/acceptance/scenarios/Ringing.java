@@ -94,6 +94,7 @@ interface Ringing extends Operated {
 
   private static void signOutAndIn(Reader pupil) {
     pupil.click("#navigation a[href='/settings']");
+    pupil.awaitSettings();
     pupil.click("[data-action=sign-out]");
     PATIENCE.await(
         "the browser keeps nothing for the next user",
