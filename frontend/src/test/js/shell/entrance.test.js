@@ -19,6 +19,26 @@ test('phrases and random passwords need no digits or symbols, and may contain a 
   }
 });
 
+test('a call that is refused while the reader signs out reports no expired session', async () => {
+  const browser = new Browser();
+  const tab = browser.open();
+  const { signOut } = await tab.load('entrance.js');
+  const { call } = await tab.load('net.js');
+  const { hear, me } = await tab.load('session.js');
+  const events = [];
+  hear({ unproven: () => events.push('unproven'), session: () => events.push('session') });
+
+  signOut();
+  const deletion = browser.take();
+  const refused = assert.rejects(call('GET', '/v1/groups'), { status: 401 });
+  await browser.take().answer({}, 401);
+  await deletion.answer({});
+  await refused;
+
+  assert.deepEqual(events, ['session']);
+  assert.equal(me(), undefined);
+});
+
 for (const [community, takesPasswords, offered] of [
   [{ joiners: 'EVERYBODY' }, false, true],
   [{ joiners: 'EVERYBODY', readers: 'MEMBERS' }, false, false],

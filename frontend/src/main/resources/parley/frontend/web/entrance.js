@@ -127,6 +127,12 @@ export async function signOut(everywhere) {
   ) {
     return;
   }
+  // Other calls may be refused before this one is answered. That must not look like an expired session.
+  await renewing(endSession(everywhere));
+}
+
+/** @param {boolean} [everywhere] */
+async function endSession(everywhere) {
   if (token()) {
     await call('DELETE', `${user(me())}/tokens${everywhere ? '?everywhere=true' : ''}`, { proving: true }).catch(
       error => {

@@ -31,7 +31,7 @@ export const setNewcomer = value => remember(`newcomer.${me()}`, value || null);
 
 let renewal = Promise.resolve();
 
-/** Replaces the token by `work`, a promise. Until it settles, an error about the old token signs nobody out. */
+/** Replaces or ends the token by `work`, a promise. Until it settles, an error about the old token signs nobody out. */
 export function renewing(work) {
   renewal = work.catch(() => {}); // the caller gets the error
   return work;
