@@ -41,6 +41,15 @@ test('a community without a provider has no button', async () => {
   assert.equal(element.innerHTML, '');
 });
 
+test('the settings of a linked account name a provider that is known only later', async () => {
+  const { browser, tab } = open();
+  const text = (await tab.load('sign-on/views.js')).signOnSettings().querySelector('p');
+  await browser.advance(1_000);
+  assert.equal(text.textContent, '');
+  await browser.take().answer({ signOnProvider: 'id.example.org' });
+  assert.equal(text.textContent, 'You sign in with id.example.org. Change your password there.');
+});
+
 test('a destination stays on this site, and is used once', async () => {
   const { setDestination, takeDestination } = await open().tab.load('sign-on/destination.js');
   setDestination('//elsewhere.test/');

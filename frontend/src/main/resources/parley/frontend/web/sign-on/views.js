@@ -32,12 +32,21 @@ export function signOnButton(destination) {
   return element;
 }
 
+const passwordAdvice = () =>
+  provider()
+    ? rich('You sign in with {provider}. Change your password there.', { provider: provider() })
+    : [
+        t(
+          'Your account uses single sign-on, which is turned off. Ask an administrator for a link that sets a password.',
+        ),
+      ];
+
 /** Creates the section that replaces the password form in the settings of a linked account. */
 export function signOnSettings() {
-  const text = provider()
-    ? rich('You sign in with {provider}. Change your password there.', { provider: provider() })
-    : t('Your account uses single sign-on, which is turned off. Ask an administrator for a link that sets a password.');
-  return h('section', {}, h('h2', {}, t('Password')), h('p', {}, text));
+  const text = h('p');
+  // On a slow connection, the view appears before the provider is known.
+  communityKnown().then(() => text.append(...passwordAdvice()));
+  return h('section', {}, h('h2', {}, t('Password')), text);
 }
 
 /** Creates the warning for an administrator who makes a password link for a linked account. */
