@@ -30,7 +30,8 @@ let isDown = false;
 /** @param {string} title @param {string} content HTML */
 const page = (title, content) => `<!doctype html><html lang="en"><title>${title}</title><h1>${title}</h1>${content}`;
 
-const server = createServer().listen(0, '127.0.0.1');
+// Java's client does not repeat a POST that it sends just as the server closes an idle connection.
+const server = createServer({ keepAliveTimeout: 0 }).listen(0, '127.0.0.1');
 await once(server, 'listening');
 const provider = new Provider(`http://127.0.0.1:${server.address().port}`, {
   clients: [
