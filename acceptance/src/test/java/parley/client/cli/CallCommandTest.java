@@ -33,7 +33,9 @@ class CallCommandTest extends ClusterCommandTest {
   void sendsATokenOrAKeyOnlyWhenAsked() throws IOException {
     store.signUp("ann");
     signIn("ann");
-    run("call CreatePost " + POST).assertSays(1, "SIGN_IN_REQUIRED: ", "--as NAME");
+    run("call CreatePost " + POST)
+        .assertSays(1, "SIGN_IN_REQUIRED: ", "parley account ann", "--as ann");
+    run("call ListReports").assertSays(1, "SIGN_IN_REQUIRED: ", "--as NAME");
     assertThat(lines("call --as ann CreatePost " + POST).get(0)).contains("\"text\":\"hi\"");
     run("call --as ann ListReports --data " + operate()).assertSays(1, "ADMINISTRATORS_ONLY: ");
     assertThat(lines("call --operator ListReports --data " + operate()).get(0))

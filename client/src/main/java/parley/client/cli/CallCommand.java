@@ -144,9 +144,10 @@ final class CallCommand implements Callable<Integer> {
   /** Describes a failed call, beginning with its reason for scripts. */
   String describe(ParleyException failure) {
     String text = failure.reason().map(reason -> reason + ": ").orElse("") + failure.getMessage();
+    String name = failure.metadata().getOrDefault("name", user == null ? "NAME" : user);
     return failure.kind() != ParleyException.Kind.NOT_SIGNED_IN
         ? text
         : "%1$s; run parley account %2$s%3$s, then call with --as %2$s"
-            .formatted(text, user == null ? "NAME" : user, callers.cluster().typedServer());
+            .formatted(text, name, callers.cluster().typedServer());
   }
 }
