@@ -3,12 +3,14 @@ package parley.frontend.v1.posts;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PublicProfile;
@@ -53,7 +55,7 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
 
   private PinPostResponse pin(Call call, PinPostRequest request) {
     NamedUser user = call.user("user", request.getUser());
-    GroupRef group = authorize(call, user, request.getIndex());
+    GroupRef group = authorize(call, user, request.getIndex(), false);
     Command.Put put =
         RecordKind.PIN.put(
             user.name(), request.getIndex(), ByteString.EMPTY, Command.RecordWrite.NEW);
@@ -79,19 +81,23 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
 
   private PinPostResponse unpin(Call call, PinPostRequest request) {
     NamedUser user = call.user("user", request.getUser());
-    drop(call, user, authorize(call, user, request.getIndex()), request.getIndex());
+    drop(call, user, authorize(call, user, request.getIndex(), true), request.getIndex());
     return PinPostResponse.getDefaultInstance();
   }
 
-  /** Fails unless the caller may pin the post as this user. Returns the post's group, if any. */
-  private static GroupRef authorize(Call call, NamedUser user, long index) {
+  /**
+   * Fails unless the caller may pin or unpin the post as this user. Returns the post's group, if
+   * any.
+   */
+  private static GroupRef authorize(Call call, NamedUser user, long index, boolean unpins) {
     InputRules.checkIndex("index", index);
     call.sync();
     call.actAs(user);
     Lookup.Found found =
         call.lookUp(call.readerAs(user.name()), new Lookup(call.asOf()).command(index));
     if (!(found.commands().get(index) instanceof Command.Post post)) {
-      throw CallError.noPost("index", index);
+      Optional<GroupRef> managed = unpins ? managedGroup(call, index) : Optional.empty();
+      return managed.orElseThrow(() -> CallError.noPost("index", index));
     }
     GroupRef group = found.group(index);
     if (group.isNone() && !post.author().equals(user.name())) {
@@ -101,6 +107,22 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
       throw GroupAccess.notManager(group);
     }
     return group;
+  }
+
+  /** Returns a post's group if the caller manages it, even if the caller blocks the author. */
+  private static Optional<GroupRef> managedGroup(Call call, long index) {
+    Lookup.Found found =
+        call.lookUp(Reader.HOST.withGroups(), new Lookup(call.asOf()).command(index));
+    GroupRef group = found.group(index);
+    if (!call.caller().readsGroups()
+        || group.isNone()
+        || !(found.commands().get(index) instanceof Command.Post)) {
+      return Optional.empty();
+    }
+    return call.groups(call.reader(), List.of(), List.of(group.id())).stream()
+        .filter(GroupView::isManager)
+        .map(GroupView::ref)
+        .findFirst();
   }
 
   private static void drop(Call call, NamedUser user, GroupRef group, long index) {

@@ -120,6 +120,21 @@ class PinsTest {
   }
 
   @Test
+  void aManagerWhoBlocksTheAuthorCanUnpinButNotPin() {
+    long own = pin(tina, tina.post("trip"));
+    long hidden = pin(tina, mia.post("boots"));
+    tina.call(getBlockUserMethod(), "user: ME blocked: 'mia'");
+    assertThat(pins(mia, "class5b")).containsExactly("boots");
+
+    unpin(tina, hidden);
+    unpin(tina, hidden);
+
+    assertThat(pins(mia, "class5b")).isEmpty();
+    assertRefused(ErrorReason.POST_NOT_FOUND, () -> pin(tina, hidden));
+    assertRefused(ErrorReason.POST_NOT_FOUND, () -> unpin(mia, own));
+  }
+
+  @Test
   void aBlockerHasNoPinsLikeAnUnknownUser() {
     pin(tina, store.post("tina", "hello"));
     tina.call(getBlockUserMethod(), "user: ME blocked: 'otto'");
