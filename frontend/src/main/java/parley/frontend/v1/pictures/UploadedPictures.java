@@ -83,19 +83,50 @@ public final class UploadedPictures {
           && !add.removed())) {
         throw missing.apply(id);
       }
-      lookup.list(PostingKind.picture(add.picture().file()));
+      long key = PostingKind.picture(add.picture().file());
+      lookup.list(key).length(key);
     }
     Lookup.Found found = call.lookUp(host(call), lookup);
     List<Upload> uploads = new ArrayList<>();
     for (int i = 0; i < ids.size(); i++) {
+      AddPicture first = (AddPicture) firsts.get(ids.get(i));
+      if (isBeingErased(call, first.picture().file(), found.lists().get(i), found)) {
+        throw missing.apply(ids.get(i));
+      }
       List<Command> uses =
           found.lists().get(i).stream()
               .map(found.commands()::get)
               .filter(Objects::nonNull)
               .toList();
-      uploads.add(upload(call, ids.get(i), (AddPicture) firsts.get(ids.get(i)), uses));
+      uploads.add(upload(call, ids.get(i), first, uses));
     }
     return uploads;
+  }
+
+  /**
+   * Returns whether a file was shown after it was last added, and no longer is. Hosts erase such a
+   * file, but its upload looks intact until they have. Deleting a post for a redraft adds its
+   * pictures again.
+   *
+   * @param uses the file's list, newest first. It omits deleted uses, but its length counts them
+   */
+  private static boolean isBeingErased(
+      Call call, ByteString file, List<Long> uses, Lookup.Found found) {
+    long key = PostingKind.picture(file);
+    List<Long> additions =
+        uses.stream().filter(index -> found.commands().get(index) instanceof AddPicture).toList();
+    if (uses.size() == USES || additions.isEmpty() || additions.size() == found.length(key)) {
+      return false;
+    }
+    List<Long> shown = new ArrayList<>(uses);
+    shown.removeAll(additions);
+    if (!shown.isEmpty() && call.knows(EntryCodec.TALK_FORMAT)) {
+      // An edit stays in the list after its post is deleted. A post that remains is listed itself.
+      shown.removeAll(
+          call.lookUp(Reader.HOST, call.newest(PostingKind.edits(key), USES)).lists().get(0));
+    }
+    Lookup whenAdded = new Lookup(call.asOf()).length(key).part(0, additions.get(0), false, 1);
+    return shown.isEmpty() && call.lookUp(Reader.HOST, whenAdded).length(key) < found.length(key);
   }
 
   /**

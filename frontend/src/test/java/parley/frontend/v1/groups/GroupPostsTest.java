@@ -6,6 +6,7 @@ import static parley.proto.v1.ParleyGrpc.getAddReactionMethod;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateGroupPostMethod;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
+import static parley.proto.v1.ParleyGrpc.getDeleteMessageMethod;
 import static parley.proto.v1.ParleyGrpc.getDeletePictureMethod;
 import static parley.proto.v1.ParleyGrpc.getDeletePostMethod;
 import static parley.proto.v1.ParleyGrpc.getGetPostMethod;
@@ -273,5 +274,21 @@ class GroupPostsTest {
 
   private Person withoutHeader(String name) {
     return new Person(name, cluster.parleyClient(1, "Bearer " + store.signIn(name)));
+  }
+
+  @Test
+  void aDocumentCanBeReusedUntilItsLastPostOrMessageIsDeleted() {
+    String document =
+        "documents { name: 'a.pdf' id: %d }".formatted(store.addDocument("mia", "a.pdf").upload());
+    long first = mia.post("first", document).getIndex();
+    long message =
+        mia.call(getSendMessageMethod(), "author: ME people: 'tina' request_id: 'm' " + document)
+            .getIndex();
+    mia.call(getDeletePostMethod(), "author: ME index: " + first);
+    long second = mia.post("second", document).getIndex();
+    mia.call(getDeleteMessageMethod(), "author: ME index: " + message);
+    mia.call(getDeletePostMethod(), "author: ME keep_pictures: true index: " + second);
+
+    assertRefused(ErrorReason.DOCUMENT_NOT_FOUND, () -> mia.post("third", document));
   }
 }

@@ -186,6 +186,36 @@ class PictureMethodsTest {
     long second = post("ann", cat).getIndex();
     client.deletePost("ann", second);
     assertThat(store.command(store.index())).isEqualTo(new Command.RemovePost("ann", second));
+    assertRefused(Status.Code.NOT_FOUND, "no picture", () -> post("ann", cat));
+  }
+
+  @Test
+  void aPictureIsGoneAtOnceWithItsLastPost() {
+    long first = post("ann", cat).getIndex();
+    long second = post("ann", cat).getIndex();
+    client.deletePost("ann", second);
+    long third = post("ann", cat).getIndex();
+    client.call(
+        ParleyGrpc.getUpdatePostMethod(),
+        "author: 'ann' text: 'edited' index: %d pictures { id: %d }".formatted(first, cat));
+    client.deletePost("ann", third);
+    assertThat(picture(cat).getId()).as("an edited post shows it").isEqualTo(cat);
+
+    client.deletePost("ann", first);
+
+    assertRefused(Status.Code.NOT_FOUND, "no picture", () -> post("ann", cat));
+    assertRefused(Status.Code.NOT_FOUND, "no picture", () -> describe(cat, "my cat"));
+  }
+
+  @Test
+  void aProfileKeepsThePictureOfADeletedPost() {
+    update("picture: " + cat);
+    client.deletePost("ann", post("ann", cat).getIndex());
+    assertThat(picture(cat).getId()).isEqualTo(cat);
+
+    update("picture: 0");
+
+    assertRefused(Status.Code.NOT_FOUND, "no picture", () -> post("ann", cat));
   }
 
   @Test
