@@ -36,6 +36,18 @@ for (const [entry, expected] of [
   });
 }
 
+test('the audit log translates the host of an operator', async () => {
+  const tab = new Browser().open();
+  tab.window.document.documentElement.lang = 'de';
+  tab.window.navigator.languages = ['de'];
+  Object.assign(tab.window, { parleyCatalogue: { '(host {number})': '(Server {number})', '(host)': '(Server)' } });
+  const { auditRow } = await tab.load('report/audit.js');
+  /** @param {string} by */
+  const text = by => auditRow({ ...UNSET, by, action: 'CLOSE_REPORT' }).textContent.trim();
+  assert.equal(text('(host 12)'), 'An operator (Server 12) closed a report');
+  assert.equal(text('(host)'), 'An operator (Server) closed a report');
+});
+
 test('a notification without a name and a result claims neither', async () => {
   const { reportClosedText } = await new Browser().open().load('report/notice.js');
   assert.equal(

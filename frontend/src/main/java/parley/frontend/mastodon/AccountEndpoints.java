@@ -44,7 +44,8 @@ final class AccountEndpoints {
     if (user.getStanding() == Standing.WAITING) {
       throw new ErrorTexts.Translatable(Status.PERMISSION_DENIED, WAITING);
     }
-    return Response.json(request.entities().ownAccount(user, PreferenceEndpoints.read(request)));
+    return Response.json(
+        request.entities().accounts().ownAccount(user, PreferenceEndpoints.read(request)));
   }
 
   /** Returns the token that the app has sent, without its secret. */
@@ -86,7 +87,7 @@ final class AccountEndpoints {
   }
 
   static Response one(AppRequest request) {
-    return Response.json(request.entities().account(request.accountInPath()));
+    return Response.json(request.entities().accounts().account(request.accountInPath()));
   }
 
   static Response named(AppRequest request) {
@@ -96,8 +97,8 @@ final class AccountEndpoints {
         request
             .groups()
             .withId(found.getId())
-            .map(entities::groupAccount)
-            .orElseGet(() -> entities.account(found)));
+            .map(entities.accounts()::groupAccount)
+            .orElseGet(() -> entities.accounts().account(found)));
   }
 
   /** Reads the user or group with a name, which may have a host behind it. */
@@ -111,7 +112,7 @@ final class AccountEndpoints {
 
   /** Answers with one page of a list of users. */
   static Response list(AppRequest request, ForwardPage.Source<User> source) {
-    return list(request, request.entities()::account, source);
+    return list(request, request.entities().accounts()::account, source);
   }
 
   static Response list(
@@ -134,6 +135,6 @@ final class AccountEndpoints {
         .fillIn(
             Lists.transform(listed, User::getId),
             users.stream().map(entity).toList(),
-            request.entities()::groupAccount);
+            request.entities().accounts()::groupAccount);
   }
 }

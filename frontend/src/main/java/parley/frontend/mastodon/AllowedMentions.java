@@ -61,7 +61,8 @@ final class AllowedMentions {
                 "code",
                 "INVALID_ARGUMENT",
                 "unexpected_accounts",
-                AccountEndpoints.accounts(request, unexpected, request.entities()::account)))
+                AccountEndpoints.accounts(
+                    request, unexpected, request.entities().accounts()::account)))
         .withStatus(422);
   }
 }

@@ -128,7 +128,7 @@ final class AppErrors {
     return refusal
         .with("x-ratelimit-limit", "1")
         .with("x-ratelimit-remaining", "0")
-        .with("x-ratelimit-reset", Entities.time(nowMs + TimeUnit.SECONDS.toMillis(pauseS)))
+        .with("x-ratelimit-reset", Json.time(nowMs + TimeUnit.SECONDS.toMillis(pauseS)))
         .sentAt(nowMs);
   }
 }

@@ -141,12 +141,13 @@ final class ContextEndpoint {
             || page.getTalk().hasLastMessage()
                 && newest >= page.getTalk().getLastMessage().getIndex();
     return request
-        .namingAsync(Stream.concat(earlier.stream(), later.stream()).flatMap(Entities::names))
+        .namingAsync(
+            Stream.concat(earlier.stream(), later.stream()).flatMap(MessageEntities::names))
         .thenApply(
             entities ->
                 new ContextPart(
-                    entities.messages(earlier),
-                    entities.messages(later),
+                    entities.messages().statuses(earlier),
+                    entities.messages().statuses(later),
                     isLast
                         ? Optional.empty()
                         : Optional.of(() -> messages(request, asked, newest, left))));

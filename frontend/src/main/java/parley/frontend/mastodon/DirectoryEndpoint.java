@@ -44,6 +44,6 @@ final class DirectoryEndpoint {
                 .map(User::getName));
     Stream<User> page =
         entities.users().values().stream().sorted(order.reversed()).skip(offset).limit(limit);
-    return Response.json(Json.array(page.map(entities::account).toList()));
+    return Response.json(Json.array(page.map(entities.accounts()::account).toList()));
   }
 }

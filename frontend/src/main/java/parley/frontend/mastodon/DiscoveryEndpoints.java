@@ -78,7 +78,7 @@ final class DiscoveryEndpoints {
             .map(address -> address.users(request))
             .orElse(List.of());
     User user = AppRequest.first(found, "there is no user " + resource);
-    return Response.json(request.entities().webFinger(user))
+    return Response.json(request.entities().accounts().webFinger(user))
         .with("content-type", "application/jrd+json");
   }
 }

@@ -20,7 +20,7 @@ final class FilterEntities {
         "context",
         Lists.transform(filter.getContextsList(), FilterEntities::name),
         "expires_at",
-        filter.hasExpireTime() ? Entities.time(filter.getExpireTime()) : null,
+        filter.hasExpireTime() ? Json.time(filter.getExpireTime()) : null,
         "filter_action",
         name(filter.getAction()),
         "keywords",

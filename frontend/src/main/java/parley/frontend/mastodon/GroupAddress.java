@@ -60,7 +60,7 @@ final class GroupAddress {
   static GroupAddress ofNew(AppRequest request) {
     GroupAddress address = new GroupAddress(request, Optional.empty());
     if (address.isGroup()
-        && request.value("visibility").equals(Entities.DIRECT)
+        && request.value("visibility").equals(MessageEntities.DIRECT)
         && ANY_NAME.matcher(address.written).results().count() > 1) {
       throw AppErrors.impossible(
           Text.of(

@@ -55,11 +55,11 @@ final class GroupEndpoints {
   }
 
   static Response account(AppRequest request, Group group) {
-    return Response.json(request.entities().groupAccount(group));
+    return Response.json(request.entities().accounts().groupAccount(group));
   }
 
   static Response relationship(AppRequest request, Group group) {
-    return Response.json(Entities.membership(group));
+    return Response.json(AccountEntities.membership(group));
   }
 
   static Response list(AppRequest request, Group group) {
@@ -137,7 +137,8 @@ final class GroupEndpoints {
       return followers(request, group);
     }
     List<User> users = ForwardPage.first(members(request, group), ForwardPage.WIDEST);
-    return Response.json(AccountEndpoints.accounts(request, users, request.entities()::account));
+    return Response.json(
+        AccountEndpoints.accounts(request, users, request.entities().accounts()::account));
   }
 
   private static ForwardPage.Source<User> members(AppRequest request, Group group) {

@@ -198,7 +198,7 @@ final class InstanceEndpoints {
         .map(entities.users()::get)
         .filter(Objects::nonNull)
         .findFirst()
-        .map(entities::account);
+        .map(entities.accounts()::account);
   }
 
   private static JsonObject configuration(AppRequest request, Community community) {

@@ -6,6 +6,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
 import java.io.IOException;
 import java.util.List;
 import parley.frontend.web.JsonBytes;
@@ -84,5 +86,19 @@ final class Json {
     } else {
       json.writeObject(value);
     }
+  }
+
+  static String time(Timestamp time) {
+    return time(Timestamps.toMillis(time));
+  }
+
+  /** Always includes milliseconds, because some apps read no other form. */
+  static String time(long ms) {
+    return JsonBytes.time(ms);
+  }
+
+  /** Ids are texts, because JavaScript would round numbers beyond 2^53. */
+  static String id(long id) {
+    return Long.toString(id);
   }
 }

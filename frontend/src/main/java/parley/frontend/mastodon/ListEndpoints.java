@@ -87,7 +87,7 @@ final class ListEndpoints {
 
   private static JsonArray accounts(AppRequest request, List<Long> ids) {
     List<User> users = request.users(BatchGetUsersRequest.newBuilder().addAllIds(ids));
-    return Json.array(users.stream().map(request.entities()::account).toList());
+    return Json.array(users.stream().map(request.entities().accounts()::account).toList());
   }
 
   static Response addMembers(AppRequest request) {

@@ -366,11 +366,12 @@ final class LiveTimelines {
     String self = request.self();
     Talk talk = TalkEndpoints.after(message, self);
     return request
-        .namingAsync(Entities.names(message))
+        .namingAsync(MessageEntities.names(message))
         .thenAccept(
             entities -> {
-              tellEach("conversation", entities.conversation(talk, self), List.of(TALKS));
-              entities
+              tellEach(
+                  "conversation", entities.messages().conversation(talk, self), List.of(TALKS));
+              new NotificationEntities(entities)
                   .notifications(NotificationEndpoints.of(message, self), Map.of())
                   .forEach(each -> tellEach("notification", each, NOTIFICATIONS));
             });

@@ -50,7 +50,7 @@ final class MarkerEndpoints {
           object(
               "last_read_id", Long.toString(readIndex),
               "version", 0,
-              "updated_at", Entities.time(clusterMs.getAsLong())));
+              "updated_at", Json.time(clusterMs.getAsLong())));
     }
   }
 

@@ -79,6 +79,6 @@ final class MediaEndpoints {
   }
 
   private static Response answer(AppRequest request, Picture picture) {
-    return Response.json(request.entities().attachment(picture));
+    return Response.json(request.entities().media().attachment(picture));
   }
 }

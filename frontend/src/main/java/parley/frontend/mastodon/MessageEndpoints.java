@@ -138,8 +138,9 @@ final class MessageEndpoints {
 
   /** Converts one message. */
   static JsonObject status(AppRequest request, TalkMessage message) {
-    Entities entities = request.naming(Entities.names(message));
-    return StatusEndpoints.only(entities.messages(List.of(message)), message.getAuthor());
+    Entities entities = request.naming(MessageEntities.names(message));
+    return StatusEndpoints.only(
+        entities.messages().statuses(List.of(message)), message.getAuthor());
   }
 
   /**

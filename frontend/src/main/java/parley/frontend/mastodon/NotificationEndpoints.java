@@ -119,8 +119,8 @@ final class NotificationEndpoints {
     List<String> wanted = request.all("types");
     List<String> unwanted = request.all("exclude_types");
     return KINDS.stream()
-        .filter(kind -> wanted.isEmpty() || wanted.contains(Entities.type(kind)))
-        .filter(kind -> !unwanted.contains(Entities.type(kind)))
+        .filter(kind -> wanted.isEmpty() || wanted.contains(NotificationEntities.type(kind)))
+        .filter(kind -> !unwanted.contains(NotificationEntities.type(kind)))
         .toList();
   }
 
@@ -177,7 +177,7 @@ final class NotificationEndpoints {
                 each ->
                     Stream.concat(
                         Stream.of(each.getUser(), each.getAbout()),
-                        Entities.names(each.getMessage())))
+                        MessageEntities.names(each.getMessage())))
             .filter(name -> !name.isEmpty());
     List<Post> posts =
         all.stream().filter(Notification::hasPost).map(Notification::getPost).toList();
@@ -187,7 +187,9 @@ final class NotificationEndpoints {
             : CompletableFuture.completedStage(Map.of());
     return request
         .namingAsync(Stream.concat(users, Entities.names(posts)))
-        .thenCombine(reports, (entities, byIndex) -> entities.notifications(all, byIndex));
+        .thenCombine(
+            reports,
+            (entities, byIndex) -> new NotificationEntities(entities).notifications(all, byIndex));
   }
 
   /**

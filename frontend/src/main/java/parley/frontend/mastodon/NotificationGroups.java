@@ -35,7 +35,8 @@ final class NotificationGroups {
 
   /** Returns the id of the notification whose group is in the path. */
   private static long id(AppRequest request) {
-    return AppRequest.id(request.http().part("id").replaceFirst("^" + Entities.GROUP, ""));
+    return AppRequest.id(
+        request.http().part("id").replaceFirst("^" + NotificationEntities.GROUP, ""));
   }
 
   /** Converts Notifications into GroupedNotificationsResults, which have each entity once. */

@@ -45,12 +45,14 @@ final class RelationshipEndpoints {
                 .setViewer(request.self())
                 .addAllIds(request.ids("id")));
     return Response.json(
-        request.groups().fillIn(request.ids("id"), entities(request, users), Entities::membership));
+        request
+            .groups()
+            .fillIn(request.ids("id"), entities(request, users), AccountEntities::membership));
   }
 
   private static List<JsonObject> entities(AppRequest request, List<User> users) {
     Iterator<Relationship> own = ownSettings(request, users).iterator();
-    return users.stream().map(user -> Entities.relationship(user, own.next())).toList();
+    return users.stream().map(user -> AccountEntities.relationship(user, own.next())).toList();
   }
 
   /** Follows are public in an open community, so an app whose token has ended still gets them. */
@@ -84,7 +86,7 @@ final class RelationshipEndpoints {
     User other = request.accountInPath(request.self());
     change.setUser(request.self()).setOther(other.getName());
     return Response.json(
-        Entities.relationship(
+        AccountEntities.relationship(
             other, request.call(ParleyGrpc.getUpdateRelationshipMethod(), change.build())));
   }
 
@@ -198,7 +200,7 @@ final class RelationshipEndpoints {
   static Response muted(AppRequest request) {
     return AccountEndpoints.list(
         request,
-        request.entities()::mutedAccount,
+        request.entities().accounts()::mutedAccount,
         ForwardPage.source(
             request,
             ParleyGrpc.getListMutedMethod(),

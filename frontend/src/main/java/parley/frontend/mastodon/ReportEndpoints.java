@@ -34,7 +34,9 @@ final class ReportEndpoints {
     report.setAboutId(about).setText(text(request, request.community()));
     Report added = request.call(ParleyGrpc.getAddReportMethod(), report.build());
     return answer(
-        request, request.entities().report(added, request.accountOrPlaceholder(about, "")));
+        request,
+        new NotificationEntities(request.entities())
+            .report(added, request.accountOrPlaceholder(about, "")));
   }
 
   /** Returns the numbers of the rules that the app names. */

@@ -44,7 +44,9 @@ final class SearchEndpoints {
           isLink
               ? address.map(at -> at.users(request)).orElse(List.of())
               : users(request, pageLinks);
-      found.add("accounts", AccountEndpoints.accounts(request, users, request.entities()::account));
+      found.add(
+          "accounts",
+          AccountEndpoints.accounts(request, users, request.entities().accounts()::account));
     }
     if (wants(request, "statuses")) {
       List<Post> posts =
@@ -65,7 +67,8 @@ final class SearchEndpoints {
 
   static Response accounts(AppRequest request) {
     List<User> users = users(request, PageLinks.of(request, AccountEndpoints.PAGE_MAX));
-    return Response.json(AccountEndpoints.accounts(request, users, request.entities()::account));
+    return Response.json(
+        AccountEndpoints.accounts(request, users, request.entities().accounts()::account));
   }
 
   /**

@@ -109,7 +109,7 @@ final class StatusEndpoints {
       throw AppErrors.impossible(
           Text.of(
               "Everybody who can read here sees all posts; a post cannot be {visibility}.",
-              visibility));
+              visibilityName(visibility)));
     }
   }
 
@@ -124,8 +124,18 @@ final class StatusEndpoints {
           Text.of(
               "This post is {visibility}, and an edit can't change that. Delete it, and post it"
                   + " again.",
-              present));
+              visibilityName(present)));
     }
+  }
+
+  private static Text visibilityName(String visibility) {
+    return switch (visibility) {
+      case "public" -> Text.of("visibility|public");
+      case "unlisted" -> Text.of("unlisted");
+      case "private" -> Text.of("visibility|private");
+      case "direct" -> Text.of("visibility|direct");
+      default -> Text.verbatim(visibility);
+    };
   }
 
   /** Answers with the text as its author has written it. */
@@ -202,7 +212,7 @@ final class StatusEndpoints {
 
   private static Response reply(AppRequest request, Post parent) {
     GroupAddress address = GroupAddress.within(request, parent);
-    if (address.isGroup() && request.value("visibility").equals(Entities.DIRECT)) {
+    if (address.isGroup() && request.value("visibility").equals(MessageEntities.DIRECT)) {
       if (AddressedText.read(request, address.text()).first().isEmpty()) {
         // Otherwise "@class5b about @dora" would go to Dora.
         throw AppErrors.impossible(
@@ -231,7 +241,7 @@ final class StatusEndpoints {
           draft,
           () -> answer(request, request.call(ParleyGrpc.getCreateGroupPostMethod(), draft)));
     }
-    if (request.value("visibility").equals(Entities.DIRECT)) {
+    if (request.value("visibility").equals(MessageEntities.DIRECT)) {
       return MessageEndpoints.write(request, address.text(), replyTo);
     }
     checkVisibility(request);

@@ -87,7 +87,8 @@ final class StatusRenderer {
     parts.add(ACCOUNT);
     parts.add(
         fragment(
-            new Key(entities.origin(), author, List.of()), () -> entities.accountFields(author)));
+            new Key(entities.origin(), author, List.of()),
+            () -> entities.accounts().accountFields(author)));
     parts.add(REBLOG);
   }
 

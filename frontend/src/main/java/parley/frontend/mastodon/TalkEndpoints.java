@@ -40,8 +40,9 @@ final class TalkEndpoints {
   private static JsonArray conversations(AppRequest request, List<Talk> talks) {
     String self = request.self();
     Entities entities =
-        request.naming(Stream.concat(Stream.of(self), talks.stream().flatMap(Entities::names)));
-    return Json.array(Lists.transform(talks, talk -> entities.conversation(talk, self)));
+        request.naming(
+            Stream.concat(Stream.of(self), talks.stream().flatMap(MessageEntities::names)));
+    return Json.array(Lists.transform(talks, talk -> entities.messages().conversation(talk, self)));
   }
 
   /** Marks a talk as read up to its last message. */

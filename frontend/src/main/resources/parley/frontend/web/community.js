@@ -81,6 +81,12 @@ export const publicTitle = () => (isClosed() ? t('timeline|Everyone') : t('timel
 /** Returns whether the `by` of a deed or link is the operator of a host, such as "(host 2)". */
 export const isOperator = by => by.startsWith('(');
 
+/** Translates such a `by`. Without a number, it stands for any host. @param {string} by */
+export function hostLabel(by) {
+  const number = Number(/\d+/.exec(by)?.[0]);
+  return number ? t('(host {number})', { number }) : t('(host)');
+}
+
 /** Creates the sections in which the community describes itself: text, rules and contact. */
 export function introduction() {
   const { about, rules = [], contact } = community;

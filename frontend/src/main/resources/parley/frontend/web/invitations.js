@@ -1,5 +1,5 @@
 /** Lets administrators make, list and withdraw the links that let people in. */
-import { administers, isOperator } from './community.js';
+import { administers, hostLabel, isOperator } from './community.js';
 import { ask, field, form, h, openDialog, say, wrong } from './dom.js';
 import { pagedFeed, settle } from './feed.js';
 import { list, rich, t } from './i18n/translate.js';
@@ -52,7 +52,7 @@ export function linkWords(invitation) {
     ? t('{used} of {total} used', { used, total: links * people })
     : t('{count, plural, one {used # time} other {used # times}}', { count: used });
   const end = finished ? t('invitation|ended') : endTime ? t('ends {time}', { time: until(endTime) }) : t('never ends');
-  const made = { day: createTime ? dayOf(createTime) : '', user: by };
+  const made = { day: createTime ? dayOf(createTime) : '', user: isOperator(by) ? hostLabel(by) : by };
   return [
     firstLabel && h('div', {}, h('bdi', { class: 'name' }, firstLabel, links > 1 && ' …')),
     h('span', {}, purpose(invitation)),

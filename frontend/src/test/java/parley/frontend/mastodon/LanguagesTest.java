@@ -91,4 +91,12 @@ class LanguagesTest extends MastodonTest {
         .startsWith("422 ⟦This is too long.");
     assertThat(refusal(send("/api/v1/push/subscription"))).startsWith("422 Name the address");
   }
+
+  @Test
+  void theVisibilityInAnErrorIsTranslated() throws Exception {
+    assertThat(refusal(send("/api/v1/statuses", "status", "x", "visibility", "private")))
+        .contains("cannot be ⟦private⟧.");
+    assertThat(refusal(send("/api/v1/statuses", "status", "x", "visibility", "local")))
+        .contains("cannot be local.");
+  }
 }

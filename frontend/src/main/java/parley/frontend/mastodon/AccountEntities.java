@@ -1,0 +1,249 @@
+package parley.frontend.mastodon;
+
+import static parley.frontend.mastodon.Json.id;
+import static parley.frontend.mastodon.Json.object;
+import static parley.frontend.mastodon.Json.time;
+
+import com.google.gson.JsonObject;
+import com.google.protobuf.Timestamp;
+import java.util.List;
+import java.util.Optional;
+import parley.proto.v1.Group;
+import parley.proto.v1.GroupRole;
+import parley.proto.v1.Preferences;
+import parley.proto.v1.Relationship;
+import parley.proto.v1.Standing;
+import parley.proto.v1.User;
+
+/**
+ * Converts users and groups into Mastodon's objects, with addresses at the {@link Entities#origin}.
+ */
+record AccountEntities(String origin) {
+  /** With these two permissions of Mastodon, apps offer the notifications for administrators. */
+  private static final int MANAGE_REPORTS = 0x10;
+
+  private static final int MANAGE_USERS = 0x400;
+
+  /** Converts a user into an Account. */
+  JsonObject account(User user) {
+    return object(accountFields(user));
+  }
+
+  /** Returns the names and values of an Account. They depend only on the user and the origin. */
+  Object[] accountFields(User user) {
+    String avatar =
+        user.hasPicture()
+            ? new MediaEntities(origin).address(user.getPicture()) + "/small"
+            : origin + "/avatars/" + user.getName();
+    // Apps know by the end of this address that there is no header. They show something else then.
+    String header = origin + "/headers/original/missing.png";
+    return new Object[] {
+      "id",
+      id(user.getId()),
+      "username",
+      user.getName(),
+      "acct",
+      user.getName(),
+      "display_name",
+      user.getDisplayName(),
+      // Only administrators get a reason to join, and apps have no other place for it.
+      "note",
+      Html.of(
+          user.getJoinReason().isEmpty()
+              ? user.getAbout()
+              : (user.getJoinReason() + "\n\n" + user.getAbout()).strip(),
+          origin,
+          Optional::of),
+      "url",
+      url(user),
+      "uri",
+      url(user),
+      "avatar",
+      avatar,
+      "avatar_static",
+      avatar,
+      "header",
+      header,
+      "header_static",
+      header,
+      "created_at",
+      time(user.getCreateTime()),
+      "last_status_at",
+      user.hasLastPostTime() ? date(user.getLastPostTime()) : null,
+      "followers_count",
+      user.getFollowerCount(),
+      "following_count",
+      user.getFolloweeCount(),
+      "statuses_count",
+      user.getPostCount(),
+      "locked",
+      false,
+      "bot",
+      false,
+      "group",
+      false,
+      "discoverable",
+      true,
+      "indexable",
+      true,
+      "noindex",
+      false,
+      "hide_collections",
+      false,
+      "fields",
+      List.of(),
+      "emojis",
+      List.of(),
+      "roles",
+      isAdministrator(user) ? List.of(role(user)) : List.of()
+    };
+  }
+
+  private static boolean isAdministrator(User user) {
+    return user.getStanding() == Standing.ADMINISTRATOR;
+  }
+
+  /**
+   * Converts a user's standing into a Role. In Mastodon, -99 is the role of users who have none.
+   */
+  private static JsonObject role(User user) {
+    boolean administers = isAdministrator(user);
+    return object(
+        "id",
+        administers ? "1" : "-99",
+        "name",
+        administers ? "Administrator" : "",
+        "permissions",
+        Integer.toString(administers ? MANAGE_REPORTS | MANAGE_USERS : 0),
+        "color",
+        "",
+        "highlighted",
+        administers);
+  }
+
+  /** Converts a user whom the app's user has muted. */
+  JsonObject mutedAccount(User user) {
+    JsonObject account = account(user);
+    String end = user.hasMuteEndTime() ? time(user.getMuteEndTime()) : null;
+    account.addProperty("mute_expires_at", end);
+    return account;
+  }
+
+  /**
+   * Does the same for the app's own user. The source has no {@code indexable}: with it, the
+   * official Android app offers a switch, and hides that Parley refuses the change.
+   */
+  JsonObject ownAccount(User user, Preferences defaults) {
+    JsonObject account = account(user);
+    account.add(
+        "source",
+        object(
+            "privacy",
+            defaults.getUnlisted() ? "unlisted" : "public",
+            "sensitive",
+            false,
+            "language",
+            defaults.getLanguage().isEmpty() ? null : defaults.getLanguage(),
+            "note",
+            user.getAbout(),
+            "fields",
+            List.of(),
+            "follow_requests_count",
+            0,
+            "hide_collections",
+            false,
+            "discoverable",
+            true));
+    account.add("role", role(user));
+    return account;
+  }
+
+  /** Converts a user, as read for a viewer, into a Relationship. */
+  static JsonObject relationship(User user, Relationship own) {
+    return object(
+        "id",
+        id(user.getId()),
+        "following",
+        user.getFollowedByViewer(),
+        "followed_by",
+        user.getFollowsViewer(),
+        "showing_reblogs",
+        user.getFollowedByViewer(),
+        "notifying",
+        own.getNotify(),
+        "languages",
+        null,
+        "blocking",
+        user.getBlockedByViewer(),
+        "blocked_by",
+        false,
+        "muting",
+        user.getMutedByViewer(),
+        "muting_notifications",
+        user.getMutedByViewer(),
+        "requested",
+        false,
+        "requested_by",
+        false,
+        "domain_blocking",
+        false,
+        "endorsed",
+        false,
+        "note",
+        own.getNote());
+  }
+
+  /** Converts a group into an Account. */
+  JsonObject groupAccount(Group group) {
+    JsonObject account = account(GroupLookup.asUser(group));
+    account.addProperty("group", true);
+    account.addProperty("locked", group.getClosed());
+    return account;
+  }
+
+  /** Converts the user's role in a group into a Relationship. */
+  static JsonObject membership(Group group) {
+    boolean isMember = GroupLookup.isMember(group);
+    JsonObject relationship =
+        relationship(
+            User.newBuilder().setId(group.getId()).setFollowedByViewer(isMember).build(),
+            Relationship.newBuilder().setNotify(isMember && group.getNotify()).build());
+    relationship.addProperty("requested", group.getRole() == GroupRole.REQUESTED);
+    return relationship;
+  }
+
+  /** Converts a user into a Mention. */
+  JsonObject mention(User user) {
+    return object(
+        "id", id(user.getId()),
+        "username", user.getName(),
+        "acct", user.getName(),
+        "url", url(user));
+  }
+
+  /** Converts a user into a description for WebFinger (RFC 7033). */
+  JsonObject webFinger(User user) {
+    return object(
+        "subject",
+        "acct:%s@%s".formatted(user.getName(), origin.replaceFirst("^https?://", "")),
+        "aliases",
+        List.of(url(user)),
+        "links",
+        List.of(
+            object(
+                "rel",
+                "http://webfinger.net/rel/profile-page",
+                "type",
+                "text/html",
+                "href",
+                url(user))));
+  }
+
+  private String url(User user) {
+    return origin + "/@" + user.getName();
+  }
+
+  private static String date(Timestamp time) {
+    return time(time).substring(0, "2026-12-31".length());
+  }
+}
