@@ -12,6 +12,7 @@ import parley.common.config.ConfigException;
 import parley.common.config.Host;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
+import parley.common.config.SetupHost;
 import parley.common.terminal.FileProblem;
 import parley.common.terminal.Utf8Input;
 import parley.coordinator.supervision.ArchiveMaker;
@@ -73,6 +74,7 @@ public final class HostCommand {
       throws ConfigException, StartFailure, IOException {
     ClusterConfig config = ClusterConfig.load(arguments.conf());
     Host host = config.host(arguments.hostId());
+    SetupHost.requireData(config, arguments.folder());
     HostStart start = new HostStart(home, arguments, config);
     Map<ProcessKind, String> obstacles = takenPorts(start, new Ports(config, host));
     try {

@@ -256,7 +256,7 @@ public final class ClusterConfig {
     return settings;
   }
 
-  private Path zooCfg() {
+  Path zooCfg() {
     return folder.resolve("zoo.cfg");
   }
 

@@ -48,6 +48,14 @@ public record HostFolder(Path path) {
   }
 
   /**
+   * Returns whether the timeline service would create a new database; false if this user cannot
+   * tell.
+   */
+  public boolean lacksDatabase() {
+    return Files.notExists(timeline().resolve("timeline.mv.db"));
+  }
+
+  /**
    * Returns the file with the number of records that each host has ever acknowledged. It is outside
    * the timeline service's folder, so that a restored old copy of the folder does not restore this
    * file.

@@ -23,6 +23,7 @@ import parley.common.config.Host;
 import parley.common.config.OperatorKey;
 import parley.common.config.ProcessKind;
 import parley.common.config.Settings;
+import parley.common.config.SetupHost;
 import parley.common.tls.ClusterKey;
 import parley.common.tls.HostAddresses;
 import parley.common.tls.HostCertificate;
@@ -110,6 +111,8 @@ final class TimelineService {
     SecureRandom random = new SecureRandom();
     Halt halt = (why, cause) -> halt(process, why, cause);
 
+    // A supervisor restarts this process without the checks of the start script.
+    SetupHost.requireData(config, process.folder());
     ReplicaStorage storage = openStorage(process, random);
     long incarnation = storage.durableState().incarnation();
     requireFounders(storage.durableState().founders().keySet(), config.voters());

@@ -19,6 +19,7 @@ import parley.client.v1.ParleyClient;
 import parley.common.config.ConfigException;
 import parley.common.config.OperatorKey;
 import parley.common.config.Settings;
+import parley.common.config.SetupHost;
 
 /** Starts, stops and queries this machine's host. Uses the package's service if systemd runs. */
 record LocalHost(Path home, SetupFiles files) {
@@ -66,7 +67,7 @@ record LocalHost(Path home, SetupFiles files) {
   /** Returns why browsers cannot use the host yet. */
   Optional<String> httpsProblem() throws ConfigException {
     Settings settings = files.config().settings();
-    ServerAddress frontend = new ServerAddress(SetupFiles.HOST.address(), settings.frontendPort());
+    ServerAddress frontend = new ServerAddress(SetupHost.HOST.address(), settings.frontendPort());
     try (ClusterProbe probe = new ClusterProbe(List.of(frontend), Trust.ANYBODY)) {
       ClusterStatus status = probe.status(CALL_TIMEOUT);
       String problem = status.hosts().get(0).problem();

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import parley.client.cli.shared.UserError;
 import parley.common.config.ClusterConfig;
 import parley.common.config.Settings;
+import parley.common.config.SetupHost;
 import parley.common.terminal.PortProblem;
 
 /** Finds DNS and port problems early, because certificate authorities limit failed attempts. */
@@ -55,7 +56,7 @@ final class NetworkChecks {
             config.zooKeeperClientPort(),
             SetupFiles.PEER_PORT,
             SetupFiles.ELECTION_PORT)) {
-      requireFree(new InetSocketAddress(SetupFiles.HOST.address(), port));
+      requireFree(new InetSocketAddress(SetupHost.HOST.address(), port));
     }
   }
 

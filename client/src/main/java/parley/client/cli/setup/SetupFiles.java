@@ -1,5 +1,8 @@
 package parley.client.cli.setup;
 
+import static parley.common.config.SetupHost.HOST;
+import static parley.common.config.SetupHost.MARKER;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +10,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import parley.client.cli.shared.UserError;
@@ -16,17 +18,15 @@ import parley.common.config.ConfigException;
 import parley.common.config.Host;
 import parley.common.config.HostFolder;
 import parley.common.config.Settings;
+import parley.common.config.SetupHost;
 import parley.common.terminal.Utf8Input;
 import parley.common.tls.ClusterKey;
 
 /** Edits the configuration of a single host. Keeps other settings, comments, owners and modes. */
 record SetupFiles(Path conf, Path data) {
-  static final Host HOST = new Host(1, "127.0.0.1");
+
   static final int PEER_PORT = 2888;
   static final int ELECTION_PORT = 3888;
-
-  /** Distinguishes this host from one that an operator has configured. */
-  private static final String MARKER = "# Written by parley setup.";
 
   /** Below this size, the default reserve for posts is more than a tenth of the disk. */
   private static final long SMALL_DISK_MB = 100_000;
@@ -39,14 +39,14 @@ record SetupFiles(Path conf, Path data) {
       throw new UserError(
           "this user cannot change %s; run: sudo parley setup".formatted(conf.toRealPath()));
     }
-    List<Host> hosts = List.copyOf(ClusterConfig.load(conf).hosts().values());
+    ClusterConfig config = ClusterConfig.load(conf);
     SetupFiles files =
         new SetupFiles(
             conf.toRealPath(), Files.exists(data) ? data.toRealPath() : data.toAbsolutePath());
-    if (hosts.equals(List.of(HOST)) && Utf8Input.text(files.zooCfg()).contains(MARKER)) {
+    if (SetupHost.matches(config)) {
       return files;
     }
-    if (!hosts.stream().allMatch(Host::isExample)) {
+    if (!config.hosts().values().stream().allMatch(Host::isExample)) {
       throw new UserError(
           "%s already describes a cluster, so nothing was changed; see HTTPS and Closing a community in operations.md"
               .formatted(files.zooCfg()));
@@ -80,7 +80,7 @@ record SetupFiles(Path conf, Path data) {
     Settings settings = config().settings();
     return settings.httpsListensOnAll()
         && !settings.httpsName().isEmpty()
-        && Files.exists(folder().timeline());
+        && !folder().lacksDatabase();
   }
 
   /** Validates the final settings on a private copy, and returns them. */

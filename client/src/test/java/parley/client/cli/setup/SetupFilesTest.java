@@ -1,13 +1,17 @@
 package parley.client.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.common.config.SetupHost;
 import parley.common.tls.ClusterKey;
 
 class SetupFilesTest {
@@ -30,7 +34,7 @@ class SetupFilesTest {
 
   @Test
   void otherSettingsCommentsAndTheModeStay() throws Exception {
-    assertThat(files.config().hosts().values()).containsExactly(SetupFiles.HOST);
+    assertThat(files.config().hosts().values()).containsExactly(SetupHost.HOST);
     assertThat(files.config().settings().httpsName()).isEqualTo("talk.test");
     assertThat(files.config().settings().push()).isFalse();
     assertThat(files.settings()).content().startsWith("# Ours");
@@ -46,9 +50,39 @@ class SetupFilesTest {
 
     SetupFiles.open(conf, data).makePrivate();
 
+    assertThatCode(this::checkStart).doesNotThrowAnyException();
     assertThat(files.config().settings().hasHttps()).isFalse();
     assertThat(files.config().settings().httpsListensOnAll()).isFalse();
     assertThat(ClusterKey.file(conf)).hasBinaryContent(key);
     assertThat(conf.resolve("zoo.cfg")).hasContent(hosts);
+  }
+
+  @Test
+  void publicHostStartsOnlyWithItsDatabase() throws Exception {
+    assertThatThrownBy(this::checkStart)
+        .hasMessageContainingAll(data.toString(), "parley restore", "parley setup");
+
+    Path emptyDisk = Files.createDirectories(files.folder().timeline());
+    assertThatThrownBy(this::checkStart).hasMessageContaining("data is missing");
+    assertThat(files.isPublic()).isFalse();
+
+    Files.createFile(emptyDisk.resolve("timeline.mv.db"));
+    assertThatCode(this::checkStart).doesNotThrowAnyException();
+    assertThat(files.isPublic()).isTrue();
+  }
+
+  @Test
+  void hostsThatAnOperatorHasConfiguredStartWithoutData() throws Exception {
+    String written = Files.readString(conf.resolve("zoo.cfg"));
+    String byHand = written.replace(SetupHost.MARKER, "");
+    String moved = written + "server.2=127.0.0.2:2888:3888\nserver.3=127.0.0.3:2888:3888\n";
+    for (String hosts : List.of(byHand, moved)) {
+      Files.writeString(conf.resolve("zoo.cfg"), hosts);
+      assertThatCode(this::checkStart).doesNotThrowAnyException();
+    }
+  }
+
+  private void checkStart() throws Exception {
+    SetupHost.requireData(files.config(), files.folder());
   }
 }
