@@ -37,9 +37,9 @@ public enum RecordKind {
   PIN(11, 5, 0, Readers.OWNER),
   /**
    * Each write under key 0 asks the primary's frontend to check the owner at the sign-on provider.
-   * It has no value.
+   * The value has the ids of the newest logout tokens, separated by spaces.
    */
-  SIGN_ON_CHECK(12, 1, 0, Readers.HOSTS);
+  SIGN_ON_CHECK(12, 1, 1_024, Readers.HOSTS);
 
   /** Who may read the records of a kind. */
   public enum Readers {

@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.log.Command;
 
@@ -38,7 +40,7 @@ record AccountCheck(
     } else if (!host.onLoop(isPrimary)) {
       return host.nowMs();
     }
-    return stored.isPresent() ? refresh(account, stored.get()) : endOldTokens(user, account);
+    return stored.isPresent() ? refresh(account, stored.get()) : endOldAccess(user, account);
   }
 
   private long refresh(PrivateAccount account, RefreshTokens.Stored stored)
@@ -106,15 +108,35 @@ record AccountCheck(
     }
   }
 
-  /** Returns when the next of the remaining tokens must end. */
-  private long endOldTokens(String user, PrivateAccount account) {
+  /** Ends the tokens and password links that are too old. Returns when the next one must end. */
+  private long endOldAccess(String user, PrivateAccount account) {
     long nowMs = host.nowMs();
+    List<CommunityView.Invitation> links = host.community().passwordLinksOf(user);
+    // Links go first, because after a crash the next check needs the tokens to compute their end.
+    links.stream()
+        .filter(link -> endMs(link, account) <= nowMs)
+        .forEach(link -> host.submit(new Command.RemoveLinks(link.index())));
     host.removeTokens(user, account.tokens().stream().filter(token -> endMs(token) <= nowMs));
-    return account.tokens().stream()
-        .mapToLong(AccountCheck::endMs)
+    return LongStream.concat(
+            account.tokens().stream().mapToLong(AccountCheck::endMs),
+            links.stream().mapToLong(link -> endMs(link, account)))
         .filter(ms -> ms > nowMs)
         .min()
         .orElse(REGULAR);
+  }
+
+  /**
+   * A link ends with the last sign-in. A later one may be meant to let the person back in, so only
+   * its age counts.
+   */
+  private static long endMs(CommunityView.Invitation link, PrivateAccount account) {
+    long signedOutMs =
+        account.tokens().stream()
+            .mapToLong(AccountCheck::endMs)
+            .filter(ms -> ms > link.timeMs())
+            .max()
+            .orElse(Long.MAX_VALUE);
+    return Math.min(signedOutMs, link.timeMs() + UNCHECKED_AGE_MS_MAX);
   }
 
   private static long endMs(Command.Token token) {

@@ -1,12 +1,16 @@
 package parley.frontend.oidc;
 
+import com.google.common.base.Splitter;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.Outcome;
 import parley.log.RecordKind;
 
 /**
@@ -14,6 +18,12 @@ import parley.log.RecordKind;
  * HostSteps} do.
  */
 record LogoutEndpoint(HostSteps host, Provider provider) {
+  private static final RecordKind KIND = RecordKind.SIGN_ON_CHECK;
+  private static final int IDS_MAX = 32;
+
+  /** The ids of an account's finished logouts, newest first, and the index of their record. */
+  private record Finished(List<String> ids, long index) {}
+
   /**
    * Answers 200 after the commit, even if nobody was signed in; 400 for an invalid token; 503
    * without the provider's keys.
@@ -24,7 +34,7 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
     try {
       Provider.Logout logout = provider.logout(token);
       if (host.onLoop(() -> host.services().knows(EntryCodec.SIGN_ON_FORMAT))) {
-        usersOf(logout).forEach(user -> signOut(user, logout.session()));
+        usersOf(logout).forEach(user -> signOut(user, logout));
         host.sync(); // Otherwise this frontend might still accept the tokens after the response.
       }
       return respond(200, new JsonObject());
@@ -44,7 +54,16 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
     return logout.session().isEmpty() ? List.of() : host.signedOnUsers(logout.session());
   }
 
-  private void signOut(String user, ByteString session) {
+  /**
+   * Recognizes a replay by its id. Comparing times would ignore a genuine logout if a clock is
+   * wrong.
+   */
+  private void signOut(String user, Provider.Logout logout) {
+    Finished earlier = finished(user);
+    if (earlier.ids.contains(logout.id())) {
+      return;
+    }
+    ByteString session = logout.session();
     if (session.isEmpty()) {
       host.submit(new Command.RemoveToken(user, ByteString.EMPTY));
     } else {
@@ -52,9 +71,35 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
           user,
           host.account(user).tokens().stream().filter(token -> token.session().equals(session)));
     }
-    // Only the primary checks. If two hosts used one refresh token, the provider would refuse the
-    // second, and so sign the person out.
-    host.submit(RecordKind.SIGN_ON_CHECK.put(user, 0, ByteString.EMPTY, Command.RecordWrite.ANY));
+    // This follows the removals, so that the provider's retry finishes the work after a crash.
+    while (finish(user, logout.id(), earlier) == Outcome.OUT_OF_SEQUENCE) {
+      host.sync();
+      earlier = finished(user);
+    }
+  }
+
+  private Finished finished(String user) {
+    return host.records(user, KIND).stream()
+        .findFirst()
+        .map(
+            found ->
+                new Finished(
+                    Splitter.on(' ').omitEmptyStrings().splitToList(found.value().toStringUtf8()),
+                    found.index()))
+        .orElse(new Finished(List.of(), Command.RecordWrite.NEW));
+  }
+
+  /**
+   * Stores the id, which also makes the primary check the account. If two hosts used one refresh
+   * token, the provider would refuse the second, and so sign the person out.
+   */
+  private Outcome finish(String user, String id, Finished earlier) {
+    String ids =
+        Stream.concat(Stream.of(id), earlier.ids.stream())
+            .distinct()
+            .limit(IDS_MAX)
+            .collect(Collectors.joining(" "));
+    return host.submit(KIND.put(user, 0, ByteString.copyFromUtf8(ids), earlier.index));
   }
 
   private static Response respond(int status, JsonObject body) {

@@ -1,7 +1,9 @@
 package parley.frontend.oidc;
 
 import com.google.common.base.Strings;
+import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
+import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.oauth2.sdk.AccessTokenResponse;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
@@ -33,7 +35,9 @@ import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,8 +75,12 @@ final class Provider {
     }
   }
 
-  /** A valid logout token. It may lack either the identity or the session. */
-  record Logout(Identity identity, ByteString session) {}
+  /**
+   * A valid logout token. It may lack either the identity or the session.
+   *
+   * @param id 16 hexadecimal digits that distinguish it from the person's other logout tokens
+   */
+  record Logout(String id, Identity identity, ByteString session) {}
 
   /**
    * @param sender must limit the duration and size of each response, and follow no redirect
@@ -201,8 +209,16 @@ final class Provider {
 
   /** Validates a logout token, which anybody may have sent. */
   Logout logout(String logoutToken) throws ProviderException {
-    Person person = person(validator.logoutToken(logoutToken).getClaims());
-    return new Logout(person.identity(), person.session());
+    JWTClaimsSet claims = validator.logoutToken(logoutToken);
+    Person person = person(claims.getClaims());
+    // The token's text is no id, because a signature has several valid forms. The time and the
+    // session protect against a provider that repeats a jti.
+    String unique =
+        claims.getJWTID() + " " + claims.getIssueTime().toInstant() + " " + claims.getClaim("sid");
+    String id =
+        HexFormat.of()
+            .toHexDigits(Hashing.sha256().hashString(unique, StandardCharsets.UTF_8).asLong());
+    return new Logout(id, person.identity(), person.session());
   }
 
   private Person person(Map<String, Object> claims) {

@@ -297,6 +297,33 @@ class LeaverChecksTest extends SignOnFixture {
     assertThat(linkUsers()).containsExactly("ann", "cy", "");
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 14", "true, 24"})
+  void withoutARefreshTokenPasswordLinksEndWithTheLastSignInOrAfter24Hours(
+      boolean hasSignedOut, int hours) throws Exception {
+    start();
+    provider.setIssuesRefreshTokens(false);
+    join("ann");
+    pass(HOUR);
+    ParleyClient ann = client(signIn("ann"));
+    ParleyClient operator = cluster.operator(2);
+    store.setStanding("ann", Standing.ADMINISTRATOR);
+    store.createUsers("bob", "cy");
+    pass(Duration.ofHours(10));
+    ann.call(ParleyGrpc.getAddInvitationsMethod(), "");
+    ann.call(ParleyGrpc.getAddInvitationsMethod(), "for_user: 'bob' days: 0");
+    operator.call(ParleyGrpc.getAddInvitationsMethod(), "for_user: 'ann' days: 0");
+    operator.call(ParleyGrpc.getAddInvitationsMethod(), "for_user: 'cy' days: 0");
+    if (hasSignedOut) {
+      ann.call(ParleyGrpc.getSignOutMethod(), "name: 'ann' everywhere: true");
+    }
+
+    pass(Duration.ofHours(hours).minus(MINUTE));
+    assertThat(linkUsers()).containsExactly("cy", "ann", "bob", "");
+    pass(MINUTE);
+    assertThat(linkUsers()).containsExactly("cy", "");
+  }
+
   private Stream<String> linkUsers() {
     return cluster
         .operator(2)

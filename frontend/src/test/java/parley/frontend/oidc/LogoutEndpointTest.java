@@ -3,9 +3,12 @@ package parley.frontend.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +76,36 @@ class LogoutEndpointTest extends SignOnFixture {
   }
 
   @Test
+  void replayAtAnyHostEndsNoLaterSignIn() throws Exception {
+    String first = provider.logoutToken(Map.of("sub", "ann"));
+    String second = provider.logoutToken(Map.of("sub", "ann"));
+    // Both wait for their commits, so each has read the record before the other writes it.
+    store.holdCommits();
+    var responses = List.of(begin(1, first), begin(2, second));
+    Simulation.settle();
+    store.release();
+    assertThat(responses).allMatch(each -> Simulation.finished(each).join().statusCode() == 200);
+    Simulation.settle();
+    page = signIn("ann");
+
+    long index = store.index();
+    for (String replay : List.of(first, second)) {
+      assertThat(send(3, replay).statusCode()).isEqualTo(200);
+    }
+    assertWorking(page, bob);
+    assertThat(store.index()).isEqualTo(index);
+  }
+
+  @Test
+  void everyNewLogoutCountsEvenIfTheProvidersClockRunsBackwards() throws Exception {
+    for (int behindS = 1; behindS <= 64; behindS++) {
+      app = store.signIn("ann");
+      logOut(2, Map.of("sub", "ann", "jti", "same", "iat", store.timeMs() / 1_000 - behindS));
+      assertThat(works(app)).isFalse();
+    }
+  }
+
+  @Test
   void unknownPersonOrSessionChangesNothing() throws Exception {
     long index = store.index();
     logOut(2, Map.of("sub", "nobody"));
@@ -133,13 +166,20 @@ class LogoutEndpointTest extends SignOnFixture {
     assertThat(response.headers().firstValue("cache-control")).contains("no-store");
   }
 
-  private HttpResponse<String> send(int host, String token) throws Exception {
-    return cluster
-        .browser(host)
-        .send(
-            "POST /oidc/logout",
-            "logout_token=" + token,
-            "content-type",
-            "application/x-www-form-urlencoded");
+  private HttpResponse<String> send(int host, String token) {
+    return Simulation.finished(begin(host, token)).join();
+  }
+
+  private CompletableFuture<HttpResponse<String>> begin(int host, String token) {
+    Browser browser = cluster.browser(host);
+    return browser
+        .client()
+        .sendAsync(
+            browser
+                .request("/oidc/logout")
+                .header("content-type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString("logout_token=" + token))
+                .build(),
+            BodyHandlers.ofString());
   }
 }

@@ -12,8 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeProvider;
+import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
+import parley.log.CommunitySettings;
 import parley.log.Identity;
 import parley.log.RecordKind;
 import parley.log.Standing;
@@ -87,6 +89,55 @@ class SignOnEdgeCasesTest extends SignOnFixture {
     store.commit(RecordKind.REFRESH_TOKEN.drop("ann", 0, before + 1));
 
     assertThat(Simulation.finished(page).join().statusCode()).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void passwordResetWinsAgainstLinkingWithTheOldPassword(int commitsBeforeReset) throws Exception {
+    start();
+    store.signUp("ann");
+    Visitor other = visitor("other").signOn();
+    long resetAfter = store.index() + commitsBeforeReset;
+    var page = other.send(other.ticket(), "ann", FakeStore.PASSWORD);
+    Simulation.stepUntil(() -> store.index() == resetAfter);
+    store.holdCommits();
+    Simulation.runUntil(() -> store.waiting() > 0);
+    store.commit(new Command.SetPassword("ann", "new hash"));
+    String owner = store.signIn("ann");
+    store.release();
+
+    assertThat(Simulation.finished(page).join().body()).contains("Wrong name or password");
+    assertThat(works(owner)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"admin", "waits"})
+  void linkingAtTwoHostsAtOnceSignsBothInAndLeavesNoPasswordLink(String name) throws Exception {
+    start();
+    store.signUp("admin");
+    store.setStanding("admin", Standing.ADMINISTRATOR);
+    store.setCommunity(true, CommunitySettings.Joiners.APPROVED);
+    cluster
+        .parleyClient(1)
+        .call(
+            ParleyGrpc.getCreateUserMethod(),
+            "name: 'waits' password: '%s'".formatted(FakeStore.PASSWORD));
+    Visitor laptop = visitor("ann").signOn();
+    Visitor phone = visitor("ann").at(2).signOn();
+    store.holdCommits();
+    var first = laptop.send(laptop.ticket(), name, FakeStore.PASSWORD);
+    var second = phone.send(phone.ticket(), name, FakeStore.PASSWORD);
+    Simulation.settle();
+    store.release();
+
+    assertThat(works(laptop.show(Simulation.finished(first).join()).token())).isTrue();
+    assertThat(works(phone.show(Simulation.finished(second).join()).token())).isTrue();
+    assertThat(
+            cluster
+                .operator(2)
+                .call(ParleyGrpc.getListInvitationsMethod(), "")
+                .getInvitationsList())
+        .isEmpty();
   }
 
   @Test

@@ -1,7 +1,10 @@
 package parley.frontend.v1.accounts;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import parley.common.UserHandle;
 import parley.frontend.call.Audience;
@@ -11,6 +14,8 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReplicaCallback;
+import parley.frontend.v1.community.CommunityReader;
+import parley.frontend.v1.community.InvitationMethods;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.CommandResult;
@@ -33,6 +38,7 @@ import parley.proto.v1.ErrorReason;
  */
 public record LinkedAccountMethods(Passwords passwords) {
   private static final String NO_ROUTE = "";
+  private static final long GUARD_MS = TimeUnit.MINUTES.toMillis(10);
 
   public static final List<Rpc<LinkedAccountMethods>> CALLS =
       Stream.of(
@@ -78,13 +84,13 @@ public record LinkedAccountMethods(Passwords passwords) {
       return existing.get();
     }
     NamedUser user = call.user("username", UserHandle.name(request.getUsername()));
-    CommandResult sent =
-        request.getPassword().isEmpty()
-            ? create(call, user, request.getDisplayName(), identity)
-            : link(call, user, request.getPassword(), identity);
     // If the same person has just joined at another host, that account counts.
-    sent.check(Outcome.IDENTITY_TAKEN);
-    return linkedTo(call, identity).orElseThrow(() -> UNLINKED);
+    if (request.getPassword().isEmpty()) {
+      create(call, user, request.getDisplayName(), identity).check(Outcome.IDENTITY_TAKEN);
+      return linkedTo(call, identity).orElseThrow(() -> UNLINKED);
+    }
+    tryLink(call, user, request.getPassword(), identity);
+    return linkedTo(call, identity).orElseThrow(() -> SignInMethods.WRONG);
   }
 
   private static CommandResult create(
@@ -104,7 +110,13 @@ public record LinkedAccountMethods(Passwords passwords) {
             Outcome.NAME_TOO_SIMILAR);
   }
 
-  private CommandResult link(Call call, NamedUser user, String password, Identity identity) {
+  /**
+   * Links an account, unless its password changes meanwhile or the identity is taken.
+   *
+   * <p>The log cannot compare passwords, but each change ends the account's password links. So this
+   * creates such a link, confirms that the password is unchanged, and then uses the link.
+   */
+  private void tryLink(Call call, NamedUser user, String password, Identity identity) {
     Passwords.checkGiven("password", password);
     List<PublicProfile> inAnyCase =
         call.ask(
@@ -113,8 +125,25 @@ public record LinkedAccountMethods(Passwords passwords) {
     PrivateAccount proven =
         passwords.verify(call, name, password).orElseThrow(() -> SignInMethods.WRONG);
     SignInMethods.refuseSuspended(call, proven);
-    return call.submitAs(SignInMethods.userNamed(name), Command.SetPassword.linking(name, identity))
-        .failWith(SignInMethods.WRONG, Outcome.ALREADY_LINKED, Outcome.INVALID_USER);
+    ByteString guard = addGuardLink(call, name);
+    call.sync();
+    if (call.account(name).filter(now -> now.hasCredentialsOf(proven)).isPresent()) {
+      call.submitAs(
+              Principal.ANYBODY,
+              new Command.SetPassword(name, Identity.LOCKED_PASSWORD, guard, identity, false, 0))
+          .check(Outcome.NOT_INVITED, Outcome.IDENTITY_TAKEN);
+    }
+  }
+
+  /** Adds a password link whose code nobody learns, and returns its digest. */
+  private static ByteString addGuardLink(Call call, String name) {
+    ByteString digest = CommunityReader.digest(call, UUID.randomUUID().toString());
+    long untilMs = call.services().time().nowMs() + GUARD_MS;
+    call.submitAsSignOn(new Command.AddLinks(List.of(digest), name, 1, untilMs, call.cluster()))
+        .failWith(InvitationMethods.MANY_LINKS, Outcome.TOO_MANY)
+        .failWith(SignInMethods.WRONG, Outcome.INVALID_USER)
+        .check();
+    return digest;
   }
 
   private IssuedToken issueToken(Call call, IssueTokenRequest request) {

@@ -84,7 +84,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   /** A hundred years. */
   private static final int DAYS_MAX = 36_500;
 
-  private static final ApiError MANY_LINKS =
+  public static final ApiError MANY_LINKS =
       new ApiError(
           ErrorReason.TOO_MANY_INVITATIONS,
           "too many links would work at once: withdraw some first");

@@ -30,6 +30,7 @@ import parley.frontend.replicas.ReaderQuestions;
 import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -260,6 +261,12 @@ public final class Call implements PendingCall {
   /** Sends a command with the authority of another principal. */
   public CommandResult submitAs(Principal principal, Command command) {
     return outcomes(1, listener -> services.submit(unary, principal, List.of(command), listener))
+        .get(0);
+  }
+
+  /** Sends a command with an operator's rights. The audit log attributes it to single sign-on. */
+  public CommandResult submitAsSignOn(Command command) {
+    return outcomes(1, listener -> services.signOnCommands(GroupRef.NONE, listener).add(command))
         .get(0);
   }
 
