@@ -122,6 +122,9 @@ final class Reader implements AutoCloseable {
                 "--window-size=1000,900",
                 "--disable-gpu",
                 "--disable-extensions",
+                // Rasters only visible tiles. Chromium 156 can lose a wake-up when a frame waits
+                // for a background raster task, and the tab then never draws again.
+                "--enable-features=SmallerInterestArea:size_in_pixels/0",
                 // Root has no sandbox, and containers little shared memory.
                 "--no-sandbox",
                 "--disable-dev-shm-usage");
