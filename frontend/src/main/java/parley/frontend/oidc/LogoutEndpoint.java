@@ -20,6 +20,7 @@ import parley.log.RecordKind;
 record LogoutEndpoint(HostSteps host, Provider provider) {
   private static final RecordKind KIND = RecordKind.SIGN_ON_CHECK;
   private static final int IDS_MAX = 32;
+  private static final int ATTEMPTS_MAX = 8;
 
   /** The ids of an account's finished logouts, newest first, and the index of their record. */
   private record Finished(List<String> ids, long index) {}
@@ -72,10 +73,15 @@ record LogoutEndpoint(HostSteps host, Provider provider) {
           host.account(user).tokens().stream().filter(token -> token.session().equals(session)));
     }
     // This follows the removals, so that the provider's retry finishes the work after a crash.
-    while (finish(user, logout.id(), earlier) == Outcome.OUT_OF_SEQUENCE) {
+    for (int attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
+      if (finish(user, logout.id(), earlier) != Outcome.OUT_OF_SEQUENCE) {
+        return;
+      }
       host.sync();
       earlier = finished(user);
     }
+    // Overwriting may drop the id of a concurrent logout, which only lets that one count again.
+    finish(user, logout.id(), new Finished(earlier.ids, Command.RecordWrite.ANY));
   }
 
   private Finished finished(String user) {
