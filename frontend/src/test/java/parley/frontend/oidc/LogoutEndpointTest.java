@@ -3,6 +3,7 @@ package parley.frontend.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -15,7 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.Simulation;
+import parley.log.Command;
 import parley.log.CommunitySettings;
+import parley.log.RecordKind;
 
 class LogoutEndpointTest extends SignOnFixture {
   private String page;
@@ -103,6 +106,22 @@ class LogoutEndpointTest extends SignOnFixture {
       logOut(2, Map.of("sub", "ann", "jti", "same", "iat", store.timeMs() / 1_000 - behindS));
       assertThat(works(app)).isFalse();
     }
+  }
+
+  @Test
+  void logoutsCountAfterARestoreHasZeroedTheirIds() throws Exception {
+    RecordKind kind = RecordKind.SIGN_ON_CHECK;
+    ByteString zeros = ByteString.copyFrom(new byte[kind.valueBytesMax()]);
+    store.commit(kind.put("ann", 0, zeros, Command.RecordWrite.ANY));
+    String token = provider.logoutToken(Map.of("sub", "ann"));
+
+    assertThat(send(2, token).statusCode()).isEqualTo(200);
+    Simulation.settle();
+    assertWorking(bob);
+
+    page = signIn("ann");
+    assertThat(send(3, token).statusCode()).isEqualTo(200);
+    assertWorking(page, bob);
   }
 
   @Test

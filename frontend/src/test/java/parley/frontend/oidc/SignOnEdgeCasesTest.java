@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeProvider;
@@ -132,6 +134,41 @@ class SignOnEdgeCasesTest extends SignOnFixture {
 
     assertThat(works(laptop.show(Simulation.finished(first).join()).token())).isTrue();
     assertThat(works(phone.show(Simulation.finished(second).join()).token())).isTrue();
+    assertThat(
+            cluster
+                .operator(2)
+                .call(ParleyGrpc.getListInvitationsMethod(), "")
+                .getInvitationsList())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"other, ann", "ann, bob"})
+  void onlyOneOfTwoConflictingLinksWinsAndNoPasswordLinkLasts(String person, String account)
+      throws Exception {
+    start();
+    store.signUp("ann");
+    store.signUp("bob");
+    Visitor laptop = visitor("ann").signOn();
+    Visitor phone = visitor(person).at(2).signOn();
+    store.holdCommits();
+    var first = laptop.send(laptop.ticket(), "ann", FakeStore.PASSWORD);
+    Simulation.runUntil(() -> store.waiting() == 1);
+    var second = phone.send(phone.ticket(), account, FakeStore.PASSWORD);
+    Simulation.runUntil(() -> store.waiting() == 2);
+    store.release();
+
+    assertThat(works(laptop.show(Simulation.finished(first).join()).token())).isTrue();
+    var late = Simulation.finished(second).join();
+    if (person.equals("ann")) {
+      assertThat(works(phone.show(late).token())).isTrue();
+    } else {
+      assertThat(late.body()).contains("Wrong name or password");
+    }
+    String signIn = "name: 'bob' password: '%s'".formatted(FakeStore.PASSWORD);
+    assertThat(works(cluster.parleyClient(1).call(ParleyGrpc.getSignInMethod(), signIn).getToken()))
+        .isTrue();
+    pass(Duration.ofMinutes(10));
     assertThat(
             cluster
                 .operator(2)
