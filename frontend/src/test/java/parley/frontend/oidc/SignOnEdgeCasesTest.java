@@ -134,12 +134,7 @@ class SignOnEdgeCasesTest extends SignOnFixture {
 
     assertThat(works(laptop.show(Simulation.finished(first).join()).token())).isTrue();
     assertThat(works(phone.show(Simulation.finished(second).join()).token())).isTrue();
-    assertThat(
-            cluster
-                .operator(2)
-                .call(ParleyGrpc.getListInvitationsMethod(), "")
-                .getInvitationsList())
-        .isEmpty();
+    assertNoLinkIsListed();
   }
 
   @ParameterizedTest
@@ -169,6 +164,10 @@ class SignOnEdgeCasesTest extends SignOnFixture {
     assertThat(works(cluster.parleyClient(1).call(ParleyGrpc.getSignInMethod(), signIn).getToken()))
         .isTrue();
     pass(Duration.ofMinutes(10));
+    assertNoLinkIsListed();
+  }
+
+  private void assertNoLinkIsListed() {
     assertThat(
             cluster
                 .operator(2)
