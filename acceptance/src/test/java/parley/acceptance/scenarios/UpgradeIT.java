@@ -57,6 +57,8 @@ class UpgradeIT {
   /** The last release whose log has no format for them. */
   private static final String WITHOUT_UNLISTED_POSTS = "0.2";
 
+  private static final Release WITHOUT_GROUPS = new Release("0.3", 6);
+
   /** Keeps the log such that {@link #FIRST} knows all that is in it. */
   private static final String REVERSIBLE = "format.max=1\n";
 
@@ -167,8 +169,17 @@ class UpgradeIT {
   @Test
   @Tag("system")
   void hostsOfTheLastReleaseAreUpgradedAndPutBackWhileUsersPost() throws Exception {
-    Release last = Release.last();
-    old = EarlierRelease.build(last.number());
+    upgradeWithRollback(Release.last());
+  }
+
+  @Test
+  @Tag("operations")
+  void groupsWaitUntilAllHostsKnowThem() throws Exception {
+    upgradeWithRollback(WITHOUT_GROUPS);
+  }
+
+  private void upgradeWithRollback(Release release) throws Exception {
+    old = EarlierRelease.build(release.number());
     try (LocalCluster cluster = LocalCluster.create(old)) {
       hosts = cluster;
       commonSettings = settingsWithoutFormat();
@@ -183,11 +194,11 @@ class UpgradeIT {
             upgrade(2);
             upgrade(3);
             answerEachOther();
-            if (last.format() < EntryCodec.GROUP_FORMAT) {
+            if (release.format() < EntryCodec.GROUP_FORMAT) {
               penfriends.requireNoGroupsYet(1);
               penfriends.requireNoGroupsYet(2);
             }
-            if (last.format() < EntryCodec.FORMAT) {
+            if (release.format() < EntryCodec.FORMAT) {
               assertThat(log(3)).doesNotContain(RAISED);
             }
             upgrade(1);
