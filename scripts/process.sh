@@ -11,6 +11,7 @@
 #       It waits for other processes for less than a second. After "busy", the caller tries again.
 #   process.sh stop RUN_FOLDER NAME...
 #       ends the named processes, one after the other: SIGTERM, and after 10 s SIGKILL. Returns when they have ended.
+#       A timeline service of release 0.4 or earlier gets only SIGKILL.
 #
 # A process is recognised by its session and by the argument that names its lock, not by a pid in a file. All times are of
 # the machine's uptime. The wall clock may jump, and counted turns would take longer on a busy machine.
@@ -25,6 +26,8 @@ stop_order="frontend timeline-service coordinator"
 # process. It thus keeps the start lock until pid_of can find it, and a stop script cannot miss it.
 # shellcheck disable=SC2016 # expands where it runs
 tell='echo "-- process $$"; for fd in /proc/$$/fd/*; do fd=${fd##*/}; ((fd < 3)) || exec {fd}>&-; done; exec "$@"'
+# Marks the processes that are safe to stop with SIGTERM. The installed files cannot tell: an upgrade replaces them first.
+orderly_stop=-Dparley.stop=orderly
 start_locks=() # the file descriptors of the start locks that this shell holds
 
 # Sets now, in hundredths of a second.
@@ -129,7 +132,8 @@ launch() {
   cd /
   # With fewer malloc arenas, a JVM with many threads takes a third less memory.
   MALLOC_ARENA_MAX=2 setsid bash -c "$tell" bash flock --nonblock --no-fork "$lock" \
-    "$java" "-Dparley.lock=$lock" "${java_properties[@]}" "${options[@]}" "${java_options[@]}" "$@" </dev/null >>"$out" 2>&1 &
+    "$java" "-Dparley.lock=$lock" "$orderly_stop" "${java_properties[@]}" "${options[@]}" "${java_options[@]}" "$@" \
+    </dev/null >>"$out" 2>&1 &
   child=$!
   disown # Otherwise this shell would report the death of the process.
   look_at_clock
@@ -168,6 +172,17 @@ any_left() {
   return 1
 }
 
+# send_signal SIGNAL NAME PID
+# On SIGTERM, a timeline service of release 0.4 or earlier runs H2's exit hook, which can store half a transaction.
+# SIGKILL skips the hook, and loses nothing that was acknowledged.
+send_signal() {
+  if [[ $2 == timeline-service ]] && ! grep -qszxF -- "$orderly_stop" "/proc/$3/cmdline"; then
+    kill -KILL "$3"
+  else
+    kill -"$1" "$3"
+  fi
+}
+
 # stop_hosts NAMES RUN_FOLDER...
 # Ends the processes with the first of the names on all given hosts together, then those with the next name.
 stop_hosts() {
@@ -183,7 +198,7 @@ stop_hosts() {
     for signal in TERM KILL; do
       for lock in "${locks[@]}"; do
         for pid in $(pid_of "$lock"); do
-          if kill -"$signal" "$pid" 2>/dev/null && [[ $signal == TERM ]]; then
+          if send_signal "$signal" "$name" "$pid" 2>/dev/null && [[ $signal == TERM ]]; then
             ended+=("$name (pid $pid)")
             kill -CONT "$pid" 2>/dev/null || true # what is stopped hears nothing
           fi

@@ -16,10 +16,11 @@ chmod 755 "$root"
 umask 022
 
 share=$root/usr/share/parley
-mkdir -p "$share" "$root"/{DEBIAN,etc/parley,usr/bin,usr/share/doc/parley,lib/systemd/system}
+mkdir -p "$share/defaults" "$root"/{DEBIAN,etc/parley,usr/bin,usr/share/doc/parley,lib/systemd/system}
 cp -r "$home/lib" "$home/scripts" "$share"
 rm -rf "$share"/scripts/{debian,install_tools.sh,run_local.sh,start_host?.sh}
-cp "$home"/zk-conf/{zoo.cfg,parley.conf} "$root/etc/parley"
+# parley setup edits these files, so they must not be conffiles: dpkg would offer to replace them. postinst copies them.
+cp "$home"/zk-conf/{zoo.cfg,parley.conf} "$share/defaults"
 cp "$home/README.md" "$here/../../design/operations.md" "$root/usr/share/doc/parley"
 cp "$here/parley.service" "$root/lib/systemd/system"
 ln -s ../share/parley/scripts/parley "$root/usr/bin/parley"
@@ -31,7 +32,6 @@ chmod -R u=rwX,go=rX "$root"
 
 cp "$here"/{preinst,postinst,prerm,postrm} "$root/DEBIAN"
 chmod 755 "$root"/DEBIAN/*
-printf '%s\n' /etc/parley/zoo.cfg /etc/parley/parley.conf >"$root/DEBIAN/conffiles"
 cat >"$root/DEBIAN/control" <<END
 Package: parley
 Version: ${version/-SNAPSHOT/~snapshot}

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param format the newest log format that the release knows
  */
-public record Release(String number, int format) {
+public record Release(String number, String commit, int format) {
   /** Names {@link #all} for {@code MethodSource}. */
   public static final String ALL = "parley.testing.Release#all";
 
@@ -22,14 +22,19 @@ public record Release(String number, int format) {
   public static final Path REPOSITORY = Path.of("..");
 
   private static final Pattern ROW =
-      Pattern.compile("(?m)^\\| *([\\d.]+) *\\| *`\\p{XDigit}{7,}` *\\| *(\\d+) *\\|");
+      Pattern.compile("(?m)^\\| *([\\d.]+) *\\| *`(\\p{XDigit}{7,})` *\\| *(\\d+) *\\|");
 
   /** Returns all releases, oldest first. */
   public static List<Release> all() throws IOException {
     return ROW.matcher(Files.readString(REPOSITORY.resolve("design/operations.md")))
         .results()
-        .map(row -> new Release(row.group(1), Integer.parseInt(row.group(2))))
+        .map(row -> new Release(row.group(1), row.group(2), Integer.parseInt(row.group(3))))
         .toList();
+  }
+
+  /** Returns the release with a number such as 0.3. */
+  public static Release of(String number) throws IOException {
+    return all().stream().filter(release -> release.number.equals(number)).findAny().orElseThrow();
   }
 
   /** Returns the newest release. */

@@ -299,7 +299,8 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  private Path home(int host) {
+  /** Returns the release whose scripts start and stop a host. */
+  public Path home(int host) {
     return installed.getOrDefault(host, home);
   }
 

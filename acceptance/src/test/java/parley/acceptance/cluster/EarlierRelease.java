@@ -12,6 +12,9 @@ import org.opentest4j.TestAbortedException;
  * upgraded. The build stays in target/releases for later runs.
  */
 public final class EarlierRelease {
+  /** The releases whose timeline service runs H2's exit hook on SIGTERM. */
+  public static final List<String> WITH_EXIT_HOOK = List.of("0.1", "0.2", "0.3", "0.4");
+
   private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(20);
 
   /** The exit status of build_release.sh if Git does not have the release. */

@@ -7,17 +7,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.RealHosts;
+import parley.testing.Release;
 
 /**
  * The Debian package leaves a service as its operator wants it. Each test sees this machine's
  * files, and changes copies of them that vanish with it. A stand-in for {@code systemctl} writes
- * down what it is told, and can start nothing.
+ * down what it is told, and can start nothing. For a restart, it runs the stop command of the
+ * installed unit.
  */
 @Tag("system")
 class DebianPackageIT {
@@ -32,11 +38,33 @@ class DebianPackageIT {
       cp -r '%1$s'/{scripts,zk-conf,README.md} home
       touch home/lib/a.jar other/usr/share/parley/lib/b.jar
       '%1$s/scripts/debian/build.sh' home 1 1.deb
+      echo '# new in 2' | tee -a home/zk-conf/{zoo.cfg,parley.conf}
       '%1$s/scripts/debian/build.sh' home 2 2.deb
       touch home/lib/b.jar
       '%1$s/scripts/debian/build.sh' home 3 3.deb
       printf '%%s\\n' 'Package: other' 'Version: 1' 'Architecture: all' 'Maintainer: me' 'Description: x' >other/DEBIAN/control
       dpkg-deb --build other other.deb
+      """;
+
+  private static final String RELEASED_PACKAGE =
+      """
+      set -e
+      mkdir -p '%2$s/%3$s/lib'
+      cd '%2$s/%3$s'
+      git -C '%1$s' archive %4$s scripts zk-conf design/operations.md README.md | tar -x
+      scripts/debian/build.sh . %3$s ../%3$s.deb
+      """;
+
+  /** A stand-in for a service, which shows whether its exit hooks run. */
+  private static final String SERVICE =
+      """
+      class Service {
+        public static void main(String[] name) throws Exception {
+          Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println("hook " + name[0])));
+          System.out.println("ready " + name[0]);
+          Thread.sleep(120_000);
+        }
+      }
       """;
 
   private static final String MACHINE =
@@ -50,12 +78,13 @@ class DebianPackageIT {
 
   private static final String SYSTEMD =
       """
-      cp '%s'/*.deb root
+      cp '%s'/*.{deb,class} root
       cat >root/usr/bin/systemctl <<'END'
       #!/bin/sh
       echo "$*" >>/calls
       case $* in
         *preset*) ln -s /lib/systemd/system/parley.service /etc/systemd/system/multi-user.target.wants ;;
+        *try-restart*) $(sed -n 's/^ExecStop=//p' /lib/systemd/system/parley.service) >/stopped; exit 1 ;;
         *) exit 1 ;;
       esac
       END
@@ -65,7 +94,15 @@ class DebianPackageIT {
       mount --rbind /proc root/proc
       mount --rbind /dev root/dev
       cat >root/steps <<'END'
-      install() { dpkg --force-depends --force-unsafe-io --install "$@" >/dev/null 2>&1; }
+      # Without input, dpkg fails if it has a question.
+      install() { dpkg --force-depends --force-unsafe-io --install "$@" </dev/null >/dev/null 2>&1; }
+      set_up() {
+        echo https.name=talk.example.org >>/etc/parley/parley.conf
+        sed -i '/^server.[23]/d' /etc/parley/zoo.cfg
+        echo key >/etc/parley/cluster.p12
+        md5sum /etc/parley/{parley.conf,zoo.cfg,cluster.p12} >/sums
+      }
+      kept() { md5sum --quiet --check /sums && echo "kept by $1"; }
       calls() { grep -oE '(start|restart|try-restart|stop|enable) .*' /calls; rm -f /calls; }
       link=/etc/systemd/system/multi-user.target.wants/parley.service
       %s
@@ -82,6 +119,20 @@ class DebianPackageIT {
       assumeTrue(Files.exists(Path.of("/usr/bin", tool)), "needs Debian's " + tool);
     }
     bash(PACKAGES.formatted(RealHosts.home(), packages)).orThrow();
+    Path source = Files.writeString(packages.resolve("Service.java"), SERVICE);
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", source.toString()))
+        .isZero();
+  }
+
+  /** Builds NUMBER.deb with the release's own scripts and settings. */
+  private static void buildPackage(Release release) throws Exception {
+    String probe = "git -C '%s' cat-file -e %s".formatted(RealHosts.home(), release.commit());
+    assumeTrue(
+        "true".equals(System.getenv("CI")) || bash(probe).status() == 0, "needs the Git history");
+    bash(RELEASED_PACKAGE.formatted(RealHosts.home(), packages, release.number(), release.commit()))
+        .orThrow();
   }
 
   @Test
@@ -123,6 +174,92 @@ class DebianPackageIT {
   void upgradeRestartsOnlyWhatRunsAndNoFailureOfItBreaksApt() throws Exception {
     assertThat(on("install 1.deb; calls; install 2.deb && echo done; calls"))
         .isEqualTo("done\ntry-restart parley.service\n");
+  }
+
+  @Test
+  void settingsSurviveEverythingButAPurge() throws Exception {
+    String steps =
+        """
+        install 1.deb; set_up
+        install 2.deb && kept upgrade
+        dpkg --remove parley >/dev/null && install 2.deb && kept reinstallation
+        dpkg --purge parley >/dev/null && test ! -e /etc/parley && echo purged
+        install 2.deb && tail -qn 1 /etc/parley/{parley.conf,zoo.cfg}
+        """;
+    assertThat(on(steps))
+        .isEqualTo("kept by upgrade\nkept by reinstallation\npurged\n# new in 2\n# new in 2\n");
+  }
+
+  @ParameterizedTest
+  @MethodSource(Release.ALL)
+  void upgradeOfAReleaseAsksNothingAndKeepsTheSettings(Release release) throws Exception {
+    buildPackage(release);
+    String steps =
+        """
+        rm -r /run/systemd/system # 0.1 fails if systemctl does
+        install %1$s.deb || exit
+        set_up
+        install 2.deb && kept upgrade
+        install %1$s.deb && kept rollback
+        dpkg --remove parley >/dev/null && install 1.deb && kept reinstallation
+        install 2.deb && kept 'the next upgrade'
+        dpkg --purge parley >/dev/null && test ! -e /etc/parley && echo purged
+        """;
+    assertThat(on(steps.formatted(release.number())).lines())
+        .containsExactly(
+            "kept by upgrade",
+            "kept by rollback",
+            "kept by reinstallation",
+            "kept by the next upgrade",
+            "purged");
+  }
+
+  @Test
+  void operatorsOwnFilesModesAndDeletionsAreRespected() throws Exception {
+    String steps =
+        """
+        mkdir /etc/parley; cd /etc/parley
+        echo mine | tee zoo.cfg >own.pem
+        dpkg-statoverride --add root adm 660 /etc/parley/parley.conf
+        install /1.deb && cat zoo.cfg && stat -c '%U:%G %a' parley.conf
+        rm zoo.cfg
+        install /2.deb && test ! -e zoo.cfg && echo deleted
+        dpkg --purge parley >/dev/null && ls
+        """;
+    assertThat(on(steps)).isEqualTo("mine\nroot:adm 660\ndeleted\nown.pem\n");
+  }
+
+  /** The package of 0.1 stops its host before any script of the new package runs. */
+  @ParameterizedTest
+  @ValueSource(strings = {"0.2", "0.3", "0.4"})
+  void upgradeSkipsTheExitHooksOfAReleasedTimelineService(String number) throws Exception {
+    buildPackage(Release.of(number));
+    assertThat(upgradeRunningHost(number)).isEqualTo("3 ended\nhook frontend\nhook coordinator\n");
+  }
+
+  @Test
+  void upgradeStopsLaterProcessesWithSigterm() throws Exception {
+    assertThat(upgradeRunningHost("1"))
+        .isEqualTo("3 ended\nhook frontend\nhook timeline-service\nhook coordinator\n");
+  }
+
+  private String upgradeRunningHost(String version) throws Exception {
+    String steps =
+        """
+        install %s.deb || exit
+        # The stop script sees the processes of other test runs too, so the path must be unique.
+        run=/var/lib/parley/host$$/run
+        mkdir -p $run
+        echo taken >${run%%/run}.reserve
+        for name in coordinator timeline-service frontend; do
+          bash /usr/share/parley/scripts/process.sh start $run/$name.lock /out - - '%s/bin/java' -cp / Service $name >&2
+          timeout 60 sh -c "until grep -q 'ready $name' /out; do sleep 0.05; done" || exit
+        done
+        install 2.deb || exit
+        echo "$(grep -c ^ended /stopped) ended"
+        grep ^hook /out
+        """;
+    return on(steps.formatted(version, System.getProperty("java.home")));
   }
 
   @Test

@@ -57,7 +57,7 @@ class UpgradeIT {
   /** The last release whose log has no format for them. */
   private static final String WITHOUT_UNLISTED_POSTS = "0.2";
 
-  private static final Release WITHOUT_GROUPS = new Release("0.3", 6);
+  private static final String WITHOUT_GROUPS = "0.3";
 
   /** Keeps the log such that {@link #FIRST} knows all that is in it. */
   private static final String REVERSIBLE = "format.max=1\n";
@@ -175,7 +175,7 @@ class UpgradeIT {
   @Test
   @Tag("operations")
   void groupsWaitUntilAllHostsKnowThem() throws Exception {
-    upgradeWithRollback(WITHOUT_GROUPS);
+    upgradeWithRollback(Release.of(WITHOUT_GROUPS));
   }
 
   private void upgradeWithRollback(Release release) throws Exception {
@@ -385,7 +385,7 @@ class UpgradeIT {
 
   /** All hosts have the same file, and read it when they start. */
   private void install(int host, Path release, String settings) throws Exception {
-    hosts.stop(host).orThrow();
+    stopWithTheNewScript(host);
     Path file = hosts.conf().resolve("parley.conf");
     String push = release.equals(old) ? "" : "push.local=" + pushService.origin() + "\n";
     Files.writeString(file, commonSettings + settings + push);
@@ -397,6 +397,17 @@ class UpgradeIT {
     }
     // The scripts of earlier releases refuse a setting that they do not know.
     Files.writeString(file, commonSettings + settings);
+  }
+
+  private void stopWithTheNewScript(int host) throws Exception {
+    boolean hasExitHook =
+        EarlierRelease.WITH_EXIT_HOOK.stream().anyMatch(hosts.home(host)::endsWith);
+    int logged = log(host).length();
+    hosts.install(host, RealHosts.home());
+    hosts.stop(host).orThrow();
+    assertThat(log(host).substring(logged).contains("is told to stop"))
+        .as("the timeline service of host %d got SIGTERM", host)
+        .isEqualTo(!hasExitHook);
   }
 
   private void start(int host) throws Exception {
