@@ -46,6 +46,7 @@ import parley.coordinator.zookeeper.PeerProbe;
 public final class EnsemblePeer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(EnsemblePeer.class);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
+  private static final Duration REPLACE_INTERVAL_MIN = Duration.ofMinutes(1);
   private static final int CONNECT_MS = 300;
 
   // This class of ZooKeeper replaces the process's handler of uncaught errors when it is loaded.
@@ -73,6 +74,7 @@ public final class EnsemblePeer implements AutoCloseable {
   private volatile RunningPeer peer;
   private volatile boolean closed;
   private PeerState reported = PeerState.STOPPED;
+  private long mayReplaceNanos = System.nanoTime();
 
   /**
    * @param fatal hears, on any thread, why the peer cannot continue in this process; should halt it
@@ -96,7 +98,7 @@ public final class EnsemblePeer implements AutoCloseable {
   public void start() throws ConfigException, IOException {
     ClusterKey.of(config.folder())
         .ifPresent(key -> QuorumTls.use(key.sign(host.name()), properties));
-    data.prepare(host.id());
+    data.prepare(host.id(), config.voters());
     peerConfig = parse();
     QuorumServer own = peerConfig.getServers().get((long) host.id());
     List<InetSocketAddress> ports = new ArrayList<>(List.of(peerConfig.getClientPortAddress()));
@@ -204,6 +206,13 @@ public final class EnsemblePeer implements AutoCloseable {
       Remedy remedy = stuckWatch.observe(System.nanoTime(), observation());
       if (remedy != Remedy.NONE) {
         restart(remedy);
+      } else if (state == PeerState.FOLLOWING
+          && peer.hasDiverged()
+          && System.nanoTime() - mayReplaceNanos >= 0) {
+        // ZooKeeper only logs this. The latch could wait forever for a node that only this peer
+        // has.
+        mayReplaceNanos = System.nanoTime() + REPLACE_INTERVAL_MIN.toNanos();
+        restart(Remedy.REPLACE);
       }
     } catch (IOException | ConfigException | RuntimeException | Error e) {
       fail("the ZooKeeper peer cannot be kept running: " + e);
@@ -257,7 +266,7 @@ public final class EnsemblePeer implements AutoCloseable {
           "Host {} has lost its ZooKeeper data and so have too many others: beginning with an empty"
               + " database. Only hints were in it.",
           host.id());
-    } else if (remedy == Remedy.COPY) {
+    } else if (remedy == Remedy.COPY || remedy == Remedy.REPLACE) {
       log.warn(
           "The ZooKeeper database of host {} does not fit that of the others, who have begun anew:"
               + " copying theirs. Only hints were in it.",
@@ -276,6 +285,9 @@ public final class EnsemblePeer implements AutoCloseable {
       data.beginAnew();
     } else if (remedy == Remedy.COPY) {
       data.forget();
+    } else if (remedy == Remedy.REPLACE) {
+      data.forget();
+      data.beginAnew();
     }
     // Parse again, since this resolves names.
     peerConfig = parse();

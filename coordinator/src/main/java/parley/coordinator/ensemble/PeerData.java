@@ -1,9 +1,11 @@
 package parley.coordinator.ensemble;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.SortedSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.HostFolder;
@@ -30,6 +32,8 @@ import parley.common.config.HostFolder;
  *       vote. The peer waits until all other peers were reachable for a while. If there is still no
  *       majority, it begins with an empty database. Only hints are lost.
  *   <li>The host's whole folder was deleted: this is a first start again.
+ *   <li>zoo.cfg names other voters than before: this is a first start, too. The new ensemble reuses
+ *       the old transaction ids, so ZooKeeper would take the old data for a part of its history.
  * </ul>
  */
 final class PeerData {
@@ -44,12 +48,29 @@ final class PeerData {
   }
 
   /** Prepares the folder for a start of the peer. */
-  void prepare(int hostId) throws IOException {
+  void prepare(int hostId, SortedSet<Integer> voters) throws IOException {
     Files.createDirectories(folder);
+    discardOtherEnsemble(voters.toString());
     Files.writeString(folder.resolve("myid"), hostId + "\n");
     if (!Files.exists(joinedMark)) {
       trustEmptyDatabase();
     }
+  }
+
+  private void discardOtherEnsemble(String voters) throws IOException {
+    Path file = folder.resolve("voters");
+    // Any bytes are valid in this charset, so a damaged file cannot prevent the start.
+    String before = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+    if (before.equals(voters)) {
+      return;
+    }
+    if (!before.isEmpty()) {
+      log.info(
+          "The voters have changed from {} to {}: discarding the ZooKeeper data", before, voters);
+      forget();
+      Files.deleteIfExists(joinedMark);
+    }
+    Files.writeString(file, voters);
   }
 
   /** Lets the next start begin with an empty database, although data was lost. */
@@ -62,6 +83,9 @@ final class PeerData {
 
   /** Deletes data that cannot be read, or does not fit that of the others. Only hints are in it. */
   void forget() {
+    if (Files.notExists(version())) {
+      return;
+    }
     try (DirectoryStream<Path> files = Files.newDirectoryStream(version())) {
       for (Path file : files) {
         Files.delete(file);

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import javax.security.sasl.SaslException;
 import org.apache.zookeeper.common.X509Exception;
+import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.admin.AdminServer.AdminServerException;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.quorum.Leader;
@@ -29,6 +31,7 @@ final class RunningPeer {
   private final Main main = new Main();
   private final Thread thread = new Thread(this::run, "ensemble-peer");
   private volatile boolean stopping;
+  private volatile boolean diverged;
 
   /**
    * @param hosts may connect to the ports for peers, and write
@@ -58,6 +61,11 @@ final class RunningPeer {
         && (peer.getPeerState() == ServerState.LOOKING
             || peer.getPeerState() != ServerState.LEADING
                 && peer.getZabState() == ZabState.DISCOVERY);
+  }
+
+  /** Returns whether a transaction has left this peer with another tree than its leader's. */
+  boolean hasDiverged() {
+    return diverged;
   }
 
   PeerState state() {
@@ -147,6 +155,20 @@ final class RunningPeer {
           };
         }
       };
+    }
+
+    @Override
+    public void setZKDatabase(ZKDatabase unwatched) {
+      super.setZKDatabase(
+          new ZKDatabase(getTxnFactory()) {
+            @Override
+            public DataTree createDataTree() {
+              diverged = false;
+              DataTree tree = super.createDataTree();
+              tree.addDigestWatcher(zxid -> diverged = true);
+              return tree;
+            }
+          });
     }
 
     @Override

@@ -22,6 +22,11 @@ final class StuckElectionWatch {
      * Restart the peer without its database. It copies that of the others, and has no vote before.
      */
     COPY,
+    /**
+     * Restart the peer with an empty database that may vote. Its leader may need that vote to stay
+     * in office and send its own database.
+     */
+    REPLACE,
     /** Restart the peer and let it trust its empty database. */
     BEGIN_ANEW
   }

@@ -27,6 +27,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.NIOServerCnxnFactory;
@@ -35,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import parley.common.config.ConfigException;
 import parley.common.tls.ClusterKey;
 import parley.common.tls.HostCertificate;
@@ -174,15 +177,15 @@ class EnsemblePeerTest {
     ensemble = TestEnsemble.of(data, 3, 2_000);
     PeerData peerData = new PeerData(ensemble.folder(1));
     Path initialize = ensemble.folder(1).zooKeeper().resolve("initialize");
-    peerData.prepare(1);
+    peerData.prepare(1, ensemble.config().voters());
     Files.delete(initialize);
-    peerData.prepare(1);
+    peerData.prepare(1, ensemble.config().voters());
     assertThat(initialize).exists();
     assertThat(peerData.isMissing()).isFalse();
 
     Files.delete(initialize);
     peerData.markJoined();
-    peerData.prepare(1);
+    peerData.prepare(1, ensemble.config().voters());
     assertThat(initialize).doesNotExist();
     assertThat(peerData.isMissing()).isTrue();
   }
@@ -214,6 +217,62 @@ class EnsemblePeerTest {
     assertThat(ensemble.peer(1).state()).isEqualTo(PeerState.FOLLOWING);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, 3", "1, 2"})
+  void singleHostGrowsToThreeInAnyOrder(int first, int second) throws Exception {
+    runSingleHost();
+
+    startThreeHosts(first, second);
+
+    assertThat(nodes(1)).containsExactlyInAnyOrder("zookeeper", "new");
+  }
+
+  @Test
+  void peerReplacesTheDataOfAnotherEnsembleThatDoesNotNameItsVoters() throws Exception {
+    runSingleHost();
+    Files.delete(ensemble.folder(1).zooKeeper().resolve("voters"));
+
+    startThreeHosts(2, 3);
+
+    await()
+        .atMost(SOON.multipliedBy(3))
+        .ignoreExceptionsInstanceOf(KeeperException.class)
+        .untilAsserted(() -> assertThat(nodes(1)).containsExactlyInAnyOrder("zookeeper", "new"));
+    assertThat(ensemble.fatal()).isEmpty();
+  }
+
+  private void runSingleHost() throws Exception {
+    ensemble = TestEnsemble.of(data, 1, 2_000).startAll();
+    awaitJoined(1);
+    nodes(1, "/old");
+    ensemble.close();
+  }
+
+  /** The node "new" gets the transaction id that "old" had. */
+  private void startThreeHosts(int first, int second) throws Exception {
+    ensemble = TestEnsemble.of(data, 3, 2_000);
+    ensemble.start(first);
+    ensemble.start(second);
+    ensemble.awaitServing(first, second);
+    nodes(first, "/new");
+    ensemble.startAll();
+  }
+
+  /** Creates nodes through a host, and returns the top-level nodes that this host has. */
+  private List<String> nodes(int host, String... created) throws Exception {
+    String server = ensemble.host(host).address() + ":" + ensemble.config().zooKeeperClientPort();
+    ZooKeeper client = new ZooKeeper(server, 60_000, event -> {});
+    try {
+      await().atMost(SOON).until(() -> client.getState().isConnected());
+      for (String path : created) {
+        client.create(path, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      }
+      return client.getChildren("/", false);
+    } finally {
+      client.close();
+    }
+  }
+
   @Test
   void peersThatAllLostTheirDataCanBeginAnew() throws Exception {
     ensemble = TestEnsemble.of(data, 3, 2_000).startAll();
@@ -229,7 +288,7 @@ class EnsemblePeerTest {
     ensemble.stop(1);
     for (int host = 1; host <= 3; host++) {
       PeerData peerData = new PeerData(ensemble.folder(host));
-      peerData.prepare(host);
+      peerData.prepare(host, ensemble.config().voters());
       peerData.beginAnew();
     }
     ensemble.startAll();
