@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import parley.frontend.loop.FrontendLoop;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
@@ -263,19 +265,9 @@ public final class ClusterWatch {
     boolean isOwn = id == replicas.ownHost();
     StatusReply reply = replies.getOrDefault(id, StatusReply.getDefaultInstance());
     StatusUpdate statusUpdate = reply.getStatus();
-    String problem = isOwn ? own.problem() : "";
-    if (problem.isEmpty()) {
-      problem =
-          replies.containsKey(id)
-              ? String.join("; ", reply.getObjectionsList())
-              : "its timeline service does not answer host %d".formatted(replicas.ownHost());
-    }
-    if (problem.isEmpty() && isOwn) {
-      problem = warning.apply(replicas.timeMs());
-    }
     return new Host(
         id,
-        problem,
+        isOwn ? ownProblem() : replicaProblem(id),
         isOwn ? own.zooKeeper() : "",
         isOwn && own.diskFreeBytes() > 0 ? own.diskFreeBytes() : reply.getDiskFreeBytes(),
         reply.getRole(),
@@ -294,6 +286,38 @@ public final class ClusterWatch {
         reply.getPicturesToCopy(),
         reply.getSearchLag(),
         reply.getSearchNotice());
+  }
+
+  private String replicaProblem(int id) {
+    return replies.containsKey(id)
+        ? String.join("; ", replies.get(id).getObjectionsList())
+        : "its timeline service does not answer host %d".formatted(replicas.ownHost());
+  }
+
+  /** Returns the first problem. Without a primary it returns all, so that none hides the cause. */
+  private String ownProblem() {
+    // A busy primary may miss the deadline for its reply.
+    boolean primaryIsLate =
+        replicas
+            .primary()
+            .filter(Replicas.Primary::serving)
+            .map(Replicas.Primary::host)
+            .filter(host -> !replies.containsKey(host) && replicas.isAlive(host))
+            .isPresent();
+    String noPrimary =
+        primaryIsLate
+            ? ""
+            : MissingPrimary.explain(replicas.hosts(), replies, !own.zooKeeper().isEmpty());
+    Stream<String> problems =
+        Stream.of(
+                own.problem(),
+                replicaProblem(ownHost()),
+                noPrimary,
+                warning.apply(replicas.timeMs()))
+            .filter(problem -> !problem.isEmpty());
+    return noPrimary.isEmpty()
+        ? problems.findFirst().orElse("")
+        : problems.collect(Collectors.joining("; "));
   }
 
   private double postsPerSecond() {

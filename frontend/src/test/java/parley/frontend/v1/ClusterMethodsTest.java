@@ -54,6 +54,22 @@ class ClusterMethodsTest {
   }
 
   @Test
+  void explainsAMissingPrimaryAlthoughNoReplicaObjects() {
+    try (FakeCluster cluster = new FakeCluster()) {
+      ParleyClient client = cluster.parleyClient(1);
+      client.createUsers("witness");
+      cluster.store().dethrone();
+
+      Cluster status =
+          runUntil(
+              () -> ask(client),
+              answer -> roles(answer).equals(List.of("standby", "standby", "standby")));
+
+      assertThat(status.getHosts(0).getProblem()).startsWith("no primary: ");
+    }
+  }
+
+  @Test
   void nothingHasHappenedOnlyBecauseTheFrontendHasStarted() {
     try (FakeCluster cluster = new FakeCluster()) {
       cluster.store().createUsers("a");

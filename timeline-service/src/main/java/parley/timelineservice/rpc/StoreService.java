@@ -236,6 +236,7 @@ final class StoreService extends QueryService implements AutoCloseable {
         .setMemoryPercent(memoryPercent())
         .setSessions(replica.onlineNames())
         .setIncarnation(now.incarnation())
+        .addAllVoters(replica.peerCheck().introduction().voters())
         .addAllObjections(replica.peerCheck().objections().values())
         .setVersion(VERSION == null ? "(not packaged)" : VERSION)
         .setDataBytes(dataBytes())
