@@ -26,6 +26,7 @@ build: ## Build a runnable Parley in target/parley (the default)
 	mkdir -p $(HOME_BUILT)
 	rm -rf $(HOME_BUILT)/scripts $(HOME_BUILT)/zk-conf $(HOME_BUILT)/design
 	cp -r scripts zk-conf design README.md $(HOME_BUILT)
+	rm -rf $(HOME_BUILT)/zk-conf/state $(HOME_BUILT)/zk-conf/local/state
 
 run: build ## Run three hosts on this machine until Ctrl-C; EMPTY=yes omits the sample users
 	scripts/run_local.sh $(if $(EMPTY),--empty)

@@ -36,6 +36,8 @@ flock --nonblock 8 || die "these hosts run already, in another terminal: stop th
 # The commands below are the tenth process, one at a time. While this lock is held, no coordinator runs another (HelperProcess).
 exec 7<"$data"
 until flock --timeout 0.3 7; do :; done
+# Whoever deletes this cluster's data wants to start over, even if its community was closed (see ClosedMarker).
+compgen -G "$data/host*/timeline" >/dev/null || rm -f "$conf"/state/host*.closed
 hosts=() # their numbers
 runs=() # their run folders
 servers="" # their addresses, joined by commas

@@ -19,13 +19,16 @@ explain_if_asked "$@"
 
 # Becomes the owner of the data folder. Files of root would later keep that user from starting the host.
 become_owner() {
-  local data=$home/data i owner become words groups=--clear-groups
+  local data=$home/data conf=$home/zk-conf i owner become words groups=--clear-groups
   local ports=(--inh-caps +net_bind_service --ambient-caps +net_bind_service)
   for ((i = 1; i < $#; i++)); do
     [[ ${!i} != --data ]] || data=${*:i+1:1}
+    [[ ${!i} != --conf ]] || conf=${*:i+1:1}
   done
   owner=$(stat -L -c %u -- "$data" 2>/dev/null) || return 0 # it will be made
   ((owner != 0)) || return 0
+  # The host writes its ClosedMarker here, and logs a warning if it cannot.
+  { [[ -f $conf/zoo.cfg ]] && mkdir -m 755 -- "$conf/state" && chown -h "$owner" -- "$conf/state"; } 2>/dev/null || true
   ! getent passwd "$owner" >/dev/null || groups=--init-groups
   become=(setpriv --reuid "$owner" --regid "$(stat -L -c %g -- "$data")" "$groups")
   # Keep the right to open ports below 1024, which the service has, too. Root of a container may lack it, and other rights.

@@ -97,7 +97,7 @@ class MoveToThreeHostsIT {
     for (DebianMachine each : machines) {
       each.run("runuser -u parley -- parley restore --yes /var/backups/parley/log");
     }
-    for (DebianMachine each : machines) {
+    for (DebianMachine each : List.of(machines.get(1), machines.get(2), first)) {
       each.run(START);
     }
   }

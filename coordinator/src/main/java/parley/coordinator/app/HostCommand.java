@@ -7,6 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
+import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.Host;
@@ -75,6 +76,10 @@ public final class HostCommand {
     ClusterConfig config = ClusterConfig.load(arguments.conf());
     Host host = config.host(arguments.hostId());
     SetupHost.requireData(config, arguments.folder());
+    ClosedMarker marker = ClosedMarker.of(config, host.id());
+    if (arguments.folder().lacksDatabase() && marker.forbidsFounding(config)) {
+      System.err.println("parley: " + marker.advice(arguments.folder()));
+    }
     HostStart start = new HostStart(home, arguments, config);
     Map<ProcessKind, String> obstacles = takenPorts(start, new Ports(config, host));
     try {

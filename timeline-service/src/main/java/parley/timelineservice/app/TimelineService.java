@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,6 +34,7 @@ import parley.coordinator.zookeeper.SessionFile;
 import parley.coordinator.zookeeper.ZooKeeperClient;
 import parley.log.EntryCodec;
 import parley.timelineservice.paxos.AcceptedBatch;
+import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.PaxosConfig;
 import parley.timelineservice.paxos.PaxosReplica;
 import parley.timelineservice.paxos.Write;
@@ -54,6 +54,7 @@ import parley.timelineservice.rpc.RpcServer;
 import parley.timelineservice.rpc.RpcSettings;
 import parley.timelineservice.rpc.RpcThreads;
 import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.Community;
 import parley.timelineservice.store.ReplicaStorage;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.search.Machine;
@@ -115,9 +116,12 @@ final class TimelineService {
     SetupHost.requireData(config, process.folder());
     ReplicaStorage storage = openStorage(process, random);
     long incarnation = storage.durableState().incarnation();
-    requireFounders(storage.durableState().founders().keySet(), config.voters());
+    FoundingGuard founding = new FoundingGuard(config, self.id(), process.folder());
+    DurableState admitted = founding.admit(storage.durableState());
+    Community community = storage.timeline().graph().community();
+    founding.onSettings(community.settings().settings());
     PaxosReplica core =
-        new PaxosReplica(paxosConfig(config, self.id(), random.nextLong()), storage.durableState());
+        new PaxosReplica(paxosConfig(config, self.id(), random.nextLong()), admitted);
 
     RpcThreads rpcThreads = new RpcThreads();
     Map<Integer, String> addresses = addresses(config);
@@ -136,6 +140,7 @@ final class TimelineService {
             Math.min(EntryCodec.FORMAT, settings.formatMax()),
             storage,
             halt);
+    new DataOwner(self.id(), process.folder().timeline(), admitted).verify(peerCheck);
     ClusterClock clock =
         new ClusterClock(self.id(), config.voters(), System::currentTimeMillis, System::nanoTime);
     Access access = access(config, self);
@@ -164,7 +169,10 @@ final class TimelineService {
             core,
             storage.timeline(),
             new StorageDisk(storage),
-            storage.reads()::applied,
+            (slot, batch) -> {
+              storage.reads().applied(slot, batch);
+              founding.onSettings(community.settings().settings());
+            },
             peers::send,
             election,
             readers,
@@ -250,18 +258,6 @@ final class TimelineService {
     } catch (StorageFailure e) {
       log.debug("The data folder cannot be used", e);
       throw new StartFailure(StartFailure.FAILED, e.getMessage());
-    }
-  }
-
-  /** Refuses other voters than the founders. Their majorities could decide something else (R17). */
-  private static void requireFounders(Set<Integer> founders, Set<Integer> voters)
-      throws StartFailure {
-    if (!founders.isEmpty() && !founders.equals(voters)) {
-      throw new StartFailure(
-          StartFailure.FAILED,
-          "this host's data belongs to a cluster of the hosts %s, but zoo.cfg names %s: write the"
-                  .formatted(founders, voters)
-              + " same server lines as on the others; addresses may be new");
     }
   }
 

@@ -31,6 +31,12 @@ public record DurableState(
     long appliedSlot,
     List<AcceptedBatch> tail) {
 
+  /** Returns this state for a host that is known to have held data before. */
+  public DurableState withLostData() {
+    return new DurableState(
+        incarnation, true, backup, voter, founders, promised, committedSlot, appliedSlot, tail);
+  }
+
   /**
    * Returns the slots after the committed one, for a replica that is all that is left of its
    * cluster. A primary would propose them again if no other replica answered (R4). Some of these

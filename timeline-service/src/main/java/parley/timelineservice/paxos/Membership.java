@@ -305,11 +305,28 @@ final class Membership {
           ? ""
           : "a cluster begins when all its hosts have met, and " + String.join(", ", missing);
     }
+    if (memberState == MemberState.NEWCOMER && !config.observes()) {
+      return newcomersObstacle(missing);
+    }
     int left = config.otherVoters().size() + 1 - missing.size();
     return votes() && !config.quorum().reachedBy(left)
         ? "no majority is left: %s. If that is for good, see parley recover --help"
             .formatted(String.join(", ", missing))
         : "";
+  }
+
+  private String newcomersObstacle(List<String> missing) {
+    String remedy =
+        ". If its data disk is not mounted, stop the host and mount it. To restore a backup or"
+            + " start over, see Missing data in operations.md";
+    if (config.otherVoters().isEmpty()) {
+      return "its data is missing" + remedy;
+    }
+    return missing.isEmpty()
+        ? ""
+        : "its data is missing, and it cannot rejoin because "
+            + String.join(", ", missing)
+            + remedy;
   }
 
   /** Returns, for people, the hosts for which a newcomer or an empty replica waits. */

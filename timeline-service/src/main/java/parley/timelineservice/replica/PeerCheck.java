@@ -1,6 +1,7 @@
 package parley.timelineservice.replica;
 
 import com.google.common.collect.Iterables;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -9,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.timelineservice.state.PeerCheckStorage;
@@ -44,6 +46,14 @@ public final class PeerCheck {
 
   private volatile long cluster;
 
+  /** The incarnation with which each other host has last introduced itself. */
+  private final Map<Integer, Long> incarnations = new ConcurrentHashMap<>();
+
+  private record OwnerCheck(String label, Runnable onPassed) {}
+
+  /** Holds null unless this replica's data may be a copy of another host's. */
+  private final AtomicReference<OwnerCheck> ownerCheck = new AtomicReference<>();
+
   /**
    * Creates a check that has heard of no other replica.
    *
@@ -71,6 +81,39 @@ public final class PeerCheck {
     this.storage = storage;
     this.halt = halt;
     recordsFound = storage.fingerprint().durableRecords();
+  }
+
+  /**
+   * Keeps this replica from sending messages until every other voter has shown another incarnation.
+   *
+   * @param label the name of the file with which an operator can vouch for the data instead
+   * @param onPassed runs once, on a thread that may block
+   */
+  public void requireUniqueIncarnation(String label, Runnable onPassed) {
+    ownerCheck.set(new OwnerCheck(label, onPassed));
+    maybePassOwnerCheck();
+  }
+
+  private void maybePassOwnerCheck() {
+    OwnerCheck check = ownerCheck.get();
+    if (check != null && possibleOwners().isEmpty() && ownerCheck.compareAndSet(check, null)) {
+      check.onPassed().run();
+    }
+  }
+
+  private List<Integer> possibleOwners() {
+    return voters.stream()
+        .filter(
+            other -> other != host && incarnations.getOrDefault(other, incarnation) == incarnation)
+        .toList();
+  }
+
+  private String ownerProblem(int other, OwnerCheck check) {
+    return incarnations.containsKey(other)
+        ? "hosts %d and %d run on copies of one folder: stop the host that got the copy, move its folder 'timeline' away and start it again"
+            .formatted(host, other)
+        : "it does not vote until host %d answers, because its data may be a copy of that host's. If it is not, create the empty file timeline/%s and restart this host"
+            .formatted(other, check.label());
   }
 
   long incarnation() {
@@ -110,7 +153,8 @@ public final class PeerCheck {
 
   /** Returns the highest number of durable records that a replica has ever reported to this one. */
   public long mostHeard(long ofIncarnation) {
-    return storage.mostHeard(ofIncarnation);
+    // The records that a copy has written must not make the original look stale.
+    return ofIncarnation == incarnation ? 0 : storage.mostHeard(ofIncarnation);
   }
 
   /**
@@ -136,6 +180,8 @@ public final class PeerCheck {
               Long.toHexString(other.cluster())));
     }
     formats.put(other.host(), other.format());
+    incarnations.put(other.host(), other.incarnation());
+    maybePassOwnerCheck();
     long index = other.fingerprint().appliedIndex();
     if (index > 0 && index <= storage.fingerprint().appliedIndex()) {
       OptionalLong digest = storage.digest(index);
@@ -184,7 +230,7 @@ public final class PeerCheck {
           other,
           objection.get());
     }
-    return objection.isEmpty();
+    return objection.isEmpty() && ownerCheck.get() == null;
   }
 
   /** Returns whether there is an objection to another replica. */
@@ -198,7 +244,7 @@ public final class PeerCheck {
    */
   public boolean agreed() {
     long agreeing = voters.stream().filter(voter -> voter == host || agreesWith(voter)).count();
-    return agreeing > voters.size() / 2;
+    return agreeing > voters.size() / 2 && ownerCheck.get() == null;
   }
 
   private boolean agreesWith(int other) {
@@ -234,6 +280,10 @@ public final class PeerCheck {
   /** Returns, for people, why this replica does not talk to some hosts. */
   public Map<Integer, String> objections() {
     Map<Integer, String> objections = new TreeMap<>();
+    OwnerCheck check = ownerCheck.get();
+    if (check != null) {
+      possibleOwners().forEach(other -> objections.put(other, ownerProblem(other, check)));
+    }
     verdicts.forEach((other, why) -> why.ifPresent(text -> objections.put(other, text)));
     return objections;
   }

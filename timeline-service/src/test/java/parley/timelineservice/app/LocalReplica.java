@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import parley.common.PictureFolder;
+import parley.coordinator.supervision.StartFailure;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.paxos.PaxosConfig;
@@ -94,6 +95,14 @@ final class LocalReplica implements AutoCloseable {
             format,
             storage,
             halt);
+    try {
+      new DataOwner(host, folder, storage.durableState()).verify(peerCheck);
+    } catch (StartFailure e) {
+      storage.close();
+      readers.shutdown();
+      threads.close();
+      throw e;
+    }
     ClusterClock clock = new ClusterClock(host, hosts, () -> clockMs, () -> 0);
     peers = new PeerLinks(threads, peerCheck, readers, others, maxMessageBytes, clock, EVERYBODY);
     loop =

@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.timelineservice.replica.PeerCheck;
 import parley.timelineservice.store.files.StorageFailure;
 
 /**
@@ -133,6 +137,101 @@ class OneHistoryTest {
     replicas.awaitServing();
     replicas.post("second");
     awaitTexts(1, "first", "second");
+  }
+
+  @Test
+  void copyOfAFoundersFolderIsRefusedEvenWithoutALabel() throws Exception {
+    awaitVoter(2);
+    replicas.stop(2);
+    removeLabel(2);
+
+    copyHost2ToHost3();
+
+    assertThatThrownBy(() -> replicas.start(3))
+        .hasMessageContaining("belongs to host 2, but this is host 3");
+    replicas.moveAway(3);
+    replicas.start(2);
+    replicas.start(3);
+    awaitVoter(3);
+    awaitTexts(3, "first");
+  }
+
+  @Test
+  void copyOfAReplacedHostsFolderIsRefused() throws Exception {
+    replaceAndStopHost2();
+
+    copyHost2ToHost3();
+
+    assertThatThrownBy(() -> replicas.start(3))
+        .hasMessageContaining("belongs to host 2, but this is host 3");
+  }
+
+  @Test
+  void copyThatNamesNoOwnerNeverVotesAndTheOriginalServes() throws Exception {
+    replaceAndStopHost2();
+    copyHost2ToHost3();
+    removeLabel(3);
+
+    replicas.start(3);
+    PeerCheck copy = replicas.get(3).loop().peerCheck();
+    await().atMost(ThreeReplicas.PATIENCE).until(() -> !copy.objections().containsKey(1));
+    assertThat(copy.objections().get(2)).contains("does not vote until host 2 answers");
+    assertThat(copy.onAnswer(1, 0, Optional.empty())).as("whether it sends to host 1").isFalse();
+
+    replicas.start(2);
+    replicas.post("second");
+    await()
+        .atMost(ThreeReplicas.PATIENCE)
+        .until(() -> copy.objections().get(2).contains("copies of one folder"));
+    assertThat(copy.agreed()).isFalse();
+    assertThat(copy.mostHeard(copy.introduction().incarnation())).isZero();
+    assertThat(replicas.get(2).halted()).isNotCompleted();
+  }
+
+  @Test
+  void ownFolderThatNamesNoOwnerVotesAfterMeetingAllHostsOnce() throws Exception {
+    replaceAndStopHost2();
+    Path label = removeLabel(2);
+
+    replicas.start(2);
+    await().atMost(ThreeReplicas.PATIENCE).until(() -> Files.exists(label));
+    replicas.stop(3);
+    replicas.post("second");
+    replicas.stop(2);
+    replicas.start(2);
+    replicas.post("third");
+
+    awaitTexts(2, "first", "second", "third");
+  }
+
+  private void awaitVoter(int host) {
+    await()
+        .atMost(ThreeReplicas.PATIENCE)
+        .until(() -> !replicas.get(host).loop().status().isNewcomer());
+  }
+
+  private void replaceAndStopHost2() throws Exception {
+    List.of(1, 2, 3).forEach(this::awaitVoter);
+    replicas.stop(2);
+    replicas.moveAway(2);
+    replicas.start(2);
+    awaitVoter(2);
+    replicas.stop(2);
+  }
+
+  private void copyHost2ToHost3() throws IOException {
+    replicas.stop(3);
+    replicas.putDiskBack(3, replicas.copy(2));
+  }
+
+  /** Leaves the folder as releases up to 0.4 write it. */
+  private Path removeLabel(int host) throws IOException {
+    try (DirectoryStream<Path> labels =
+        Files.newDirectoryStream(ThreeReplicas.data(folder, host), "owner-*")) {
+      Path label = labels.iterator().next();
+      Files.delete(label);
+      return label;
+    }
   }
 
   @Test

@@ -49,6 +49,15 @@ class ObstacleTest {
   }
 
   @Test
+  void hostsThatAllLackTheirDataAreToldToMountIt() {
+    Hello newcomer = hello(MemberState.NEWCOMER, 0);
+    Hello voter = hello(MemberState.VOTER, 0);
+    assertThat(told(host1(false, 0), newcomer, newcomer))
+        .contains("its data is missing", "host 3 has lost its data", "mount it");
+    assertThat(told(host1(false, 0), voter, voter)).isEmpty();
+  }
+
+  @Test
   void whoWaitsForTheFirstMeetingIsToldForWhom() {
     Hello restored = hello(MemberState.EMPTY, 7);
     assertThat(told(host1(false, 7), restored))
