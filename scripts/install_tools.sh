@@ -54,6 +54,7 @@ if [[ $target == system || $target == operations ]] && { $ci || [[ $(id -u) == 0
     ! $ci || need promtool prometheus
   else
     need toot toot
+    need restic restic
     [[ -d /usr/lib/python3/dist-packages/mastodon ]] || missing+=(python3-mastodon)
     need_on_debian pebble-challtestsrv pebble
     need_on_debian debootstrap debootstrap

@@ -96,6 +96,20 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}. Then browsers and apps refuse it: renew it."
 
+      - alert: ParleyBackupTooOld
+        expr: parley_backup_age_seconds > 36 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has completed no backup for more than 36 hours. `parley status` says why."
+
+      - alert: ParleyFilesLost
+        expr: max(parley_pictures_lost) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "No host has the files of {{ $value }} pictures or documents. Copy them from a backup."
+
       - alert: ParleyReleasesDiffer
         expr: count(count by (version) (parley_release)) > 1
         for: 1h

@@ -98,7 +98,24 @@ public final class ClusterProbe implements AutoCloseable {
             .filter(Cluster::hasLastChange)
             .map(view -> change(view.getLastChange()))
             .findFirst(),
-        views.stream().mapToInt(Cluster::getHostsCount).max().orElse(0));
+        views.stream().mapToInt(Cluster::getHostsCount).max().orElse(0),
+        views.stream()
+            .limit(1)
+            .flatMap(view -> view.getHostsList().stream())
+            .filter(Cluster.Host::hasBackups)
+            .map(ClusterProbe::backups)
+            .toList());
+  }
+
+  private static ClusterStatus.Backups backups(Cluster.Host host) {
+    Cluster.Backups backups = host.getBackups();
+    return new ClusterStatus.Backups(
+        host.getId(),
+        backups.getDays(),
+        backups.getExists()
+            ? Optional.of(Duration.ofSeconds(backups.getAgeSeconds()))
+            : Optional.empty(),
+        backups.getHasCommand());
   }
 
   /** Commits a write through each frontend. The write changes nothing that users see. */

@@ -1,5 +1,6 @@
 package parley.client;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -12,9 +13,24 @@ import java.util.Optional;
  * @param lastChange names the last new primary, and the reason; empty if none is known
  * @param copies how many hosts the cluster has, including those that are down or were not asked; 0
  *     if unknown
+ * @param backups of the hosts that answer and make daily backups; empty for strangers
  */
 public record ClusterStatus(
-    List<Host> hosts, long users, long posts, Optional<Change> lastChange, int copies) {
+    List<Host> hosts,
+    long users,
+    long posts,
+    Optional<Change> lastChange,
+    int copies,
+    List<Backups> backups) {
+
+  /**
+   * The daily backups of one host.
+   *
+   * @param days how many it keeps
+   * @param age of the last complete one; empty before the first
+   * @param hasCommand whether a command copies them off the machine
+   */
+  public record Backups(int host, int days, Optional<Duration> age, boolean hasCommand) {}
 
   /** An event, with the time of the cluster's clock. */
   public record Change(Instant time, String text) {}
@@ -127,6 +143,13 @@ public record ClusterStatus(
 
   public ClusterStatus {
     hosts = List.copyOf(hosts);
+    backups = List.copyOf(backups);
+  }
+
+  /** Creates the state of a cluster without daily backups. */
+  public ClusterStatus(
+      List<Host> hosts, long users, long posts, Optional<Change> lastChange, int copies) {
+    this(hosts, users, posts, lastChange, copies, List.of());
   }
 
   /** Creates the state of a cluster of unknown size. */

@@ -59,6 +59,28 @@ tests:
             exp_annotations:
               summary: The disk of a has 66.68GiB left, or will be full within three days.
 
+  - name: an old backup and lost files alert, but a host without backups does not
+    interval: 1m
+    input_series:
+      - {series: 'parley_backup_age_seconds{instance="a"}', values: '129000+60x40'}
+      - {series: 'parley_backup_age_seconds{instance="b"}', values: '86000+60x40'}
+      - {series: 'parley_backup_age_seconds{instance="c"}', values: 'NaN+0x40'}
+      - {series: 'parley_pictures_lost{instance="a"}', values: '2x40'}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: ParleyBackupTooOld}
+      - eval_time: 30m
+        alertname: ParleyBackupTooOld
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a has completed no backup for more than 36 hours. `parley status` says why."
+      - eval_time: 30m
+        alertname: ParleyFilesLost
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: No host has the files of 2 pictures or documents. Copy them from a backup.
+
   - name: what dies again and again
     interval: 1m
     input_series:

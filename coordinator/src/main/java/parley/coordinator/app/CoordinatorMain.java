@@ -10,12 +10,14 @@ import parley.common.config.ProcessKind;
 import parley.coordinator.ensemble.EnsemblePeer;
 import parley.coordinator.ensemble.PeerState;
 import parley.coordinator.supervision.ArchiveMaker;
+import parley.coordinator.supervision.DailyBackups;
 import parley.coordinator.supervision.HostProcess;
+import parley.coordinator.supervision.TenthProcess;
 import parley.coordinator.zookeeper.ZooKeeperLock;
 
 /**
  * The coordinator's process. It runs this host's ZooKeeper peer, and supervises the timeline
- * service and the frontend. It also makes missing class archives.
+ * service and the frontend. It also makes missing class archives and daily backups.
  *
  * <p>Its own loop, the thread {@code coordinator}, regularly tells people the state of the peer.
  */
@@ -43,7 +45,10 @@ public final class CoordinatorMain {
             process.folder(),
             why -> process.halt(why, null));
     peer.start();
-    process.beforeStop(ArchiveMaker.start(process, new ZooKeeperLock(process.config()))::close);
+    TenthProcess tenth = new TenthProcess(process.arguments(), new ZooKeeperLock(process.config()));
+    process.beforeStop(tenth::close);
+    ArchiveMaker.start(process, tenth);
+    DailyBackups.start(process, tenth);
     AtomicBoolean rehearsed = new AtomicBoolean();
     loop.scheduleWithFixedDelay(
         new RepeatedTask(

@@ -1,9 +1,13 @@
 package parley.coordinator.supervision;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
@@ -17,7 +21,12 @@ import java.util.concurrent.TimeUnit;
  */
 record HelperProcess(Path folder, CompletionStage<?> cancelled) {
   /** Long enough for a busy machine. */
-  private static final int MINUTES_MAX = 10;
+  private static final Duration DEFAULT_LIMIT = Duration.ofMinutes(10);
+
+  private static final int OUTPUT_BYTES_MAX = 4_096;
+
+  /** Bounds the wait for the end of the output, which a leftover child may keep open. */
+  private static final long OUTPUT_WAIT_MS = 5_000;
 
   private static final int FOLDER_LOCKED = 75;
   private static final int KILLED = 128 + 9;
@@ -26,27 +35,72 @@ record HelperProcess(Path folder, CompletionStage<?> cancelled) {
   enum Outcome {
     SUCCEEDED,
     FAILED,
+    TIMED_OUT,
     /** The folder was locked, or the process was killed. Another attempt may succeed. */
     POSTPONED
   }
 
+  /** How a process has ended, and the end of its standard output unless that was redirected. */
+  record Result(Outcome outcome, String output) {}
+
   /** Runs the builder's command, and returns or throws only after the process has ended. */
   Outcome run(ProcessBuilder builder) throws IOException, InterruptedException {
+    return run(builder, DEFAULT_LIMIT).outcome();
+  }
+
+  /** Runs the builder's command likewise, and kills it and its descendants at the time limit. */
+  Result run(ProcessBuilder builder, Duration limit) throws IOException, InterruptedException {
     // Each of these tools replaces itself with the next one.
     List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL", "nice"));
     command.addAll(List.of("flock", "--nonblock", "--no-fork"));
     command.addAll(List.of("--conflict-exit-code=" + FOLDER_LOCKED, folder.toString()));
     command.addAll(builder.command());
     Process process = builder.command(command).start();
+    CompletableFuture<String> output = new CompletableFuture<>();
+    Outcome outcome;
     try {
-      cancelled.thenRun(process::destroyForcibly);
+      Thread reader = new Thread(() -> output.complete(tail(process)), "helper-output");
+      reader.setDaemon(true);
+      reader.start();
+      cancelled.thenRun(() -> kill(process));
       process.getOutputStream().close();
-      if (!process.waitFor(MINUTES_MAX, TimeUnit.MINUTES)) {
-        return Outcome.FAILED;
-      }
+      outcome =
+          process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)
+              ? outcomeOf(process)
+              : Outcome.TIMED_OUT;
     } finally {
-      process.destroyForcibly().onExit().join();
+      kill(process);
+      process.onExit().join();
     }
+    return new Result(
+        outcome, output.completeOnTimeout("", OUTPUT_WAIT_MS, TimeUnit.MILLISECONDS).join());
+  }
+
+  private static void kill(Process process) {
+    if (process.isAlive()) {
+      List<ProcessHandle> descendants = process.descendants().toList();
+      process
+          .toHandle()
+          .destroyForcibly(); // Unlike the process's own method, this leaves its output open.
+      descendants.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  private static String tail(Process process) {
+    try (InputStream in = process.getInputStream()) {
+      byte[] tail = in.readNBytes(OUTPUT_BYTES_MAX);
+      byte[] next = new byte[tail.length];
+      for (int read = in.read(next); read > 0; read = in.read(next)) {
+        System.arraycopy(tail, read, tail, 0, tail.length - read);
+        System.arraycopy(next, 0, tail, tail.length - read, read);
+      }
+      return new String(tail, StandardCharsets.UTF_8).strip();
+    } catch (IOException e) {
+      return "the output cannot be read: " + e;
+    }
+  }
+
+  private static Outcome outcomeOf(Process process) {
     return switch (process.exitValue()) {
       case 0 -> Outcome.SUCCEEDED;
       case FOLDER_LOCKED, KILLED, TERMINATED -> Outcome.POSTPONED;

@@ -89,6 +89,10 @@ record Installation(
     return Runtime.version().feature() < JDK_WITHOUT_VFORK ? "VFORK" : "FORK";
   }
 
+  Path commandScript() {
+    return home.resolve("scripts").resolve("parley");
+  }
+
   Path processScript() {
     return home.resolve("scripts").resolve("process.sh");
   }

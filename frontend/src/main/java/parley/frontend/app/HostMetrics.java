@@ -190,6 +190,12 @@ record HostMetrics(
           "Pictures that the host has still to copy from others.",
           host.picturesToCopy());
       gauge(
+          "pictures_lost", "Pictures and documents whose files no host has.", host.picturesLost());
+      gauge(
+          "backup_age_seconds",
+          "Time without a complete daily backup; NaN if the host makes none.",
+          host.backups().map(backups -> (double) backups.ageSeconds()).orElse(Double.NaN));
+      gauge(
           "search_lag_commands",
           "How many commands the search index is behind the log.",
           host.searchLag());

@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.loop.FrontendLoop;
+import parley.proto.store.BackupStatus;
 import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
 import parley.proto.store.StatusUpdate;
@@ -78,6 +79,8 @@ public final class ClusterWatch {
    * @param picturesToCopy the number of files that it must still copy from other hosts
    * @param searchLag how many commands its search index is behind its log
    * @param searchNotice a line about its search index that is no problem; usually empty
+   * @param picturesLost the number of files that no host has
+   * @param backups empty unless it makes daily backups
    */
   public record Host(
       int id,
@@ -99,13 +102,19 @@ public final class ClusterWatch {
       long pictureBytes,
       long picturesToCopy,
       long searchLag,
-      String searchNotice) {
+      String searchNotice,
+      long picturesLost,
+      Optional<Backups> backups) {
 
     /** Returns whether the host's timeline service answers. */
     public boolean answers() {
       return !role.isEmpty();
     }
   }
+
+  /** A host's daily backups, as {@code parley.v1.Cluster.Backups} describes them. */
+  public record Backups(
+      int days, boolean exists, long ageSeconds, boolean overdue, boolean hasCommand) {}
 
   /**
    * An event in the cluster.
@@ -265,9 +274,12 @@ public final class ClusterWatch {
     boolean isOwn = id == replicas.ownHost();
     StatusReply reply = replies.getOrDefault(id, StatusReply.getDefaultInstance());
     StatusUpdate statusUpdate = reply.getStatus();
+    String problem = isOwn ? ownProblem() : replicaProblem(id);
     return new Host(
         id,
-        isOwn ? ownProblem() : replicaProblem(id),
+        Stream.concat(Stream.of(problem), reply.getWarningsList().stream())
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("; ")),
         isOwn ? own.zooKeeper() : "",
         isOwn && own.diskFreeBytes() > 0 ? own.diskFreeBytes() : reply.getDiskFreeBytes(),
         reply.getRole(),
@@ -285,7 +297,18 @@ public final class ClusterWatch {
         reply.getPictureBytes(),
         reply.getPicturesToCopy(),
         reply.getSearchLag(),
-        reply.getSearchNotice());
+        reply.getSearchNotice(),
+        reply.getPicturesLost(),
+        reply.hasBackups() ? Optional.of(backups(reply.getBackups())) : Optional.empty());
+  }
+
+  private static Backups backups(BackupStatus status) {
+    return new Backups(
+        status.getDays(),
+        status.getExists(),
+        status.getAgeSeconds(),
+        status.getOverdue(),
+        status.getHasCommand());
   }
 
   private String replicaProblem(int id) {

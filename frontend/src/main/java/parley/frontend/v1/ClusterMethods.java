@@ -84,8 +84,9 @@ public record ClusterMethods(
       cluster.setLastChange(event(view.lastChange()));
     }
     for (ClusterWatch.Host host : view.hosts()) {
-      cluster
-          .addHostsBuilder()
+      Cluster.Host.Builder added = cluster.addHostsBuilder();
+      host.backups().map(ClusterMethods::backups).ifPresent(added::setBackups);
+      added
           .setId(host.id())
           .setAddress(addresses.get(host.id()))
           .setRole(host.role())
@@ -108,6 +109,16 @@ public record ClusterMethods(
     }
     view.events().forEach(event -> cluster.addEvents(event(event)));
     return cluster.build();
+  }
+
+  private static Cluster.Backups backups(ClusterWatch.Backups backups) {
+    return Cluster.Backups.newBuilder()
+        .setDays(backups.days())
+        .setExists(backups.exists())
+        .setAgeSeconds(backups.ageSeconds())
+        .setOverdue(backups.overdue())
+        .setHasCommand(backups.hasCommand())
+        .build();
   }
 
   private static Cluster.Event event(ClusterWatch.Event event) {

@@ -1,4 +1,5 @@
 /** The reader's settings: profile, password and devices. */
+import { loadNotice, retentionNotice } from './backup/notices.js';
 import { community, learnCommunity } from './community.js';
 import { field, form, h, say, sure } from './dom.js';
 import { checkNewPassword, explained, signIn, signOut } from './entrance.js';
@@ -295,6 +296,7 @@ export async function settingsView() {
         'section',
         {},
         h('h2', {}, t('Account')),
+        loadNotice(retentionNotice),
         h(
           'div',
           { class: 'buttons start' },

@@ -1,4 +1,5 @@
 /** Shows operators the state of the cluster: the primary, how far each host has got, and recent events. */
+import { backupSummary, overdueNotice } from './backup/notices.js';
 import { h } from './dom.js';
 import { locale, t } from './i18n/translate.js';
 import { cluster } from './net.js';
@@ -90,7 +91,8 @@ export function clusterView() {
               : t('All hosts are working.')
           : t('New posts are delayed: the cluster is choosing a new primary.'),
       ),
-      hosts.length === 1 ? h('p', {}, t('With one host, there is only one copy of the data. Back it up daily.')) : '',
+      overdueNotice(hosts),
+      backupSummary(hosts),
       lastChange
         ? h('p', { class: 'muted', ...FROM_HOST }, lastChange.text, lastChange.time && [' · ', timeOf(lastChange.time)])
         : '',

@@ -1,4 +1,5 @@
 /** The view of the community. Members read what it says about itself. Administrators also decide and manage here. */
+import { loadNotice, overdueNotice } from './backup/notices.js';
 import {
   administers,
   audience,
@@ -296,6 +297,7 @@ export async function communityView(parameters) {
     h('h1', { tabindex: '-1', class: 'community-name' }, heading),
     manages && h('nav', { class: 'views', 'aria-label': t('Community') }, tabs),
     isClosed() && (!show || show === 'settings') && warnings(),
+    manages && loadNotice(overdueNotice),
     content,
   );
   const onCommunity = () => {

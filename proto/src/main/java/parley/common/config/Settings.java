@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  *     https://ntfy.school.lan:443}
  * @param pushContact push.contact: the operator's e-mail address or URL for push services, or empty
  * @param oidc oidc.*: single sign-on
+ * @param backup backup.*: daily backups
  * @param nameBytesMax name.bytes.max: longest user name, in bytes of UTF-8
  * @param textBytesMax text.bytes.max: longest text of a post, in bytes of UTF-8
  * @param picturesDayMb pictures.day.mb: megabytes that a user's pictures of one day may take on a
@@ -105,6 +106,7 @@ public record Settings(
     Set<String> pushLocal,
     String pushContact,
     OidcSettings oidc,
+    BackupSettings backup,
     int nameBytesMax,
     int textBytesMax,
     int picturesDayMb,
@@ -200,6 +202,7 @@ public record Settings(
             keys.services("push.local"),
             keys.text("push.contact"),
             OidcSettings.read(keys, file),
+            BackupSettings.read(keys, file),
             keys.number("name.bytes.max", 64, 1, 1_024),
             keys.number("text.bytes.max", 4_096, 1, 65_536),
             keys.number("pictures.day.mb", 100, 1, 1 << 20),

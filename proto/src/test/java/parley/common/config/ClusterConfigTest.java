@@ -265,7 +265,9 @@ class ClusterConfigTest {
       delimiter = '|',
       textBlock =
           """
-          frontend.prot=1           | parley.conf: frontend.prot=1 is not a setting; remove the line or use one of: batch.bytes.max,
+          frontend.prot=1           | parley.conf: frontend.prot=1 is not a setting; remove the line or use one of: backup.command,
+          backup.command=restic     | parley.conf: backup.command has nothing to copy; set backup.folder too.
+          backup.days=0             | parley.conf: backup.days=0 is out of range
           frontend.port=abc         | parley.conf: frontend.port=abc is not a whole number; give one from 1 to 65535.
           frontend.port=70000       | parley.conf: frontend.port=70000 is out of range; give a whole number from 1 to 65535.
           frontend.port=            | parley.conf: frontend.port= is not a whole number

@@ -2,12 +2,14 @@ package parley.timelineservice.backup;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import parley.common.PictureFolder;
 import parley.common.config.ClusterConfig;
+import parley.common.config.ConfigException;
 import parley.coordinator.supervision.HostArguments;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.StatusReply;
@@ -54,9 +56,8 @@ final class BackupCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     HostArguments host = options.host();
     ClusterConfig config = ClusterConfig.load(host.conf());
-    String address = config.host(host.hostId()).address() + ":" + config.settings().timelinePort();
     BackupFile backup = new BackupFile(file);
-    try (LogDownload service = new LogDownload(address, host.folder(), host.conf())) {
+    try (LogDownload service = connect(host, config)) {
       StatusReply status = service.status();
       refuseOld(status);
       if (pictures != null && status.getPicturesToCopy() > 0) {
@@ -68,7 +69,12 @@ final class BackupCommand implements Callable<Integer> {
       PrintWriter out =
           backup.isStream() ? spec.commandLine().getErr() : spec.commandLine().getOut();
       if (pictures == null) {
-        write(backup, service, status, out);
+        int leftOut = write(backup, service, status, out).files().size();
+        if (leftOut > 0) {
+          out.printf(
+              "Left out: %s of pictures and documents. Add --pictures FOLDER to back them up.%n",
+              LogSummary.count(leftOut, "file"));
+        }
       } else {
         writeWithPictures(
             backup, service, status, new PictureFolder(host.folder().pictures()), out);
@@ -77,18 +83,25 @@ final class BackupCommand implements Callable<Integer> {
     return 0;
   }
 
+  static LogDownload connect(HostArguments host, ClusterConfig config)
+      throws IOException, ConfigException {
+    String address = config.host(host.hostId()).address() + ":" + config.settings().timelinePort();
+    return new LogDownload(address, host.folder(), host.conf());
+  }
+
+  static BackupHeader header(StatusReply status) {
+    return BackupHeader.newBuilder()
+        .setId(newId())
+        .setCluster(status.getStatus().getCluster())
+        .setHost(status.getStatus().getHost())
+        .setTimeMs(status.getStatus().getTimeMs())
+        .build();
+  }
+
   private LogSummary write(
       BackupFile backup, LogDownload service, StatusReply status, PrintWriter out)
       throws IOException {
-    LogSummary logSummary =
-        backup.write(
-            BackupHeader.newBuilder()
-                .setId(newId())
-                .setCluster(status.getStatus().getCluster())
-                .setHost(status.getStatus().getHost())
-                .setTimeMs(status.getStatus().getTimeMs())
-                .build(),
-            service::copyLog);
+    LogSummary logSummary = backup.write(header(status), service::copyLog);
     String size = backup.isStream() ? "" : "; %,d bytes".formatted(backup.size());
     out.printf("%s: %s%s%n", file, logSummary, size);
     return logSummary;
@@ -106,6 +119,7 @@ final class BackupCommand implements Callable<Integer> {
       PictureFolder own,
       PrintWriter out)
       throws IOException {
+    Files.createDirectories(pictures); // A restore needs the folder even if it is empty.
     PictureFolder saved = new PictureFolder(pictures);
     PictureCopy copy = new PictureCopy(own, saved);
     copy.run();
@@ -130,7 +144,7 @@ final class BackupCommand implements Callable<Integer> {
   }
 
   /** Refuses a host that does not hear a primary. Its data may be a week old. */
-  private static void refuseOld(StatusReply status) throws IOException {
+  static void refuseOld(StatusReply status) throws IOException {
     if (!UP_TO_DATE.contains(status.getRole())
         || status.getStatus().getPrimarySilentMs() > SILENT_MS_MAX) {
       throw new IOException(

@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
     name = "parley",
     subcommands = {
       BackupCommand.class,
+      DailyBackupCommand.class,
       VerifyCommand.class,
       RestoreCommand.class,
       RecoverCommand.class

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import parley.common.PictureFolder;
 import parley.log.Command;
 import parley.log.Entry;
@@ -62,6 +63,11 @@ final class LogSummary implements SlotReceiver {
 
   long lastSlot() {
     return timeline.appliedSlot();
+  }
+
+  /** Returns the file names of the log's pictures and documents. */
+  Set<String> files() {
+    return pictures.stream().map(Picture::name).collect(Collectors.toSet());
   }
 
   /** Returns how many files of the log's pictures are not in this folder. */

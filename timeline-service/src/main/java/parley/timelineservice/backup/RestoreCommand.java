@@ -2,6 +2,7 @@ package parley.timelineservice.backup;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import parley.common.PictureFolder;
@@ -49,6 +50,11 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (pictures != null && !(Files.isDirectory(pictures) && Files.isReadable(pictures))) {
+      throw new IOException(
+          "--pictures %s is not a folder that this user can read, so nothing was changed; name the folder that parley backup wrote, or omit the option"
+              .formatted(pictures));
+    }
     HostArguments host = options.stoppedHost();
     if (ClusterConfig.load(host.conf()).host(host.hostId()).observes()) {
       throw new IOException(
@@ -84,10 +90,26 @@ final class RestoreCommand implements Callable<Integer> {
     data.replaceBy(backup, out);
     if (pictures != null) {
       restorePictures(new PictureFolder(pictures), host, logSummary, out);
+    } else {
+      reportLeftOut(host, logSummary, out);
     }
     out.printf(
         "Host %d holds %s.%nRestore the same file on every other host, then start them all.%n",
         host.hostId(), logSummary);
+  }
+
+  private static void reportLeftOut(HostArguments host, LogSummary logSummary, PrintWriter out) {
+    int files = logSummary.files().size();
+    if (files > 0) {
+      long missing = logSummary.missing(new PictureFolder(host.folder().pictures()));
+      out.printf(
+          "Left out: %s of pictures and documents. %s%n",
+          LogSummary.count(files, "file"),
+          missing == 0
+              ? "This host still has all of them."
+              : "This host lacks %d: unless another host has them, restore again with --pictures FOLDER."
+                  .formatted(missing));
+    }
   }
 
   private static void restorePictures(

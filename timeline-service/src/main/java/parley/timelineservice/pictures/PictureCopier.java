@@ -35,6 +35,8 @@ final class PictureCopier {
 
   private static final long[] UPLOADS = {PostingKind.UPLOADS.key(PostingKind.EVERYBODY)};
   private static final int READ_AT_ONCE = 500;
+  private static final int RECOUNTED_AT_ONCE = 10;
+  private static final long ASK_AGAIN_SECONDS = 30;
   private static final long PAUSE_MILLIS = 1_000;
   private static final long PAUSE_MILLIS_MAX = 300_000;
 
@@ -57,6 +59,11 @@ final class PictureCopier {
   /** Missing files that all other hosts lack, too. */
   private final Roaring64Bitmap lost = new Roaring64Bitmap();
 
+  /** The position in {@link #lost} at which {@link #recountLost} continues. */
+  private long nextLost;
+
+  private long lostAskedNanos;
+
   private final Backoff pauses =
       new Backoff(PAUSE_MILLIS, PAUSE_MILLIS_MAX, new SplittableRandom());
   private long pauseEndNanos;
@@ -71,6 +78,7 @@ final class PictureCopier {
     this.others = others;
     this.judge = judge;
     this.nanos = nanos;
+    lostAskedNanos = nanos.getAsLong();
   }
 
   /** Begins a new round. Files may have been lost or damaged since the last one. */
@@ -137,13 +145,45 @@ final class PictureCopier {
       failed = new Roaring64Bitmap();
     }
     long upload = missing.last();
-    String name = names(new TreeSet<>(List.of(upload))).get(upload);
-    if (name != null && !store.has(name) && judge.keeps(name)) {
-      copy(upload, name);
-    }
+    neededFile(upload).ifPresent(name -> copy(upload, name));
     missing.removeLong(upload);
     store.setToCopy(toCopy());
     return true;
+  }
+
+  /** Returns the name of an upload's file if this host should have it, but does not. */
+  private Optional<String> neededFile(long upload) throws IOException {
+    String name = names(new TreeSet<>(List.of(upload))).get(upload);
+    return name != null && !store.has(name) && judge.keeps(name)
+        ? Optional.of(name)
+        : Optional.empty();
+  }
+
+  /**
+   * Checks some lost files again, and publishes their number. An operator may have put a file back
+   * on any host. A host that is catching up also misses files whose deletion it has not applied
+   * yet.
+   */
+  void recountLost() throws IOException {
+    // The pause grows with their number, so that this asks for one file a second on average at
+    // most.
+    long pauseSeconds = ASK_AGAIN_SECONDS + lost.getLongCardinality();
+    if (nanos.getAsLong() - lostAskedNanos >= TimeUnit.SECONDS.toNanos(pauseSeconds)) {
+      lostAskedNanos = nanos.getAsLong();
+      missing.or(lost);
+    }
+    if (nextLost >= lost.getLongCardinality()) {
+      nextLost = 0;
+    }
+    for (int i = 0; i < RECOUNTED_AT_ONCE && nextLost < lost.getLongCardinality(); i++) {
+      long upload = lost.select(nextLost);
+      if (neededFile(upload).isPresent()) {
+        nextLost++;
+      } else {
+        lost.removeLong(upload);
+      }
+    }
+    store.setLost(lost.getLongCardinality());
   }
 
   private void copy(long upload, String name) {
@@ -152,7 +192,8 @@ final class PictureCopier {
       if (file.isPresent()) {
         store.write(name, file.get());
         lost.removeLong(upload);
-      } else {
+      } else if (!lost.contains(upload)) {
+        log.info("No host has the file {} of upload {}", name, upload);
         lost.addLong(upload);
       }
       pauses.reset();

@@ -123,6 +123,7 @@ public final class PictureKeeper implements AutoCloseable {
     while (isBusy && nanos.getAsLong() - begunNanos < TimeUnit.MILLISECONDS.toNanos(TURN_MILLIS)) {
       isBusy = copier.look() || (copies.getAsBoolean() && copier.copy());
     }
+    copier.recountLost();
     for (int i = 0; i < FILES_AT_ONCE && isInRound; i++) {
       isInRound = remover.look();
     }

@@ -39,6 +39,7 @@ public final class PictureStore {
   private volatile Usage usage = new Usage(0, 0);
 
   private volatile long toCopy;
+  private volatile long lost;
 
   /** The length of the last file if it found no room, or else 0. */
   private volatile int refusedBytes;
@@ -129,6 +130,15 @@ public final class PictureStore {
     return toCopy;
   }
 
+  /** Returns how many files the log references that no host has. */
+  public long lost() {
+    return lost;
+  }
+
+  void setLost(long files) {
+    lost = files;
+  }
+
   void setToCopy(long files) {
     toCopy = files;
   }
@@ -141,14 +151,20 @@ public final class PictureStore {
     return refusedBytes == 0 ? Optional.empty() : noRoomFor(refusedBytes);
   }
 
+  /** Returns how many bytes pictures leave free on a file's disk; see the constructor. */
+  public static long reserve(File onDisk, long keptFree) {
+    return keptFree > 0
+        ? keptFree
+        : Math.max(KEPT_FREE_MIN, onDisk.getTotalSpace() / KEPT_FREE_SHARE);
+  }
+
   private Optional<String> noRoomFor(long bytes) {
     // The folder need not exist. Any parent tells the same of the disk.
     File onDisk = folder.path().toFile();
     while (!onDisk.exists()) {
       onDisk = onDisk.getParentFile();
     }
-    long kept =
-        keptFree > 0 ? keptFree : Math.max(KEPT_FREE_MIN, onDisk.getTotalSpace() / KEPT_FREE_SHARE);
+    long kept = reserve(onDisk, keptFree);
     long free = onDisk.getUsableSpace();
     return free - bytes >= kept
         ? Optional.empty()

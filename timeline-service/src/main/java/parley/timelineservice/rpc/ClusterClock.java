@@ -43,6 +43,11 @@ public final class ClusterClock {
     this.nanos = nanos;
   }
 
+  /** Returns what this host's own clock shows. */
+  long localMs() {
+    return clockMs.getAsLong();
+  }
+
   /** Returns what each known clock shows now, by host. */
   synchronized Map<Integer, Long> clocks() {
     Map<Integer, Long> clocks = new TreeMap<>();

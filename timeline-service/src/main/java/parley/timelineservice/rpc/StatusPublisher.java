@@ -96,6 +96,11 @@ final class StatusPublisher implements AutoCloseable {
     return StoreCodec.toProto(replica.status(), addresses, full.getAsBoolean(), clock.ms());
   }
 
+  /** Returns what this host's own clock shows, in milliseconds since 1970. */
+  long localMs() {
+    return clock.localMs();
+  }
+
   /** Runs on the replica's loop. */
   private void onChange() {
     changeListeners.forEach(StatusPublisher::tell);

@@ -19,6 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import parley.common.BackupState;
+import parley.common.terminal.FileProblem;
 import parley.proto.store.Applied;
 import parley.proto.store.CopyLogRequest;
 import parley.proto.store.FollowRequest;
@@ -224,6 +226,8 @@ final class StoreService extends QueryService implements AutoCloseable {
           .setLedBecause(metrics.lead().because())
           .setLedForMs(TimeUnit.NANOSECONDS.toMillis(ledNanos));
     }
+    addLostFiles(status);
+    addBackups(status);
     if (request.getWithMetrics()) {
       status.setMetrics(metrics.text());
     }
@@ -252,6 +256,36 @@ final class StoreService extends QueryService implements AutoCloseable {
         .setSearchLag(search.lag())
         .setSearchNotice(search.notice())
         .build();
+  }
+
+  private void addLostFiles(StatusReply.Builder status) {
+    long lost = pictures.lost();
+    status.setPicturesLost(lost);
+    if (lost > 0) {
+      status.addWarnings(
+          "no host has %d %s of pictures and documents: copy a backup's pictures folder into this host's"
+              .formatted(lost, lost == 1 ? "file" : "files"));
+    }
+  }
+
+  private void addBackups(StatusReply.Builder status) {
+    long nowMs = publisher.localMs();
+    try {
+      BackupState.read(settings.data())
+          .ifPresent(
+              state -> {
+                state.problem(nowMs).ifPresent(status::addWarnings);
+                status
+                    .getBackupsBuilder()
+                    .setDays(state.days())
+                    .setExists(state.completeMs() != 0)
+                    .setAgeSeconds(state.age(nowMs).toSeconds())
+                    .setOverdue(state.isOverdue(nowMs))
+                    .setHasCommand(state.hasCommand());
+              });
+    } catch (IOException e) {
+      status.addWarnings("the age of the last backup is unknown: " + FileProblem.words(e));
+    }
   }
 
   /**

@@ -152,6 +152,34 @@ class BackupMainTest {
     assertThat(pictures.read(PictureFolder.nameOf(picture(1)))).isPresent();
   }
 
+  @Test
+  void restoreCountsTheFilesThatItLeavesOutAndRefusesAMissingFolder() {
+    TestLog.write(timeline(1), logWithPictures(3));
+    onHost(1, "recover", file.toString());
+
+    CommandRun refused =
+        onHost(1, "restore", file.toString(), "--yes", "--pictures=" + folder.resolve("typo"));
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.err())
+        .contains("typo is not a folder", "nothing was changed")
+        .hasLineCount(1);
+    assertThat(stateOf(1).incarnation()).isEqualTo(11);
+
+    CommandRun restored = onHost(2, "restore", file.toString());
+    assertThat(restored.exitCode()).isZero();
+    assertThat(restored.out()).contains("Left out: 3 files", "This host lacks 3");
+  }
+
+  @Test
+  void dailyBackupRefusesToKeepNothingOrToUseTheHostsOwnFolder() {
+    assertThat(onHost(1, "daily-backup", "--days=0", folder.toString()).err())
+        .contains("would keep no backup");
+    survivor();
+    CommandRun refused = onHost(1, "daily-backup", "--days=7", data.resolve("host1").toString());
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.err()).contains("backup.folder is the data folder");
+  }
+
   private static byte[] picture(int number) {
     return new byte[] {(byte) number};
   }
@@ -397,6 +425,7 @@ class BackupMainTest {
   private void picturesThatTheHostLacksAreCounted() throws IOException {
     picturesToCopy = 0;
     batches = logWithPictures(5);
+    assertThat(onHost(1, "backup", file.toString()).out()).contains("Left out: 5 files");
     PictureFolder pictures = new PictureFolder(HostFolder.of(data, 1).pictures());
     String damaged = PictureFolder.nameOf(picture(3));
     pictures.write(damaged, picture(3));

@@ -195,6 +195,30 @@ class PictureKeeperTest {
   }
 
   @Test
+  void fileThatNoHostHasIsCountedUntilItReturnsOrItsPostIsDeleted() throws Exception {
+    commit(upload("ann", CAT), upload("ann", DOG));
+    long post = commit(postWith("ann", CAT), postWith("ann", DOG));
+    isCutOff = true;
+    keeper.turn();
+    assertThat(store.lost()).as("while another host may have them").isZero();
+    isCutOff = false;
+    pass(1);
+    assertThat(store.lost()).isEqualTo(2);
+
+    folder.write(name(DOG), DOG);
+    keeper.turn();
+    assertThat(store.lost()).isEqualTo(1);
+
+    commit(new Command.RemovePost("ann", post));
+    eventually()
+        .until(
+            () -> {
+              keeper.turn();
+              return store.lost() == 0;
+            });
+  }
+
+  @Test
   void folderThatCannotBeReadHoldsUpNoOtherOne() throws Exception {
     store.write(name(CAT), CAT);
     commit(upload("ann", CAT));

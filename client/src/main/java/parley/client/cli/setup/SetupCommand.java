@@ -161,7 +161,9 @@ public final class SetupCommand implements Callable<Integer> {
     }
     try (ParleyClient operator = host.connect()) {
       String link = new FirstAdministrator(operator).replaceLink(administrator);
-      tell("This machine has the only copy of the data: see parley backup --help.");
+      tell(
+          "This machine has the only copy of the data. To copy its daily backups elsewhere, set"
+              + " backup.command in parley.conf.");
       tell(
           "Parley is ready, and only invited people can join. Open this link to choose the password for %s. It works once, for one day:"
               .formatted(administrator));

@@ -130,9 +130,15 @@ record SetupFiles(Path conf, Path data) {
             .formatted(others.strip(), MARKER, HOST.id(), HOST.at(PEER_PORT), ELECTION_PORT));
   }
 
-  /** Opens HTTPS to other machines from the next start on. */
-  void makePublic(String domain) throws IOException {
-    replace(settings(), withHttps(domain, "all"));
+  /**
+   * Opens HTTPS to other machines, and turns daily backups on, from the next start on. An earlier
+   * backup would hold a community that is still open.
+   */
+  void makePublic(String domain) throws ConfigException, IOException {
+    String text = withHttps(domain, "all");
+    replace(
+        settings(),
+        config().settings().backup().isOn() ? text : with(text, "backup.folder", "backups"));
   }
 
   private String withHttps(String name, String listen) throws IOException {

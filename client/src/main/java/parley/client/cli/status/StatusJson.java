@@ -1,5 +1,6 @@
 package parley.client.cli.status;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,7 +18,10 @@ final class StatusJson {
       Long posts,
       Integer copies,
       ChangeFields lastChange,
-      List<HostFields> hosts) {}
+      List<HostFields> hosts,
+      List<BackupFields> backups) {}
+
+  private record BackupFields(int host, int days, Long ageSeconds, boolean hasCommand) {}
 
   private record ChangeFields(String time, String text) {}
 
@@ -54,7 +58,18 @@ final class StatusJson {
                 .lastChange()
                 .map(change -> new ChangeFields(change.time().toString(), change.text()))
                 .orElse(null),
-            cluster.hosts().stream().map(host -> fields(cluster, host)).toList()));
+            cluster.hosts().stream().map(host -> fields(cluster, host)).toList(),
+            cluster.backups().isEmpty()
+                ? null
+                : cluster.backups().stream().map(StatusJson::fields).toList()));
+  }
+
+  private static BackupFields fields(ClusterStatus.Backups backups) {
+    return new BackupFields(
+        backups.host(),
+        backups.days(),
+        backups.age().map(Duration::toSeconds).orElse(null),
+        backups.hasCommand());
   }
 
   private static HostFields fields(ClusterStatus cluster, Host host) {

@@ -71,11 +71,16 @@ final class StatusTable {
           "Only members see more: type this on a host (with its --data DIR, if it has one), or sign"
               + " in with parley account NAME");
     }
-    if (cluster.copies() == 1) {
+    if (cluster.copies() == 1
+        && cluster.backups().stream().noneMatch(ClusterStatus.Backups::hasCommand)) {
       lines.add(
-          "There is only one copy of the data. Run parley backup regularly, and keep the backups on"
-              + " another machine.");
+          cluster.backups().isEmpty()
+              ? "There is only one copy of the data. Keep backups on another machine: see"
+                  + " backup.folder in parley.conf, or parley backup."
+              : "There is only one copy of the data, and its backups are on the same host. Set"
+                  + " backup.command to copy them elsewhere.");
     }
+    cluster.backups().forEach(backups -> lines.add(backups(backups)));
     cluster.lastChange().ifPresent(change -> lines.add(told(change)));
     for (Host host : cluster.hosts()) {
       host.replica()
@@ -91,6 +96,19 @@ final class StatusTable {
       }
     }
     return String.join(System.lineSeparator(), lines);
+  }
+
+  private static String backups(ClusterStatus.Backups backups) {
+    return "host %d: %s; backups are kept for %s"
+        .formatted(
+            backups.host(),
+            backups
+                .age()
+                .map(
+                    age ->
+                        "last backup %d h %d min ago".formatted(age.toHours(), age.toMinutesPart()))
+                .orElse("no complete backup yet"),
+            count(backups.days(), "day"));
   }
 
   private static String count(long number, String what) {

@@ -33,6 +33,15 @@ class SetupFilesTest {
   }
 
   @Test
+  void dailyBackupsAreOnAndAChosenFolderStays() throws Exception {
+    assertThat(files.config().settings().backup().folder()).isEqualTo("backups");
+    Files.writeString(
+        files.settings(), Files.readString(files.settings()).replace("=backups", "=/mnt/usb"));
+    files.makePublic("talk.test");
+    assertThat(files.config().settings().backup().folder()).isEqualTo("/mnt/usb");
+  }
+
+  @Test
   void otherSettingsCommentsAndTheModeStay() throws Exception {
     assertThat(files.config().hosts().values()).containsExactly(SetupHost.HOST);
     assertThat(files.config().settings().httpsName()).isEqualTo("talk.test");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,24 @@ class StatusTableTest {
           10,
           1_100,
           Optional.of(new Change(Instant.EPOCH, "Host 1 leads: host 3 had ended.")));
+
+  @Test
+  void backupsShowTheirAgeAndRetention() {
+    var backups = new ClusterStatus.Backups(1, 7, Optional.of(Duration.ofMinutes(185)), false);
+    ClusterStatus single =
+        new ClusterStatus(
+            List.of(host(1, "", "leader", 1, PRIMARY)),
+            1,
+            1,
+            Optional.empty(),
+            1,
+            List.of(backups));
+
+    assertThat(new StatusTable(Style.PLAIN).of(single))
+        .contains(
+            "host 1: last backup 3 h 5 min ago; backups are kept for 7 days", "Set backup.command");
+    assertThat(StatusJson.of(single)).contains("\"days\":7,\"ageSeconds\":11100");
+  }
 
   @Test
   void onlyAClusterOfOneHostHasOneCopyHoweverManyWereAsked() {

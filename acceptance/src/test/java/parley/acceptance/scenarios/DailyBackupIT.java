@@ -1,0 +1,144 @@
+package parley.acceptance.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.ProcessCounter;
+import parley.acceptance.cluster.ProgressWait;
+import parley.acceptance.cluster.RealHosts;
+import parley.common.BackupState;
+
+/** Follows design/backups.md with a real restic, from the settings to the loss of every disk. */
+@Tag("operations")
+class DailyBackupIT {
+  /** Backups have low priority, and may wait for class archives. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+  private static final ProgressWait PATIENCE =
+      new ProgressWait(TIMEOUT).lookingEvery(Duration.ofSeconds(1));
+  private static final List<Integer> HOSTS = List.of(1, 2, 3);
+
+  @TempDir Path folder;
+  private LocalCluster hosts;
+
+  @BeforeEach
+  void create() throws Exception {
+    hosts = LocalCluster.create(RealHosts.home());
+  }
+
+  @AfterEach
+  void close() {
+    hosts.close();
+  }
+
+  @Test
+  void clusterIsRestoredFromWhatResticHasCarriedAway() throws Exception {
+    assumeThat(Path.of("/usr/bin/restic")).exists();
+    Path password = Files.writeString(folder.resolve("password"), "only for this test");
+    String restic =
+        "restic --no-cache -r %s -p %s".formatted(folder.resolve("repository"), password);
+    run(restic + " init");
+    start();
+    PostedDocument document = new PostedDocument(hosts);
+    document.requireOnEveryHost();
+    hosts.stop();
+
+    configure(
+        "backup.folder=backups\nbackup.command=%1$s unlock && %1$s backup . && %1$s forget --keep-last 1 --prune --max-unused 0"
+            .formatted(restic));
+    try (ProcessCounter counter = new ProcessCounter(hosts, Duration.ofMillis(100))) {
+      start();
+      for (int host : HOSTS) {
+        PATIENCE.await(
+            "host " + host + " has a complete backup",
+            () -> state(host).filter(state -> state.completeMs() != 0).isPresent());
+      }
+      counter.requireNoViolation();
+      assertThat(counter.highest()).isEqualTo(10);
+    }
+    awaitStatus("host 3: last backup 0 h");
+    requireOldBackupIsReported();
+
+    hosts.stop();
+    configure("");
+    Path fetched = folder.resolve("fetched");
+    run(restic + " restore latest --target " + fetched);
+    String backup =
+        fetched.toFile().listFiles((parent, name) -> name.endsWith(".backup"))[0].toString();
+    for (int host : HOSTS) {
+      hosts.loseDisk(host);
+      String[] arguments =
+          Stream.concat(Stream.of("restore", backup), Stream.of(hosts.hostOptions(host)))
+              .toArray(String[]::new);
+      assertThat(hosts.scriptOn(host, "parley", arguments).await(TIMEOUT).orThrow().output())
+          .contains("Left out: 1 file");
+    }
+    start();
+    awaitStatus("no host has 1 file");
+    run("cp -rn %s %s".formatted(fetched.resolve("pictures"), home(1)));
+    for (int host : HOSTS) {
+      PATIENCE.await(
+          "host " + host + " finds the file",
+          () -> Monitoring.metrics(hosts, host).contains("parley_pictures_lost 0.0"));
+    }
+    document.requireOnEveryHost();
+  }
+
+  private void requireOldBackupIsReported() throws Exception {
+    BackupState state = state(2).orElseThrow();
+    long oldMs = state.madeMs() - TimeUnit.HOURS.toMillis(50);
+    state.with(oldMs, oldMs, "").write(home(2));
+    awaitStatus("no complete backup for 50 hours");
+    assertThat(Monitoring.wholeMetrics(hosts, 2))
+        .containsPattern("parley_backup_age_seconds 18\\d{4}");
+  }
+
+  private void awaitStatus(String text) {
+    PATIENCE.await(
+        "the status says: " + text,
+        () ->
+            hosts
+                .script("parley", "status", "--server", hosts.frontends())
+                .await(TIMEOUT)
+                .output()
+                .contains(text));
+  }
+
+  private void configure(String lines) throws IOException {
+    Path file = hosts.conf().resolve("parley.conf");
+    Files.writeString(
+        file, Files.readString(file).replaceAll("(?m)^backup\\..*", "") + "\n" + lines);
+  }
+
+  private void start() throws Exception {
+    hosts.start();
+    hosts.awaitServing();
+  }
+
+  private Optional<BackupState> state(int host) throws IOException {
+    return BackupState.read(home(host));
+  }
+
+  private Path home(int host) {
+    return hosts.data(host).resolve("host" + host);
+  }
+
+  private void run(String command) throws Exception {
+    CommandRun.start(List.of(command.split(" ")), folder).await(TIMEOUT).orThrow();
+  }
+}

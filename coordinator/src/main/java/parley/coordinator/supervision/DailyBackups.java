@@ -1,0 +1,206 @@
+package parley.coordinator.supervision;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.common.Backoff;
+import parley.common.BackupState;
+import parley.common.config.BackupSettings;
+import parley.common.terminal.FileProblem;
+import parley.common.terminal.Printable;
+import parley.coordinator.supervision.HelperProcess.Outcome;
+import parley.coordinator.supervision.HelperProcess.Result;
+
+/**
+ * Schedules a host's daily backup, followed by the operator's {@code backup.command}. Both run as
+ * the {@link TenthProcess}. Progress is stored as a {@link BackupState}, so a restart repeats only
+ * the interrupted step. Owned by the thread {@code daily-backups}.
+ *
+ * <p>Only the wall clock outlasts a reboot, so it decides when a backup is due. A jump in either
+ * direction causes at most one early backup.
+ */
+public final class DailyBackups {
+  private static final Logger log = LoggerFactory.getLogger(DailyBackups.class);
+
+  private static final long INTERVAL_MS = TimeUnit.DAYS.toMillis(1);
+  private static final long POLL_MS = 5_000;
+  private static final long RETRY_MS_MAX = TimeUnit.HOURS.toMillis(1);
+  private static final Duration PROGRAM_LIMIT = Duration.ofHours(4);
+
+  /** An election or a restart may cause fewer failures in a row, and needs no operator. */
+  private static final int FAILURES_REPORTED = 3;
+
+  /** Runs one program to its end. */
+  interface Runner {
+    Result run(ProcessBuilder program, Duration limit) throws IOException, InterruptedException;
+  }
+
+  private final Path script;
+  private final HostArguments host;
+  private final BackupSettings settings;
+  private final LongSupplier clockMs;
+  private BackupState state;
+  private int failures;
+
+  DailyBackups(Path script, HostArguments host, BackupSettings settings, LongSupplier clockMs) {
+    this.script = script;
+    this.host = host;
+    this.settings = settings;
+    this.clockMs = clockMs;
+    int destination = Objects.hash(settings.folder(), settings.command().text());
+    Optional<BackupState> stored = stored().filter(old -> old.destination() == destination);
+    BackupState fresh =
+        new BackupState(
+            destination,
+            settings.days(),
+            !settings.command().isEmpty(),
+            stored.map(BackupState::sinceMs).orElseGet(clockMs::getAsLong),
+            0,
+            0,
+            "");
+    save(
+        stored.map(old -> fresh.with(old.madeMs(), old.completeMs(), old.failure())).orElse(fresh));
+  }
+
+  /** Starts the schedule in the background, unless backups are off or the host is an observer. */
+  public static void start(HostProcess coordinator, TenthProcess tenth) throws IOException {
+    BackupSettings settings = coordinator.config().settings().backup();
+    HostArguments host = coordinator.arguments();
+    if (settings.isOn() && coordinator.config().voters().contains(host.hostId())) {
+      Path script = coordinator.installation().commandScript();
+      tenth.start(
+          "daily-backups",
+          () -> new DailyBackups(script, host, settings, System::currentTimeMillis).run(tenth));
+    } else {
+      BackupState.delete(host.folder().path());
+    }
+  }
+
+  private void run(TenthProcess tenth) throws InterruptedException {
+    Backoff retries = new Backoff(2 * POLL_MS, RETRY_MS_MAX, new Random());
+    while (true) {
+      tenth.pause(failures == 0 ? POLL_MS : retries.afterMs(failures));
+      try {
+        while (hasWork() && !tenth.tryRun(helper -> attempt(helper::run))) {
+          tenth.pause(POLL_MS);
+        }
+      } catch (IOException | RuntimeException e) {
+        log.warn("The backup could not start", e);
+        fail("a program could not start; see the coordinator's log");
+      }
+    }
+  }
+
+  boolean hasWork() {
+    return isDue() || state.completeMs() != state.madeMs();
+  }
+
+  private boolean isDue() {
+    long ageMs = clockMs.getAsLong() - state.madeMs();
+    return state.madeMs() == 0 || ageMs < 0 || ageMs >= INTERVAL_MS;
+  }
+
+  /** Makes a backup if one is due, and then runs the operator's command. */
+  void attempt(Runner runner) throws IOException, InterruptedException {
+    if ((!isDue() || backUp(runner)) && runCommand(runner)) {
+      failures = 0;
+      save(state.with(state.madeMs(), state.madeMs(), ""));
+    }
+  }
+
+  private boolean backUp(Runner runner) throws IOException, InterruptedException {
+    long begunMs = clockMs.getAsLong();
+    if (!Path.of(settings.folder()).isAbsolute()) {
+      Files.createDirectories(folder().getParent());
+    }
+    List<String> command =
+        new ArrayList<>(List.of(script.toString(), "daily-backup", "--days=" + settings.days()));
+    command.addAll(host.toOptions());
+    command.add(folder().toString());
+    Result result = execute(runner, "The daily backup", new ProcessBuilder(command));
+    if (result.outcome() != Outcome.SUCCEEDED) {
+      String lastLine = result.output().substring(result.output().lastIndexOf('\n') + 1);
+      fail(
+          result.outcome() == Outcome.FAILED && lastLine.startsWith("parley: ")
+              ? lastLine.substring("parley: ".length())
+              : "the backup %s; see the coordinator's log".formatted(describe(result)));
+      return false;
+    }
+    save(state.with(begunMs, state.completeMs(), state.failure()));
+    return true;
+  }
+
+  private boolean runCommand(Runner runner) throws IOException, InterruptedException {
+    for (List<String> program : settings.programs()) {
+      Result result =
+          execute(
+              runner, "backup.command", new ProcessBuilder(program).directory(folder().toFile()));
+      if (result.outcome() != Outcome.SUCCEEDED) {
+        // Anybody can read a host's problems, and the output may contain credentials.
+        fail("backup.command %s; see the coordinator's log".formatted(describe(result)));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static Result execute(Runner runner, String name, ProcessBuilder program)
+      throws IOException, InterruptedException {
+    Result result = runner.run(program.redirectErrorStream(true), PROGRAM_LIMIT);
+    String output = Printable.of(result.output().replaceAll("\\s*\\R\\s*", " | "));
+    if (result.outcome() == Outcome.SUCCEEDED) {
+      log.info("{} {}: {}", name, describe(result), output);
+    } else {
+      log.warn("{} {}, and will be retried: {}", name, describe(result), output);
+    }
+    return result;
+  }
+
+  private static String describe(Result result) {
+    return switch (result.outcome()) {
+      case SUCCEEDED -> "succeeded";
+      case FAILED -> "failed";
+      case TIMED_OUT -> "was killed after " + PROGRAM_LIMIT.toHours() + " hours";
+      case POSTPONED -> "was killed, or found the data folder locked by another process";
+    };
+  }
+
+  private Path folder() {
+    return settings.folderOf(host.data(), host.hostId());
+  }
+
+  private void fail(String reason) {
+    if (++failures >= FAILURES_REPORTED) {
+      save(state.with(state.madeMs(), state.completeMs(), reason));
+    }
+  }
+
+  private Optional<BackupState> stored() {
+    try {
+      return BackupState.read(host.folder().path());
+    } catch (IOException e) {
+      log.warn("The time of the last backup is unknown: {}", FileProblem.words(e));
+      return Optional.empty();
+    }
+  }
+
+  /** Continues from memory if the data disk is full, because backups may have another disk. */
+  private void save(BackupState next) {
+    state = next;
+    try {
+      next.write(host.folder().path());
+    } catch (IOException e) {
+      log.warn("The state of the backups cannot be stored: {}", FileProblem.words(e));
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package parley.coordinator.supervision;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a coordinator's background jobs, such as class archives and backups, as the cluster's tenth
+ * process. A job runs one process at a time, which may be killed at any moment. Thread-safe.
+ */
+public final class TenthProcess implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(TenthProcess.class);
+
+  /** Enough to kill the helper and to release the lock, unless ZooKeeper does not answer. */
+  private static final Duration CLOSE_MAX = Duration.ofSeconds(2);
+
+  /** Work that starts processes, all through the given helper. */
+  interface Job {
+    void run(HelperProcess helper) throws IOException, InterruptedException;
+  }
+
+  /** Decides when to run jobs, until it is finished or interrupted. */
+  interface Worker {
+    void run() throws InterruptedException;
+  }
+
+  private final HostArguments arguments;
+  private final ClusterLock lock;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final List<Thread> workers = new ArrayList<>();
+
+  public TenthProcess(HostArguments arguments, ClusterLock lock) {
+    this.arguments = arguments;
+    this.lock = lock;
+  }
+
+  /** Runs a worker on a thread of this name. */
+  synchronized void start(String name, Worker worker) {
+    Thread thread =
+        new Thread(
+            () -> {
+              try {
+                worker.run();
+              } catch (InterruptedException e) {
+                log.debug("The thread {} stops with its coordinator", name);
+              }
+            },
+            name);
+    thread.setDaemon(true);
+    workers.add(thread);
+    thread.start();
+  }
+
+  /**
+   * Waits between two attempts. Throws after {@link #close}, even if a library has cleared the
+   * interrupt.
+   */
+  void pause(long ms) throws InterruptedException {
+    if (closed.await(ms, TimeUnit.MILLISECONDS)) {
+      throw new InterruptedException("the coordinator stops");
+    }
+  }
+
+  /**
+   * Runs a job on the caller's thread, without waiting for its turn.
+   *
+   * @return false if a job is running on any host, or if this host does not serve yet
+   */
+  boolean tryRun(Job job) throws IOException, InterruptedException {
+    return hostServes() && lock.tryRun(lost -> job.run(new HelperProcess(arguments.data(), lost)));
+  }
+
+  private boolean hostServes() {
+    return ProcessState.ofHost(arguments.folder()).stream()
+        .allMatch(process -> process.doing().equals(HostProcess.SERVING));
+  }
+
+  /** Stops all workers, and kills the running process. */
+  @Override
+  public synchronized void close() {
+    closed.countDown();
+    workers.forEach(Thread::interrupt);
+    try {
+      for (Thread worker : workers) {
+        worker.join(CLOSE_MAX.toMillis());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package parley.coordinator.supervision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import parley.common.BackupState;
+import parley.common.config.BackupSettings;
+import parley.common.config.Secret;
+import parley.coordinator.supervision.HelperProcess.Outcome;
+import parley.coordinator.supervision.HelperProcess.Result;
+
+class DailyBackupsTest {
+  private static final List<String> ALL = List.of("parley", "copy", "prune");
+
+  @TempDir Path data;
+  private HostArguments host;
+  private DailyBackups backups;
+  private long nowMs = 1_893_456_000_000L;
+  private String command = "copy . && prune";
+  private String failing = "";
+  private Result failure = new Result(Outcome.POSTPONED, "");
+
+  @BeforeEach
+  void restart() throws IOException {
+    host = new HostArguments(data, 1, data);
+    host.folder().create();
+    backups =
+        new DailyBackups(
+            Path.of("parley"),
+            host,
+            new BackupSettings("backups", 7, new Secret(command)),
+            () -> nowMs);
+  }
+
+  @Test
+  void backupIsMadeAtOnceAndThenDailyAcrossRestarts() throws Exception {
+    assertThat(runAfter(0)).isEqualTo(ALL);
+    restart();
+    assertThat(runAfter(23)).isEmpty();
+    assertThat(runAfter(1)).isEqualTo(ALL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-100_000, 100_000})
+  void clockJumpCausesOneBackupAndDelaysNone(int hours) throws Exception {
+    runAfter(0);
+    assertThat(runAfter(hours)).isEqualTo(ALL);
+    assertThat(runAfter(23)).isEmpty();
+    assertThat(problem()).isEmpty();
+    assertThat(runAfter(1)).isEqualTo(ALL);
+  }
+
+  @Test
+  void restartRepeatsOnlyTheInterruptedStep() throws Exception {
+    failing = "parley";
+    assertThat(runAfter(0)).containsExactly("parley");
+    restart();
+    failing = "copy";
+    assertThat(runAfter(0)).containsExactly("parley", "copy");
+    restart();
+    failing = "";
+    assertThat(runAfter(0)).containsExactly("copy", "prune");
+  }
+
+  @Test
+  void hangingCommandIsReportedWithoutItsOutputAndStopsNoLocalBackup() throws Exception {
+    runAfter(0);
+    failing = "copy";
+    failure = new Result(Outcome.TIMED_OUT, "password");
+    runAfter(24);
+    runAfter(4);
+    assertThat(problem()).isEmpty();
+    runAfter(4);
+    assertThat(problem())
+        .startsWith("backups fail: backup.command was killed after 4 hours")
+        .doesNotContain("password");
+    assertThat(runAfter(16)).containsExactly("parley", "copy");
+    assertThat(problem()).startsWith("no complete backup for 48 hours: backup.command");
+    failing = "";
+    runAfter(1);
+    assertThat(problem()).isEmpty();
+  }
+
+  @Test
+  void backupsThatNeverSucceedBecomeOverdueDespiteRestarts() throws Exception {
+    failing = "parley";
+    failure = new Result(Outcome.FAILED, "written\nparley: no room");
+    for (int i = 0; i < 3; i++) {
+      runAfter(13);
+    }
+    restart();
+    assertThat(problem()).isEqualTo("no complete backup for 39 hours: no room");
+  }
+
+  @Test
+  void newCommandOrCorruptStateCausesABackup() throws Exception {
+    runAfter(0);
+    command = "other";
+    restart();
+    assertThat(runAfter(0)).containsExactly("parley", "other");
+    Files.writeString(host.folder().path().resolve("backup.state"), "days=");
+    restart();
+    assertThat(runAfter(0)).containsExactly("parley", "other");
+  }
+
+  /** Advances the clock, and returns the programs that then run. */
+  private List<String> runAfter(int hours) throws Exception {
+    nowMs += TimeUnit.HOURS.toMillis(hours);
+    List<String> started = new ArrayList<>();
+    if (backups.hasWork()) {
+      backups.attempt(
+          (program, limit) -> {
+            String name = program.command().get(0);
+            started.add(name);
+            return name.equals(failing) ? failure : new Result(Outcome.SUCCEEDED, "");
+          });
+    }
+    return started;
+  }
+
+  private String problem() throws IOException {
+    return BackupState.read(host.folder().path()).orElseThrow().problem(nowMs).orElse("");
+  }
+}

@@ -1,0 +1,67 @@
+/** Tells administrators the state of the daily backups, and members how long these keep deleted content. */
+import { h } from '../dom.js';
+import { locale, t } from '../i18n/translate.js';
+import { cluster } from '../net.js';
+
+/** @typedef {{days: number, exists?: boolean, ageSeconds?: string, overdue?: boolean, hasCommand?: boolean}} Backups */
+/** @typedef {{backups?: Backups}} Host */
+
+/** @param {Host[]} hosts */
+const backupsOf = hosts => hosts.flatMap(host => host.backups ?? []);
+
+/** @param {number} seconds */
+function ago(seconds) {
+  const format = new Intl.RelativeTimeFormat(locale);
+  const hours = Math.floor(seconds / 3600);
+  if (hours >= 48) {
+    return format.format(-Math.floor(hours / 24), 'day');
+  }
+  return hours ? format.format(-hours, 'hour') : format.format(-Math.ceil(seconds / 60), 'minute');
+}
+
+/** @param {Host[]} hosts */
+export const overdueNotice = hosts =>
+  backupsOf(hosts).some(backups => backups.overdue)
+    ? h('p', { class: 'caution' }, t('A daily backup is overdue. Tell the person who runs the server.'))
+    : '';
+
+/** @param {Host[]} hosts */
+export function retentionNotice(hosts) {
+  const count = Math.max(0, ...backupsOf(hosts).map(backups => backups.days));
+  return count
+    ? h(
+        'p',
+        { class: 'muted' },
+        t(
+          '{count, plural, one {What you delete stays in this server’s daily backups for about # day.} other {What you delete stays in this server’s daily backups for about # days.}}',
+          { count },
+        ),
+      )
+    : '';
+}
+
+/** Describes the newest backup of any host, and the risk of a single host. @param {Host[]} hosts */
+export function backupSummary(hosts) {
+  const all = backupsOf(hosts);
+  const isSingle = hosts.length === 1;
+  if (!all.length) {
+    return isSingle ? h('p', {}, t('With one host, there is only one copy of the data. Back it up daily.')) : '';
+  }
+  const ages = all.filter(backups => backups.exists).map(backups => Number(backups.ageSeconds ?? 0));
+  return h(
+    'p',
+    {},
+    ages.length ? t('Last backup: {ago}.', { ago: ago(Math.min(...ages)) }) : t('No backup is complete yet.'),
+    isSingle && !all[0].hasCommand && [' ', t('Parley doesn’t copy the backups to another machine.')],
+  );
+}
+
+/** Returns an element that shows a notice once the hosts have answered. @param {(hosts: Host[]) => Node | string} notice */
+export function loadNotice(notice) {
+  const element = h('div', {});
+  cluster().then(
+    ({ hosts = [] }) => element.append(notice(hosts)),
+    () => element.remove(), // The page has its own notice for a lost connection.
+  );
+  return element;
+}

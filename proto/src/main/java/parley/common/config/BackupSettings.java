@@ -1,0 +1,59 @@
+package parley.common.config;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The {@code backup.*} settings of {@code parley.conf}, for daily backups.
+ *
+ * @param folder backup.folder: absolute, or relative to the data folder; empty if backups are off
+ * @param days backup.days: how many daily backups are kept
+ * @param command backup.command: copies the backups off the machine, and may contain credentials
+ */
+public record BackupSettings(String folder, int days, Secret command) {
+  private static final Pattern SHELL_SYNTAX = Pattern.compile("[\"'`|;<>$&*]");
+
+  static BackupSettings read(Settings.Keys keys, KeyValueFile file) throws ConfigException {
+    BackupSettings settings =
+        new BackupSettings(
+            keys.text("backup.folder"),
+            keys.number("backup.days", 7, 1, 365),
+            new Secret(keys.text("backup.command")));
+    if (!settings.isOn() && !settings.command.isEmpty()) {
+      throw new ConfigException(
+          file.path() + ": backup.command has nothing to copy; set backup.folder too.");
+    }
+    if (settings.programs().stream()
+        .flatMap(List::stream)
+        .anyMatch(word -> word.isEmpty() || SHELL_SYNTAX.matcher(word).find())) {
+      throw new ConfigException(
+          "%s: backup.command runs without a shell; write programs with plain arguments, joined by &&, or name a script."
+              .formatted(file.path()));
+    }
+    return settings;
+  }
+
+  /** Returns whether the host makes daily backups. */
+  public boolean isOn() {
+    return !folder.isEmpty();
+  }
+
+  /** Returns the folder with one host's backups. Several hosts may share {@code backup.folder}. */
+  public Path folderOf(Path data, int hostId) {
+    return data.resolve(folder).resolve("host" + hostId);
+  }
+
+  /**
+   * Returns the command's programs in order, each with its arguments. A shell would be an eleventh
+   * process.
+   */
+  public List<List<String>> programs() {
+    return command.isEmpty()
+        ? List.of()
+        : Stream.of(command.text().split("&&", -1))
+            .map(program -> List.of(program.strip().split("\\s+")))
+            .toList();
+  }
+}
