@@ -15,6 +15,8 @@ import parley.proto.store.LogSlots;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.DurableState;
 import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.TableRebuild;
+import parley.timelineservice.store.tables.DatabaseFile;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -97,12 +99,7 @@ final class RecoverCommand implements Callable<Integer> {
   private static LogSummary save(int host, HostFolder folder, BackupFile backup, PrintWriter out)
       throws IOException {
     try (ReplicaStorage storage =
-        ReplicaStorage.open(
-            folder.timeline(),
-            folder.acknowledged(),
-            () -> {
-              throw new IllegalStateException("there is data, which has its incarnation");
-            })) {
+        TableRebuild.openOrRebuild(new DatabaseFile(folder.timeline(), folder.acknowledged()))) {
       DurableState state = storage.durableState();
       if (!state.voter()) {
         throw new IOException(

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.tables.DatabaseFile;
 
 /** Copies the data of a service that is not running. A copy of files in use would be torn. */
@@ -50,7 +50,7 @@ final class StoppedFile {
       return false;
     }
     // Opening the copy brings everything committed into the tables.
-    ReplicaStorage.open(folder, () -> 1).close();
+    TableRebuild.openOrRebuild(new DatabaseFile(folder)).close();
     return true;
   }
 

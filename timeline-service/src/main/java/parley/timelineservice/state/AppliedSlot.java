@@ -20,6 +20,7 @@ import java.util.List;
  * @param digest a running hash of all commands that have taken effect so far; it is equal where two
  *     replicas hold the same timeline up to {@link #lastIndex}
  * @param format the format of the log from the next slot on
+ * @param stateHash the {@link StateMachine#stateHash} after this slot
  */
 public record AppliedSlot(
     long slot,
@@ -31,7 +32,8 @@ public record AppliedSlot(
     long posts,
     List<Change> changes,
     long digest,
-    int format) {
+    int format,
+    long stateHash) {
 
   public AppliedSlot {
     results = List.copyOf(results);

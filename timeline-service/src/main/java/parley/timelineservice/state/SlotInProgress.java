@@ -42,8 +42,18 @@ final class SlotInProgress {
     changes.add(change);
   }
 
-  AppliedSlot finished(long posts, long digest, int format) {
+  AppliedSlot finished(long posts, long digest, int format, long stateHash) {
     return new AppliedSlot(
-        slot, firstIndex, keys.size(), results, ineffective, keys, posts, changes, digest, format);
+        slot,
+        firstIndex,
+        keys.size(),
+        results,
+        ineffective,
+        keys,
+        posts,
+        changes,
+        digest,
+        format,
+        stateHash);
   }
 }

@@ -7,7 +7,7 @@ import parley.log.Hash64;
  * element, so elements may come and go in any order. Equal sets of elements have equal sums. This
  * class also defines these hashes.
  */
-final class StateChecksum {
+final class StateChecksum implements StateSink {
 
   private long sum;
 
@@ -31,6 +31,34 @@ final class StateChecksum {
 
   void remove(Change element) {
     sum -= hash(element);
+  }
+
+  @Override
+  public void restore(Change stored) {
+    if (stored instanceof Change.CameIntoForce came) {
+      addInForce(came.index());
+    } else {
+      add(stored);
+    }
+  }
+
+  @Override
+  public void restoreFollows(int follower, SocialGraph.Followees followees) {
+    for (int i = 0; i < followees.ids().length; i++) {
+      addFollow(follower, followees.ids()[i], followees.since()[i]);
+    }
+  }
+
+  @Override
+  public void restoreMutes(int user, Mutes mutes) {
+    for (int other : mutes.ids()) {
+      add(new Change.Muted(user, other, mutes.end(other)));
+    }
+  }
+
+  @Override
+  public void restoreEdit(long post, long editIndex) {
+    // Edits are no part of the hash. Storage compares them with the log.
   }
 
   long value() {

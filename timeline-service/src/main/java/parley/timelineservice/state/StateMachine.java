@@ -18,7 +18,7 @@ import parley.log.PostingKeys;
  * <p>Invariants: {@code appliedSlot} and {@code appliedIndex} only grow; indexes have no gaps; an
  * entry has an index if and only if it took effect.
  */
-public final class StateMachine {
+public final class StateMachine implements StateSink {
 
   private final StateChecksum checksum = new StateChecksum();
   private final Removals removals = new Removals(checksum);
@@ -56,26 +56,22 @@ public final class StateMachine {
     this.format = format;
   }
 
-  /**
-   * Restores one stored change. All of them come before any further slot, in this order: users by
-   * id; their accounts, then their follows, mutes and seats; groups, then memberships; entries in
-   * force by index; current producers, then their outcomes; writers and reactions by index.
-   */
+  @Override
   public void restore(Change stored) {
     stored.passTo(maker);
   }
 
-  /** Restores some follows of a user, after those that are restored already. */
+  @Override
   public void restoreFollows(int follower, SocialGraph.Followees followees) {
     graph.restore(follower, followees);
   }
 
-  /** Restores all mutes of a user. */
+  @Override
   public void restoreMutes(int user, Mutes mutes) {
     graph.restore(user, mutes);
   }
 
-  /** Restores that the post at an index has an edit at another one. */
+  @Override
   public void restoreEdit(long post, long editIndex) {
     edits.add(post, editIndex);
   }
@@ -108,7 +104,7 @@ public final class StateMachine {
     reactions.settle(progress);
     appliedSlot = slot;
     appliedIndex = progress.nextIndex() - 1;
-    return progress.finished(posts, digest, format);
+    return progress.finished(posts, digest, format, stateHash());
   }
 
   private void apply(Entry entry, SlotInProgress slot) {
@@ -182,8 +178,13 @@ public final class StateMachine {
         writers.take(graph.id(message.author()), message.key(), slot.nextIndex());
       }
     }
-    digest = Hash64.mix(digest ^ EntryHash.hashOf(entry));
+    digest = digestAfter(digest, entry);
     slot.effective(PostingKeys.of(slot.nextIndex(), entry, graph::idEver));
+  }
+
+  /** Returns the running hash after one more entry has taken effect. */
+  public static long digestAfter(long digest, Entry entry) {
+    return Hash64.mix(digest ^ EntryHash.hashOf(entry));
   }
 
   private void takePost(String author, GroupRef group, Command.PostKey key, long index) {
@@ -270,6 +271,14 @@ public final class StateMachine {
     hash = Hash64.mix(hash ^ digest);
     hash = Hash64.mix(hash ^ format);
     return Hash64.mix(hash ^ checksum.value());
+  }
+
+  /**
+   * Returns a sink that adds the stored state only to the {@link #stateHash}, and so needs no
+   * memory. This state machine is of no other use afterwards. For one thread.
+   */
+  public StateSink hashOnly() {
+    return checksum;
   }
 
   /** Makes each kind of change in the part of the state that it belongs to. */

@@ -29,6 +29,7 @@ import parley.timelineservice.store.tables.DatabaseFile;
 import parley.timelineservice.store.tables.HardState;
 import parley.timelineservice.store.tables.ReplicaDatabase;
 import parley.timelineservice.store.tables.ReplicaRow;
+import parley.timelineservice.store.tables.StateCheck;
 import parley.timelineservice.store.wal.RollbackGuard;
 import parley.timelineservice.store.wal.WriteAheadLog;
 import parley.timelineservice.store.wal.WriteCodec;
@@ -187,12 +188,7 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
     if (!found.isEmpty()) {
       database.write(found, List.of(), lastRecord);
     }
-    long acknowledged = guard.records(database.stored().incarnation());
-    if (lastRecord < acknowledged) {
-      throw new StorageFailure(
-          "its newest writes are lost, it holds %d of %d that were acknowledged: %s"
-              .formatted(lastRecord, acknowledged, StorageFailure.REMEDY));
-    }
+    guard.require(database.stored().incarnation(), lastRecord);
     hardState = database.stored().hardState();
     apply();
   }
@@ -232,6 +228,11 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
   /** Returns the state after {@link DurableState#appliedSlot}. The caller owns it from now on. */
   public StateMachine timeline() {
     return database.timeline();
+  }
+
+  /** Begins to check the stored data. The previous check must have ended. */
+  public StateCheck newCheck() {
+    return database.newCheck();
   }
 
   /** Returns the applied timeline for readers. The caller tells it of further slots. */
@@ -480,9 +481,8 @@ public final class ReplicaStorage implements PeerCheckStorage, AutoCloseable {
     List<AcceptedBatch> slots = database.slots(fromSlot, upToSlot, maxBytes);
     for (int i = 0; i < Math.max(1, slots.size()) && fromSlot <= upToSlot; i++) {
       if (slots.size() <= i || slots.get(i).slot() != fromSlot + i) {
-        throw new StorageFailure(
-            "the committed slot %d is missing in %s: %s"
-                .formatted(fromSlot + i, file.path(), StorageFailure.REMEDY));
+        throw StorageFailure.damagedLog(
+            "the committed slot %d is missing in %s", fromSlot + i, file.path());
       }
     }
     return slots;

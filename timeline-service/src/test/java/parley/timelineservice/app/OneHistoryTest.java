@@ -68,7 +68,7 @@ class OneHistoryTest {
     assertThatThrownBy(() -> replicas.start(3))
         .isInstanceOf(StorageFailure.class)
         .hasMessageContaining("its newest writes are lost")
-        .hasMessageContaining("move its folder away and start again");
+        .hasMessageContaining("newest writes are lost");
   }
 
   /** Nobody is there who knows better: then it shows as soon as somebody is. */

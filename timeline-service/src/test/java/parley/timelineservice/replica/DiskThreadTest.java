@@ -41,7 +41,8 @@ class DiskThreadTest {
       thread.write(new Effect.Persist(slot, new Write.Accepted(slot, EPOCH, LARGE, 0)));
     }
     thread.write(new Effect.Persist(5, new Write.Committed(1)));
-    thread.applied(new AppliedSlot(1, 1, 0, List.of(), List.of(), List.of(), 0, List.of(), 0, 0));
+    thread.applied(
+        new AppliedSlot(1, 1, 0, List.of(), List.of(), List.of(), 0, List.of(), 0, 0, 0));
     disk.goOn.complete(null);
     thread.close();
 

@@ -71,7 +71,7 @@ class DamagedFileTest {
     }
     Map<String, byte[]> mixed = new TreeMap<>(whole);
     mixed.put(WATERMARK, newer.get(WATERMARK));
-    assertThat(message(mixed)).contains("newest writes are lost", "move its folder away");
+    assertThat(message(mixed)).contains("newest writes are lost");
     mixed.remove(WATERMARK);
     assertThat(verdict(mixed, 0)).as("without it").isEqualTo(Verdict.NOTHING_LOST);
   }
@@ -122,10 +122,8 @@ class DamagedFileTest {
       Contents found = PostingIndexTest.whenComplete(() -> Contents.of(storage));
       return found.equals(contents) ? Verdict.NOTHING_LOST : Verdict.SILENTLY_LOST;
     } catch (StorageFailure e) {
-      assertThat(e.getMessage())
-          .as("seed %d", seed)
-          .doesNotContain("\n")
-          .contains("move its folder away and start again");
+      assertThat(e.getMessage()).as("seed %d", seed).doesNotContain("\n");
+      assertThat(e.damage()).as("seed %d", seed).isNotEqualTo(StorageFailure.Damage.NONE);
       return Verdict.RECOGNISED;
     }
   }

@@ -36,6 +36,23 @@ public interface Folder {
   /** Makes the names of the files durable, but not their contents. */
   void sync() throws IOException;
 
+  /** Copies a file that nobody writes. The copy gets its name once its contents are durable. */
+  default void copy(String name, String copyName) throws IOException {
+    String partial = copyName + ".partial";
+    delete(partial);
+    try (FileChannel from = openForReading(name);
+        FileChannel to = open(partial)) {
+      ByteBuffer bytes = ByteBuffer.allocate(64 << 10);
+      for (long at = 0; from.read(bytes.clear(), at) > 0; at += bytes.limit()) {
+        writeAll(to, bytes.flip(), at);
+      }
+      to.force(true);
+      rename(partial, copyName);
+    } finally {
+      delete(partial);
+    }
+  }
+
   /**
    * Writes all bytes. A disk that is nearly full takes a part first, and fails only when asked for
    * the rest.

@@ -7,15 +7,43 @@ package parley.timelineservice.store.files;
  */
 public final class StorageFailure extends RuntimeException {
 
-  /** The advice for a file that has lost data. */
-  public static final String REMEDY =
-      "move its folder away and start again, then what the other hosts hold is copied";
-
-  public StorageFailure(String what) {
-    super(what);
+  /** What is damaged, which decides how a host recovers. */
+  public enum Damage {
+    /** Nothing, as far as is known: the disk is full, for example, or the file is locked. */
+    NONE,
+    /** A batch in the log. Reads detect that, so the host gives no wrong answers. */
+    LOG,
+    /** Anything else. The host must not serve or vote until it is repaired. */
+    STATE
   }
 
+  private final Damage damage;
+
+  public StorageFailure(String what) {
+    this(what, null);
+  }
+
+  /** Reports the same damage as its cause. */
   public StorageFailure(String what, Throwable cause) {
+    this(cause instanceof StorageFailure known ? known.damage : Damage.NONE, what, cause);
+  }
+
+  public StorageFailure(Damage damage, String what, Throwable cause) {
     super(what, cause);
+    this.damage = damage;
+  }
+
+  /** Reports {@link Damage#STATE}. The message has no advice, which depends on the cluster. */
+  public static StorageFailure damagedState(String format, Object... values) {
+    return new StorageFailure(Damage.STATE, format.formatted(values), null);
+  }
+
+  /** Reports {@link Damage#LOG}. */
+  public static StorageFailure damagedLog(String format, Object... values) {
+    return new StorageFailure(Damage.LOG, format.formatted(values), null);
+  }
+
+  public Damage damage() {
+    return damage;
   }
 }

@@ -67,9 +67,16 @@ final class H2ChecksumFile extends FileBaseDefault {
   /** Whether a chunk was written since the last sync. */
   private boolean unsynced;
 
+  /** The only thread that may write; null for any. */
+  private volatile Thread writer;
+
   H2ChecksumFile(FileChannel file) {
     this.file = file;
     header = new H2FileHeader(file);
+  }
+
+  void allowOnly(Thread thread) {
+    writer = thread;
   }
 
   @Override
@@ -92,6 +99,11 @@ final class H2ChecksumFile extends FileBaseDefault {
 
   @Override
   public int write(ByteBuffer from, long position) throws IOException {
+    if (writer != null && writer != Thread.currentThread()) {
+      throw new IOException(
+          "thread %s tried to write the database, which only thread %s may do"
+              .formatted(Thread.currentThread().getName(), writer.getName()));
+    }
     int length = from.remaining();
     if (position == 0) {
       if (file.size() == 0) {

@@ -2,8 +2,6 @@ package parley.timelineservice.store.h2;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import org.h2.engine.SessionLocal;
-import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVStore;
 
 /**
@@ -28,8 +26,7 @@ public final class H2Compactor {
   private int writes;
 
   public H2Compactor(Connection connection) throws SQLException {
-    SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-    store = session.getDatabase().getStore().getMvStore();
+    store = H2SingleWriter.database(connection).getStore().getMvStore();
   }
 
   /** Counts a transaction, and compacts after some of them. Must be called between transactions. */

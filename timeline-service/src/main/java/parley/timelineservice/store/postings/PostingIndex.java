@@ -1,5 +1,6 @@
 package parley.timelineservice.store.postings;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -170,6 +171,16 @@ public final class PostingIndex implements AutoCloseable {
     } else {
       while (readMissing()) {}
     }
+  }
+
+  /** Deletes the files of a closed index. The next start rebuilds them from the log. */
+  public static void delete(Folder folder) throws IOException {
+    for (String name : folder.names()) {
+      if (name.startsWith(PostingFile.NAME)) {
+        folder.delete(name);
+      }
+    }
+    folder.sync();
   }
 
   public void start() {

@@ -1,6 +1,7 @@
 package parley.timelineservice.store.tables;
 
 import parley.timelineservice.state.AppliedSlot;
+import parley.timelineservice.state.StateMachine;
 
 /**
  * How far the state tables have come: a part of the one row of table {@code replica}.
@@ -15,6 +16,11 @@ public record AppliedState(
     long appliedSlot, long appliedIndex, long posts, long digest, int logFormat) {
 
   static final AppliedState NEW = new AppliedState(0, 0, 0, 0, 0);
+
+  /** Returns a state machine at this point, into which the tables are still to be restored. */
+  StateMachine newStateMachine() {
+    return new StateMachine(appliedSlot, appliedIndex, posts, digest, logFormat);
+  }
 
   /** Returns the state once this slot's effects are written. */
   AppliedState after(AppliedSlot slot) {

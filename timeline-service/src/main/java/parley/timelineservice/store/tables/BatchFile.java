@@ -26,7 +26,17 @@ final class BatchFile implements AutoCloseable {
    *
    * @param length of the entries, without the checksum
    */
-  record Extent(long at, int length) {}
+  record Extent(long at, int length) {
+
+    /** Returns the extent that fills the space between two positions. */
+    static Extent between(long at, long end) {
+      return new Extent(at, Math.toIntExact(end - at - SUM));
+    }
+
+    long end() {
+      return at + SUM + length;
+    }
+  }
 
   static final String NAME = "timeline.entries";
 
@@ -62,6 +72,16 @@ final class BatchFile implements AutoCloseable {
     }
     opened.end = end;
     return opened;
+  }
+
+  /** Returns the size of the file in bytes; 0 if there is none. */
+  static long size(Folder folder) throws IOException {
+    if (!folder.names().contains(NAME)) {
+      return 0;
+    }
+    try (FileChannel file = folder.openForReading(NAME)) {
+      return file.size();
+    }
   }
 
   static BatchFile openForReading(Folder folder) throws IOException {
@@ -171,6 +191,9 @@ final class BatchFile implements AutoCloseable {
    * @param ahead how many bytes to read at once, if the file has so many
    */
   private ByteBuffer readAll(Extent extent, int ahead) throws IOException {
+    if (extent.length() > AHEAD_BYTES && extent.end() > file.size()) {
+      throw lostEnd(); // Before a damaged length can exhaust the heap.
+    }
     int length = SUM + extent.length();
     ByteBuffer bytes = ByteBuffer.allocate(Math.max(length, ahead));
     while (bytes.position() < length) {
@@ -182,12 +205,11 @@ final class BatchFile implements AutoCloseable {
   }
 
   private static StorageFailure lostEnd() {
-    return new StorageFailure(NAME + " has lost its end: " + StorageFailure.REMEDY);
+    return StorageFailure.damagedLog("%s has lost its end", NAME);
   }
 
   private static StorageFailure damaged(Extent extent) {
-    return new StorageFailure(
-        "%s is damaged at byte %d: %s".formatted(NAME, extent.at(), StorageFailure.REMEDY));
+    return StorageFailure.damagedLog("%s is damaged at byte %d", NAME, extent.at());
   }
 
   private static ByteBuffer summed(byte[] entries) {

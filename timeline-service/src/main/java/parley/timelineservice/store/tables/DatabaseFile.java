@@ -7,7 +7,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.h2.Driver;
@@ -16,6 +18,7 @@ import parley.timelineservice.store.files.Folder;
 import parley.timelineservice.store.files.LocalFolder;
 import parley.timelineservice.store.files.StorageFailure;
 import parley.timelineservice.store.h2.H2ChecksumPath;
+import parley.timelineservice.store.h2.H2SingleWriter;
 import parley.timelineservice.store.wal.RollbackGuard;
 import parley.timelineservice.store.wal.WriteAheadLog;
 
@@ -36,6 +39,7 @@ public final class DatabaseFile {
   private static final String NO_SPACE = "No space left on device";
   private static final String NAME = "timeline";
   private static final String SUFFIX = ".mv.db";
+  private static final String DAMAGED = ".damaged";
   private static final List<String> OTHER_FILES =
       Stream.concat(Stream.of(BatchFile.NAME), WriteAheadLog.FILES.stream()).toList();
   private static final String GUARD_FILE = "timeline.acknowledged";
@@ -144,7 +148,12 @@ public final class DatabaseFile {
     try {
       Files.createDirectories(folder);
       if (!files.names().contains(NAME + SUFFIX)) {
-        create(initial);
+        if (BatchFile.size(files) > 0) {
+          throw StorageFailure.damagedState(
+              "the database file %s is missing beside its log", path());
+        }
+        writeUnfinished(initial);
+        files.rename(NAME_UNFINISHED + SUFFIX, NAME + SUFFIX);
       }
       for (String name : OTHER_FILES) {
         files.open(name).close();
@@ -158,15 +167,55 @@ public final class DatabaseFile {
     return open();
   }
 
-  private void create(Contents initial) throws SQLException, IOException {
+  private void writeUnfinished(Contents contents) throws SQLException, IOException {
     files.delete(NAME_UNFINISHED + SUFFIX);
     Connection connection = connect(NAME_UNFINISHED, options);
-    initial.writeTo(connection);
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("CHECKPOINT SYNC");
+    try {
+      contents.writeTo(connection);
+      Sql.update(connection, "CHECKPOINT SYNC");
+    } finally {
+      shutDown(connection);
     }
-    shutDown(connection);
-    files.rename(NAME_UNFINISHED + SUFFIX, NAME + SUFFIX);
+  }
+
+  /** Replaces the closed database in one step. Keeps the old one until {@link #deleteDamaged}. */
+  void replace(Contents contents) throws SQLException, IOException {
+    try {
+      writeUnfinished(contents);
+      if (!files.names().contains(NAME + SUFFIX + DAMAGED)) {
+        // A rename would leave no database after a crash.
+        files.copy(NAME + SUFFIX, NAME + SUFFIX + DAMAGED);
+      }
+      files.rename(NAME_UNFINISHED + SUFFIX, NAME + SUFFIX);
+      files.sync();
+    } finally {
+      files.delete(NAME_UNFINISHED + SUFFIX);
+    }
+  }
+
+  /**
+   * Renames all files, so that the next start is that of a new replica (R15). They stay until
+   * {@link #deleteDamaged}. The database goes first and the log last, so a crash leaves a folder
+   * that is still damaged.
+   */
+  public void moveAside() throws IOException {
+    List<String> names = new ArrayList<>(List.of(NAME + SUFFIX));
+    names.addAll(WriteAheadLog.FILES);
+    names.add(BatchFile.NAME);
+    names.retainAll(files.names());
+    for (String name : names) {
+      files.rename(name, name + DAMAGED);
+      files.sync();
+    }
+  }
+
+  /** Deletes the files that a repair has kept. They may hold texts that users delete later. */
+  public void deleteDamaged() throws IOException {
+    for (String name : files.names()) {
+      if (name.endsWith(DAMAGED)) {
+        files.delete(name);
+      }
+    }
   }
 
   /**
@@ -224,7 +273,10 @@ public final class DatabaseFile {
     Properties user = new Properties();
     user.setProperty("user", "sa");
     user.setProperty("password", "");
-    return new Driver().connect("jdbc:h2:" + fileSystem + folder.resolve(name) + settings, user);
+    Connection connection =
+        new Driver().connect("jdbc:h2:" + fileSystem + folder.resolve(name) + settings, user);
+    H2SingleWriter.removeExitHook(connection);
+    return connection;
   }
 
   /**
@@ -245,7 +297,18 @@ public final class DatabaseFile {
 
   /** Turns an error of the database into one line for people. */
   public StorageFailure failure(Exception e) {
-    return new StorageFailure(explanation(e), e);
+    if (e instanceof StorageFailure && !(e.getCause() instanceof SQLException)) {
+      return new StorageFailure("the data in " + folder + " cannot be used: " + e.getMessage(), e);
+    }
+    return obstacle(e)
+        .map(why -> new StorageFailure(why, e))
+        .orElseGet(
+            () ->
+                new StorageFailure(
+                    StorageFailure.Damage.STATE,
+                    "the database file %s is damaged or cannot be read (%s)"
+                        .formatted(path(), firstLine(e)),
+                    e));
   }
 
   /** Does the same for an error while writing. The file is then most likely undamaged. */
@@ -261,38 +324,30 @@ public final class DatabaseFile {
     return "no space is left on the disk of " + path() + ": free some and start again";
   }
 
-  private String explanation(Exception e) {
-    if (e instanceof StorageFailure) {
-      return "the data in " + folder + " cannot be used: " + e.getMessage();
-    }
-    String why = firstLine(e);
-    if (mentions(e, NO_SPACE)) {
-      return noSpace();
-    }
+  /** Explains an error that is no sign of damage. */
+  private Optional<String> obstacle(Exception e) {
     int code = e instanceof SQLException sql ? sql.getErrorCode() : 0;
-    return switch (code) {
-      case ErrorCode.DATABASE_ALREADY_OPEN_1 ->
-          "the database file "
-              + path()
-              + " is locked: another timeline service runs on this data folder; stop it first";
-      case ErrorCode.FILE_VERSION_ERROR_1 ->
-          "the database file " + path() + " is of another format: " + OTHER_RELEASE;
-      case ErrorCode.GENERAL_ERROR_1, ErrorCode.IO_EXCEPTION_1, ErrorCode.IO_EXCEPTION_2 ->
-          mentions(e, "AccessDenied") || mentions(e, "Permission denied")
-              ? "the database file " + path() + " cannot be opened: permission denied"
-              : damaged(why);
-      default -> damaged(why);
-    };
-  }
-
-  private String damaged(String why) {
-    return "the database file "
-        + path()
-        + " is damaged or cannot be read: "
-        + StorageFailure.REMEDY
-        + " ("
-        + why
-        + ")";
+    String file = "the database file " + path();
+    if (mentions(e, NO_SPACE)) {
+      return Optional.of(noSpace());
+    } else if (code == ErrorCode.DATABASE_ALREADY_OPEN_1) {
+      return Optional.of(
+          file + " is locked: another timeline service runs on this data folder; stop it first");
+    } else if (code == ErrorCode.FILE_VERSION_ERROR_1) {
+      return Optional.of(file + " is of another format: " + OTHER_RELEASE);
+    } else if (code == ErrorCode.DATABASE_IS_READ_ONLY
+        || mentions(e, "AccessDenied")
+        || mentions(e, "Permission denied")) {
+      return Optional.of(file + " cannot be opened: permission denied");
+    }
+    return Stream.of(
+            "Too many open files",
+            "Read-only file system",
+            "Disk quota exceeded",
+            "OutOfMemoryError")
+        .filter(limit -> mentions(e, limit))
+        .findFirst()
+        .map(limit -> file + " cannot be used: " + limit);
   }
 
   private static boolean mentions(Throwable e, String text) {

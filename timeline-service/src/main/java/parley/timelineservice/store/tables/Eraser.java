@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import parley.log.PostingKind;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
+import parley.timelineservice.state.StateSink;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TopIndexes;
 import parley.timelineservice.store.postings.PostingIndex;
@@ -38,7 +40,7 @@ final class Eraser {
   private static final int OF_USERS_AT_ONCE = 1_000;
 
   /** A removed user whose texts below this index are still in the log. */
-  private record Unfinished(int user, long postsBelow) {}
+  record Unfinished(int user, long postsBelow) {}
 
   private final Connection connection;
   private final LogTable log;
@@ -65,31 +67,34 @@ final class Eraser {
     this.pictures = pictures;
     putText = connection.prepareStatement("INSERT INTO removed_texts VALUES(?)");
     putUser = connection.prepareStatement("MERGE INTO removed_users KEY(id) VALUES(?, ?)");
-    try (Statement statement = connection.createStatement();
-        ResultSet rows =
-            statement.executeQuery("SELECT * FROM removed_users WHERE posts_below > 0")) {
-      while (rows.next()) {
-        unfinished.add(new Unfinished(rows.getInt(1), rows.getLong(2)));
-      }
-    }
+    unfinished.addAll(readUnfinished(connection));
   }
 
-  /** Returns the stored removals. */
-  static List<Change> read(Connection connection) throws SQLException {
-    List<Change> removals = new ArrayList<>();
+  static List<Unfinished> readUnfinished(Connection connection) throws SQLException {
+    return Sql.list(
+        connection,
+        "SELECT * FROM removed_users WHERE posts_below > 0",
+        row -> new Unfinished(row.getInt(1), row.getLong(2)));
+  }
+
+  Collection<Unfinished> unfinished() {
+    return unfinished;
+  }
+
+  /** Restores the removals. */
+  static void read(Connection connection, StateSink timeline) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       try (ResultSet rows = statement.executeQuery("SELECT idx FROM removed_texts")) {
         while (rows.next()) {
-          removals.add(new Change.TextRemoved(rows.getLong(1)));
+          timeline.restore(new Change.TextRemoved(rows.getLong(1)));
         }
       }
       try (ResultSet rows = statement.executeQuery("SELECT id FROM removed_users")) {
         while (rows.next()) {
-          removals.add(new Change.UserRemoved(rows.getInt(1)));
+          timeline.restore(new Change.UserRemoved(rows.getInt(1)));
         }
       }
     }
-    return removals;
   }
 
   /**

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.state.SocialGraph;
-import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.StateSink;
 
 /**
  * Table {@code followees}: the users whom each user follows, and since which index. A row holds
@@ -173,8 +173,7 @@ final class FolloweesTable {
   }
 
   /** Restores the follows of some users, each user's in the order of following. */
-  static Void read(Connection connection, int firstUser, StateMachine timeline)
-      throws SQLException {
+  static Void read(Connection connection, int firstUser, StateSink timeline) throws SQLException {
     try (PreparedStatement query =
         connection.prepareStatement(
             "SELECT id, followees FROM followees WHERE id BETWEEN ? AND ? ORDER BY id")) {

@@ -8,7 +8,7 @@ import java.sql.Statement;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.timelineservice.state.Change;
-import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.StateSink;
 
 /**
  * The tables {@code user_groups} and {@code memberships}. For the thread that writes the tables.
@@ -46,10 +46,12 @@ final class GroupTables {
   }
 
   /** Restores groups and memberships, after the users. */
-  static void read(Statement statement, StateMachine timeline) throws SQLException {
-    try (ResultSet rows = statement.executeQuery("SELECT * FROM user_groups")) {
+  static void read(Statement statement, StateSink timeline) throws SQLException {
+    try (ResultSet rows =
+        statement.executeQuery(
+            "SELECT g.*, name FROM user_groups g LEFT JOIN users ON users.id = g.id")) {
       while (rows.next()) {
-        GroupRef group = new GroupRef(rows.getInt(1), timeline.graph().name(rows.getInt(1)));
+        GroupRef group = new GroupRef(rows.getInt(1), rows.getString(4));
         timeline.restore(new Change.GroupCreated(group, rows.getInt(2), rows.getBoolean(3)));
       }
     }

@@ -1,6 +1,7 @@
 package parley.timelineservice.store.tables;
 
 import java.io.IOException;
+import java.io.Reader;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,6 +16,7 @@ import parley.log.EntryCodec;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Batch;
 import parley.timelineservice.paxos.Epoch;
+import parley.timelineservice.store.files.StorageFailure;
 
 /**
  * Table {@code log}, one row per slot, with the {@link BatchFile} to which its rows point.
@@ -30,13 +32,16 @@ final class LogTable {
 
   private static final int PAGE_ROWS_MAX = 1024;
 
+  /** So many full batches take 8 MB. */
+  private static final int COMMITTED_PAGE_ROWS = 32;
+
   /**
    * An extent to overwrite.
    *
    * @param posts positions of the posts that lose their texts; null to overwrite everything
    * @param sum the checksum of the entries that are left
    */
-  private record Erasure(BatchFile.Extent extent, Set<Integer> posts, int sum) {}
+  record Erasure(BatchFile.Extent extent, Set<Integer> posts, int sum) {}
 
   private final Connection connection;
   private final BatchFile file;
@@ -56,21 +61,20 @@ final class LogTable {
     this.file = file;
     put = connection.prepareStatement("MERGE INTO log KEY(slot) VALUES(?, ?, ?, ?, ?, ?, ?)");
     putErasure = connection.prepareStatement("INSERT INTO erasures VALUES(?, ?, ?, ?)");
-    try (Statement statement = connection.createStatement()) {
-      try (ResultSet row = statement.executeQuery("SELECT MAX(slot) FROM log")) {
-        row.next();
-        lastSlot = row.getLong(1);
-      }
-      try (ResultSet rows = statement.executeQuery("SELECT * FROM erasures")) {
-        while (rows.next()) {
-          Set<Integer> posts =
-              rows.getArray(3) == null ? null : Set.copyOf(SlotsTable.positions(rows.getArray(3)));
-          BatchFile.Extent extent = new BatchFile.Extent(rows.getLong(1), rows.getInt(2));
-          erasures.add(new Erasure(extent, posts, rows.getInt(4)));
-        }
-      }
-    }
+    lastSlot = Sql.number(connection, "SELECT MAX(slot) FROM log");
+    erasures.addAll(pendingErasures(connection));
     afterCommit();
+  }
+
+  static List<Erasure> pendingErasures(Connection connection) throws SQLException {
+    return Sql.list(
+        connection,
+        "SELECT * FROM erasures",
+        row ->
+            new Erasure(
+                new BatchFile.Extent(row.getLong(1), row.getInt(2)),
+                row.getArray(3) == null ? null : Set.copyOf(SlotsTable.positions(row.getArray(3))),
+                row.getInt(4)));
   }
 
   /** Collects a batch for its slot. {@link #flush} stores it. */
@@ -204,13 +208,30 @@ final class LogTable {
     return rows;
   }
 
+  /**
+   * Returns some committed slots exactly as they are stored, from the first one on and without a
+   * gap.
+   *
+   * @throws StorageFailure if one is missing or damaged
+   */
+  static List<AcceptedBatch> committedPage(
+      Connection connection, BatchFile file, long fromSlot, long upToSlot) throws SQLException {
+    long last = Math.min(upToSlot, fromSlot + COMMITTED_PAGE_ROWS - 1);
+    List<AcceptedBatch> page = page(connection, file, fromSlot, last, COMMITTED_PAGE_ROWS);
+    if (page.size() <= last - fromSlot) {
+      throw StorageFailure.damagedLog(
+          "one of the committed slots %d to %d is missing", fromSlot, last);
+    }
+    return page;
+  }
+
   /** Returns how many rows should fit, by the size of those read so far. */
   static int nextPage(int page, int rows, long bytes, long maxBytes) {
     long fitting = (maxBytes - bytes) * rows / Math.max(1, bytes) + 1;
     return (int) Math.max(1, Math.min(Math.min(fitting, 4L * page), PAGE_ROWS_MAX));
   }
 
-  private static List<AcceptedBatch> page(
+  static List<AcceptedBatch> page(
       Connection connection, BatchFile file, long fromSlot, long upToSlot, int limit)
       throws SQLException {
     try (PreparedStatement select =

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.state.Mutes;
-import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.StateSink;
 
 /**
  * Table {@code mutes}: the users whom each user has muted. One integer holds both ids, so the table
@@ -70,7 +70,7 @@ final class MutesTable {
   }
 
   /** Restores all mutes, user by user. */
-  static void read(Connection connection, StateMachine timeline) throws SQLException {
+  static void read(Connection connection, StateSink timeline) throws SQLException {
     String all =
         """
         SELECT mutes.id, COALESCE(until_ms, 0) FROM mutes
@@ -93,7 +93,7 @@ final class MutesTable {
     }
   }
 
-  private static void restore(int user, Map<Integer, Long> untilMs, StateMachine timeline) {
+  private static void restore(int user, Map<Integer, Long> untilMs, StateSink timeline) {
     if (!untilMs.isEmpty()) {
       int[] muted = untilMs.keySet().stream().mapToInt(Integer::intValue).toArray();
       long[] ends = untilMs.values().stream().mapToLong(Long::longValue).toArray();

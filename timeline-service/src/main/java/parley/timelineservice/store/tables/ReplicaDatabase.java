@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ import parley.timelineservice.paxos.Write;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.StateMachine;
 import parley.timelineservice.store.h2.H2Compactor;
+import parley.timelineservice.store.h2.H2SingleWriter;
 import parley.timelineservice.store.postings.PostingIndex;
 
 /**
@@ -59,6 +61,15 @@ public final class ReplicaDatabase implements AutoCloseable {
   private final ReadConnections readConnections;
 
   private final StateMachine timeline;
+  private final H2SingleWriter singleWriter;
+
+  /** Opened at the start, because H2 writes its settings whenever a connection opens. */
+  private final Connection checkConnection;
+
+  private Map<Integer, Long> founders;
+
+  /** The hash of the state after the last stored slot. */
+  private long stateHash;
 
   /** The slots that were written and are not flushed yet. */
   private final UnflushedSlots unflushedSlots = new UnflushedSlots();
@@ -79,6 +90,8 @@ public final class ReplicaDatabase implements AutoCloseable {
     this.file = file;
     this.onPicturesRemoved = onPicturesRemoved;
     this.connection = connection;
+    singleWriter = new H2SingleWriter(connection);
+    singleWriter.claim();
     connection.setAutoCommit(false);
     ReplicaTable.requireFormat(connection);
     Schema.complete(connection);
@@ -86,22 +99,31 @@ public final class ReplicaDatabase implements AutoCloseable {
     h2Compactor = new H2Compactor(connection);
     replicaTable = new ReplicaTable(connection);
     stored = replicaTable.read();
+    founders = replicaTable.readFounders();
+    Optional<Checksums> sums = Checksums.read(connection, stored);
+    if (sums.isPresent()) {
+      sums.get().requireAcceptor(connection, stored);
+      sums.get().requireErasures(connection);
+    } else {
+      UpgradeCheck.requireWholeRows(connection, stored);
+    }
     entries = BatchFile.open(file.files(), stored.entriesEnd());
     logTable = new LogTable(connection, entries);
     stateTables = new StateTables(connection);
     commit();
 
-    AppliedState progress = stored.progress();
-    timeline =
-        new StateMachine(
-            progress.appliedSlot(),
-            progress.appliedIndex(),
-            progress.posts(),
-            progress.digest(),
-            progress.logFormat());
+    stateHash =
+        sums.isPresent()
+            ? sums.get().state()
+            : UpgradeCheck.replay(connection, file.files(), entries, stored);
+    timeline = stored.progress().newStateMachine();
     readConnections = new ReadConnections(file::connect);
-    StateTables.read(connection, readConnections, entries, timeline);
-    Eraser.read(connection).forEach(timeline::restore);
+    checkConnection = file.connect();
+    checkConnection.setAutoCommit(false);
+    Sql.update(
+        checkConnection, "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SNAPSHOT");
+    StateTables.read(connection, Optional.of(readConnections), entries, timeline);
+    Checksums.requireState(timeline, stateHash);
     EditedTexts edits = new EditedTexts(connection, entries);
     postings =
         new PostingIndex(
@@ -116,6 +138,10 @@ public final class ReplicaDatabase implements AutoCloseable {
 
     unusedPictures = new UnusedPictures(connection, entries, postings.parts());
     eraser = new Eraser(connection, logTable, postings, edits, unusedPictures);
+    if (sums.isEmpty()) {
+      writeChecksums(stored);
+      commit();
+    }
     postings.start();
   }
 
@@ -164,8 +190,13 @@ public final class ReplicaDatabase implements AutoCloseable {
     return stored;
   }
 
-  public Map<Integer, Long> founders() throws SQLException {
-    return replicaTable.readFounders();
+  public Map<Integer, Long> founders() {
+    return founders;
+  }
+
+  /** Begins to check the stored data. The previous check must have ended. */
+  public StateCheck newCheck() {
+    return new StateCheck(file, checkConnection, entries, this);
   }
 
   /**
@@ -202,7 +233,8 @@ public final class ReplicaDatabase implements AutoCloseable {
    *
    * @param lastRecord the newest record of the {@code WriteAheadLog} from which they come
    */
-  public void write(List<Write> writes, List<AppliedSlot> applied, long lastRecord) {
+  public synchronized void write(List<Write> writes, List<AppliedSlot> applied, long lastRecord) {
+    singleWriter.claim();
     try {
       ReplicaRow row =
           new ReplicaRow(
@@ -215,6 +247,7 @@ public final class ReplicaDatabase implements AutoCloseable {
               entries.end());
       replicaTable.write(row);
       logTable.beforeCommit();
+      writeChecksums(row);
       commit();
       logTable.afterCommit();
       stored = row;
@@ -225,6 +258,10 @@ public final class ReplicaDatabase implements AutoCloseable {
     } catch (SQLException | IOException | RuntimeException e) {
       throw file.writeFailure(e);
     }
+  }
+
+  private void writeChecksums(ReplicaRow row) throws SQLException {
+    Checksums.of(connection, row, founders, eraser.unfinished(), stateHash).write(connection);
   }
 
   private void tellOfPictures() {
@@ -255,10 +292,11 @@ public final class ReplicaDatabase implements AutoCloseable {
       AcceptedBatch held = UnflushedSlots.held(write);
       if (held != null) {
         logTable.add(held);
-      } else if (write instanceof Write.Formed formed) {
-        replicaTable.writeFounders(formed.founders());
-      } else if (write instanceof Write.BecameVoter voter) {
-        replicaTable.writeFounders(voter.founders());
+      }
+      Optional<Map<Integer, Long>> newFounders = ReplicaTable.foundersOf(write);
+      if (newFounders.isPresent()) {
+        founders = new TreeMap<>(newFounders.get());
+        replicaTable.writeFounders(founders);
       }
     }
     logTable.flush();
@@ -269,6 +307,7 @@ public final class ReplicaDatabase implements AutoCloseable {
     AppliedState progress = stored.progress();
     for (AppliedSlot slot : applied) {
       progress = progress.after(slot);
+      stateHash = slot.stateHash();
     }
     stateTables.write(applied);
     eraser.erase(applied, progress.appliedIndex());
@@ -334,6 +373,7 @@ public final class ReplicaDatabase implements AutoCloseable {
    */
   @Override
   public void close() throws SQLException, IOException {
+    singleWriter.claim();
     try (entries) {
       postings.close();
       readConnections.close();

@@ -6,8 +6,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import parley.log.EntryCodec;
 import parley.timelineservice.paxos.Epoch;
+import parley.timelineservice.paxos.Write;
 import parley.timelineservice.store.files.StorageFailure;
 
 /** Tables {@code replica} and {@code founders}. */
@@ -34,12 +37,19 @@ final class ReplicaTable {
    */
   static void requireFormat(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
-        ResultSet format = statement.executeQuery("SELECT format FROM replica")) {
+        ResultSet format = statement.executeQuery("SELECT * FROM replica")) {
       format.next();
       if (format.getInt(1) != Schema.FORMAT) {
         throw new StorageFailure(
             "its format is %d, and this release reads format %d: %s"
                 .formatted(format.getInt(1), Schema.FORMAT, DatabaseFile.OTHER_RELEASE));
+      }
+      // Commands and tables of a newer release would otherwise look like damage.
+      if (format.getInt("log_format") > EntryCodec.FORMAT) {
+        throw new StorageFailure(
+            "its log is of format %d, and this release knows format %d: %s"
+                .formatted(
+                    format.getInt("log_format"), EntryCodec.FORMAT, DatabaseFile.OTHER_RELEASE));
       }
     }
   }
@@ -109,6 +119,16 @@ final class ReplicaTable {
       }
     }
     return founders;
+  }
+
+  /** Returns the founders' record that a write stores, if any. */
+  static Optional<Map<Integer, Long>> foundersOf(Write write) {
+    if (write instanceof Write.Formed formed) {
+      return Optional.of(formed.founders());
+    }
+    return write instanceof Write.BecameVoter voter
+        ? Optional.of(voter.founders())
+        : Optional.empty();
   }
 
   void writeFounders(Map<Integer, Long> founders) throws SQLException {

@@ -132,6 +132,11 @@ final class Schema {
     CREATE TABLE IF NOT EXISTS notifications(id INT PRIMARY KEY, read_idx BIGINT NOT NULL,
       cleared_idx BIGINT NOT NULL)
     """,
+    // One row: see Checksums.
+    """
+    CREATE TABLE IF NOT EXISTS checksums(id INT PRIMARY KEY, writes BIGINT NOT NULL,
+      acceptor BIGINT NOT NULL, erasures BIGINT NOT NULL, state BIGINT NOT NULL)
+    """,
     // The database of an older release opens with a function whose method is missing.
     alias("deeds"),
   };
@@ -150,12 +155,15 @@ final class Schema {
     if (incarnation == 0) {
       throw new IllegalArgumentException("0 was drawn as incarnation");
     }
-    try (Statement statement = connection.createStatement()) {
-      for (String sql : STATEMENTS) {
-        statement.execute(sql);
-      }
-    }
+    createTables(connection);
     new ReplicaTable(connection).insert(ReplicaRow.created(incarnation, lostData, backup));
+  }
+
+  /** Creates the tables that every release has, without any row. */
+  static void createTables(Connection connection) throws SQLException {
+    for (String sql : STATEMENTS) {
+      Sql.update(connection, sql);
+    }
   }
 
   /** Creates the tables that an older release did not create. */

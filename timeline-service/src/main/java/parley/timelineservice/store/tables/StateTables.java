@@ -9,12 +9,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import parley.log.Outcome;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.Change;
-import parley.timelineservice.state.StateMachine;
+import parley.timelineservice.state.StateSink;
 
 /**
  * The tables that follow from applied slots (R9): users, accounts, follows, mutes, seats, groups,
@@ -158,10 +159,14 @@ final class StateTables {
   /**
    * Restores the state from the tables.
    *
+   * @param others connections that see the same rows, to read in parallel
    * @param entries the batches of the log, which have the texts
    */
   static void read(
-      Connection connection, ReadConnections others, BatchFile entries, StateMachine timeline)
+      Connection connection,
+      Optional<ReadConnections> others,
+      BatchFile entries,
+      StateSink timeline)
       throws SQLException {
     try (Statement statement = connection.createStatement()) {
       int users;
@@ -169,11 +174,11 @@ final class StateTables {
         row.next();
         users = row.getInt(1);
       }
-      byUsers(others, users, StateTables::users)
+      byUsers(connection, others, users, StateTables::users)
           .forEachOrdered(some -> some.forEach(timeline::restore));
-      byUsers(others, users, (c, first) -> AccountsTable.read(c, entries, first))
+      byUsers(connection, others, users, (c, first) -> AccountsTable.read(c, entries, first))
           .forEachOrdered(some -> some.forEach(timeline::restore));
-      byUsers(others, users, (c, first) -> FolloweesTable.read(c, first, timeline))
+      byUsers(connection, others, users, (c, first) -> FolloweesTable.read(c, first, timeline))
           .forEach(done -> {});
       MutesTable.read(connection, timeline);
       try (ResultSet rows = statement.executeQuery("SELECT * FROM seats")) {
@@ -217,9 +222,10 @@ final class StateTables {
         }
       }
     }
+    Eraser.read(connection, timeline);
   }
 
-  private static void readCommunity(Connection connection, BatchFile entries, StateMachine timeline)
+  private static void readCommunity(Connection connection, BatchFile entries, StateSink timeline)
       throws SQLException {
     List<Long> indexes = new ArrayList<>();
     try (Statement statement = connection.createStatement();
@@ -240,14 +246,16 @@ final class StateTables {
   }
 
   /**
-   * Runs a query for all users, some at a time. It uses all processors: there may be millions of
-   * users, and a hundred million follows.
+   * Runs a query for all users, some at a time. Other connections use all processors: there may be
+   * millions of users, and a hundred million follows.
    */
   private static <T> Stream<T> byUsers(
-      ReadConnections connections, int users, UsersQuery<T> query) {
-    return IntStream.rangeClosed(0, users / USERS_AT_ONCE)
-        .parallel()
-        .mapToObj(part -> connections.read(c -> query.read(c, part * USERS_AT_ONCE)));
+      Connection connection, Optional<ReadConnections> others, int users, UsersQuery<T> query) {
+    IntStream firsts =
+        IntStream.rangeClosed(0, users / USERS_AT_ONCE).map(part -> part * USERS_AT_ONCE);
+    return others.isPresent()
+        ? firsts.parallel().mapToObj(first -> others.get().read(c -> query.read(c, first)))
+        : firsts.mapToObj(first -> ReadConnections.read(connection, c -> query.read(c, first)));
   }
 
   private static List<Change.UserCreated> users(Connection connection, int first)

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.CRC32C;
 import parley.timelineservice.store.files.Folder;
+import parley.timelineservice.store.files.StorageFailure;
 
 /**
  * Remembers how many records each replica had at least: this host's own, and any other that has
@@ -49,6 +50,19 @@ public final class RollbackGuard implements AutoCloseable {
   /** Returns how many records this incarnation had at least; 0 if unknown. */
   public synchronized long records(long incarnation) {
     return records.getOrDefault(incarnation, 0L);
+  }
+
+  /**
+   * Checks that a replica holds all records that it has acknowledged.
+   *
+   * @throws StorageFailure if it has fewer
+   */
+  public void require(long incarnation, long found) {
+    if (found < records(incarnation)) {
+      throw StorageFailure.damagedState(
+          "its newest writes are lost, it holds %d of %d that were acknowledged",
+          found, records(incarnation));
+    }
   }
 
   /** Notes that so many records are durable. The next {@link #save} writes this into the file. */

@@ -3,9 +3,13 @@ package parley.timelineservice.store.wal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import parley.timelineservice.store.files.Folder;
 import parley.timelineservice.store.files.StorageFailure;
@@ -122,6 +126,19 @@ public final class WriteAheadLog implements AutoCloseable {
     return records;
   }
 
+  /** Returns the records that are still here and lead up to this number without a gap, in order. */
+  public List<WalRecord> readUpTo(long last) throws IOException {
+    Map<Long, WalRecord> all = new HashMap<>();
+    for (WalFile walFile : walFiles) {
+      run(contents(walFile)).forEach(walRecord -> all.put(walRecord.number(), walRecord));
+    }
+    Deque<WalRecord> records = new ArrayDeque<>();
+    for (long number = last; all.containsKey(number); number--) {
+      records.addFirst(all.get(number));
+    }
+    return List.copyOf(records);
+  }
+
   /**
    * Refuses a file with a later record. A power cut can tear only the very last one, so the missing
    * record was durable.
@@ -129,9 +146,8 @@ public final class WriteAheadLog implements AutoCloseable {
   private static void requireNoneBehind(ByteBuffer file, long number) {
     for (int at = 0; at < file.limit(); at += ALIGNMENT) {
       if (isMarked(file, at) && numberAt(file, at) > number && recordAt(file, at) != null) {
-        throw new StorageFailure(
-            "record %d is missing in its write-ahead log although it was durable: %s"
-                .formatted(number, StorageFailure.REMEDY));
+        throw StorageFailure.damagedState(
+            "record %d is missing in its write-ahead log although it was durable", number);
       }
     }
   }
