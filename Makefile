@@ -83,7 +83,7 @@ fuzz: ONLY = clients
 fuzz: MINUTES = 5
 fuzz: chaos ## Run only the hostile clients, for MINUTES=5
 
-crash: build ## Kill a process that writes the log KILLS=400 times, and check that acknowledged writes survive
+crash: build ## End a process that writes the log KILLS=400 times, in every way, and compare its state with a replay of the log
 	rm -rf target/crash
 	mkdir -p target/crash
 	$(JAVA) -XX:+UseSerialGC -Xmx128m -cp "timeline-service/target/test-classes:$(HOME_BUILT)/lib/*" \

@@ -39,6 +39,18 @@ groups:
         annotations:
           summary: "The {{ $labels.process }} of {{ $labels.instance }} dies again and again. The coordinator's log says by what."
 
+      - alert: ParleyStorageDamaged
+        expr: parley_storage_damaged == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The data of {{ $labels.instance }} is damaged, or differs from its log. `parley status` says what to do."
+
+      - alert: ParleyStorageRepaired
+        expr: increase(parley_storage_repairs_total[1d]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has repaired its data. Read the timeline service's log, and check the disk and memory."
+
       - alert: ParleyElections
         expr: sum(increase(parley_elections_total[1h])) > 5
         labels: {severity: warning}

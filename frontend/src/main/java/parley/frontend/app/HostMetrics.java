@@ -89,6 +89,12 @@ record HostMetrics(
         certificate
             .map(shown -> shown.expiresMs() / MS_PER_SECOND)
             .orElse(Double.POSITIVE_INFINITY));
+    if (!view.own().processes().isEmpty()) {
+      metrics.gauge(
+          "storage_damaged", "1 while the host's data needs repair.", view.own().damaged() ? 1 : 0);
+      metrics.counter(
+          "storage_repairs", "How often the host has repaired its data.", view.own().repairs());
+    }
     metrics.gauge("clients", "Connections of clients to this frontend.", clients.connected());
     metrics.gauge(
         "clients_limit",

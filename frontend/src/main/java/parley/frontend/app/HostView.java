@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.HostFolder;
 import parley.common.config.ProcessKind;
+import parley.common.config.RepairNotes;
 import parley.coordinator.supervision.ProcessState;
 import parley.coordinator.zookeeper.PeerProbe;
 import parley.frontend.replicas.OwnHost;
@@ -33,7 +35,7 @@ final class HostView implements OwnHost {
   /** A look that takes longer waits for a disk that hangs. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  private static final View HUNG = new View("its disk does not answer", "", 0, List.of());
+  private static final View HUNG = new View("its disk does not answer");
 
   /** With less than this, the disk counts as full. */
   private static final long FULL_BYTES = 1 << 20;
@@ -41,6 +43,7 @@ final class HostView implements OwnHost {
   private static final int SCARCE_PERCENT = 5;
 
   private final HostFolder folder;
+  private final RepairNotes notes;
   private final InetSocketAddress peer;
   private final Duration patience;
   private final ExecutorService thread =
@@ -63,6 +66,7 @@ final class HostView implements OwnHost {
     this.folder = folder;
     this.peer = peer;
     this.patience = patience;
+    notes = new RepairNotes(folder.timeline());
   }
 
   @Override
@@ -80,7 +84,7 @@ final class HostView implements OwnHost {
       return look();
     } catch (RuntimeException | Error e) {
       LOG.error("The state of this host cannot be read", e);
-      return new View("its state cannot be read: " + e, "", 0, List.of());
+      return new View("its state cannot be read: " + e);
     }
   }
 
@@ -92,7 +96,9 @@ final class HostView implements OwnHost {
         problem(processes),
         PeerProbe.role(peer, PEER_WITHIN).orElse(""),
         data.toFile().getUsableSpace(),
-        processes.stream().map(HostView::process).toList());
+        processes.stream().map(HostView::process).toList(),
+        notes.damage().isPresent(),
+        notes.repairs());
   }
 
   private String problem(List<ProcessState> processes) {
@@ -109,6 +115,10 @@ final class HostView implements OwnHost {
             .map(HostView::trouble)
             .filter(trouble -> !trouble.isEmpty())
             .collect(Collectors.joining("; "));
+    Optional<String> damage = notes.damage().filter(what -> !troubles.contains(what));
+    if (damage.isPresent()) {
+      return "its data needs repair: " + damage.get() + (troubles.isEmpty() ? "" : "; " + troubles);
+    }
     if (!troubles.isEmpty()) {
       return troubles;
     }

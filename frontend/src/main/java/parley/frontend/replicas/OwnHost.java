@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  */
 public interface OwnHost {
   /** Reads nothing, and reports no problem. */
-  OwnHost UNSEEN = answer -> answer.accept(new View("", "", 0, List.of()));
+  OwnHost UNSEEN = answer -> answer.accept(new View(""));
 
   /** Reads the state, and answers on any thread: within about a second, or ten if a disk hangs. */
   void look(Consumer<View> answer);
@@ -19,8 +19,22 @@ public interface OwnHost {
    *
    * @param problem what is wrong, in one line for people; empty if nothing is
    * @param zooKeeper the role of its ZooKeeper peer; empty if the peer belongs to no majority
+   * @param damaged whether its data has damage that is not repaired yet
+   * @param repairs how often its data was repaired
    */
-  record View(String problem, String zooKeeper, long diskFreeBytes, List<Process> processes) {}
+  record View(
+      String problem,
+      String zooKeeper,
+      long diskFreeBytes,
+      List<Process> processes,
+      boolean damaged,
+      int repairs) {
+
+    /** Creates the view of a host of which only a problem is known. */
+    public View(String problem) {
+      this(problem, "", 0, List.of(), false, 0);
+    }
+  }
 
   /**
    * One process of the host.

@@ -97,7 +97,7 @@ class PublicCertificateTest {
         new PictureFolder(folder),
         "",
         new Tls(Tls.NONE.stores(), Tls.NONE.hostName(), Optional.of(certificate), ports),
-        answer -> answer.accept(new OwnHost.View(trouble, "", 0, List.of())),
+        answer -> answer.accept(new OwnHost.View(trouble)),
         new Ends(new ArrayList<>()));
   }
 

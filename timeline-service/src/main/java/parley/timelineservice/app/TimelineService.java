@@ -6,6 +6,8 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -50,6 +52,7 @@ import parley.timelineservice.rpc.Access;
 import parley.timelineservice.rpc.ClusterClock;
 import parley.timelineservice.rpc.PeerLinks;
 import parley.timelineservice.rpc.PeerPictures;
+import parley.timelineservice.rpc.PeerVotes;
 import parley.timelineservice.rpc.RpcServer;
 import parley.timelineservice.rpc.RpcSettings;
 import parley.timelineservice.rpc.RpcThreads;
@@ -114,7 +117,9 @@ final class TimelineService {
 
     // A supervisor restarts this process without the checks of the start script.
     SetupHost.requireData(config, process.folder());
-    ReplicaStorage storage = openStorage(process, random);
+    Access access = access(config, self);
+    StorageRepair repair = storageRepair(process, access, random);
+    ReplicaStorage storage = openStorage(repair);
     long incarnation = storage.durableState().incarnation();
     FoundingGuard founding = new FoundingGuard(config, self.id(), process.folder());
     DurableState admitted = founding.admit(storage.durableState());
@@ -143,7 +148,7 @@ final class TimelineService {
     new DataOwner(self.id(), process.folder().timeline(), admitted).verify(peerCheck);
     ClusterClock clock =
         new ClusterClock(self.id(), config.voters(), System::currentTimeMillis, System::nanoTime);
-    Access access = access(config, self);
+
     PeerLinks peers =
         new PeerLinks(
             rpcThreads, peerCheck, readers, peerAddresses, maxMessageBytes, clock, access);
@@ -201,6 +206,7 @@ final class TimelineService {
     storage.reads().indexIn(process.folder().search(), Machine.LOCAL).start();
     keepPictures(
         pictures, storage, new PeerPictures(rpcThreads, peerAddresses, access), loop::status);
+    new BackgroundCheck(storage::newCheck, repair, () -> loop.status().isNewcomer(), halt).start();
     process.probedBy(loop::turn);
     new ServiceRegistry(zooKeeper)
         .register(new ServiceEntry(ProcessKind.TIMELINE_SERVICE, self, settings.timelinePort(), 0));
@@ -248,13 +254,22 @@ final class TimelineService {
         .orElseGet(() -> Access.byAddress(admits));
   }
 
-  private static ReplicaStorage openStorage(HostProcess process, SecureRandom random)
-      throws StartFailure {
+  private static StorageRepair storageRepair(
+      HostProcess process, Access access, SecureRandom random) {
+    int self = process.arguments().hostId();
+    Set<Integer> voters = process.config().voters();
+    List<String> others =
+        voters.stream().filter(host -> host != self).map(addresses(process.config())::get).toList();
+    return new StorageRepair(
+        process.folder(),
+        others.isEmpty() ? OptionalInt.of(self) : OptionalInt.empty(),
+        () -> others.size() > voters.size() / 2 && PeerVotes.allVote(others, access),
+        () -> random.nextLong() | 1);
+  }
+
+  private static ReplicaStorage openStorage(StorageRepair repair) throws StartFailure, IOException {
     try {
-      return ReplicaStorage.open(
-          process.folder().timeline(),
-          process.folder().acknowledged(),
-          () -> random.nextLong() | 1);
+      return repair.open();
     } catch (StorageFailure e) {
       log.debug("The data folder cannot be used", e);
       throw new StartFailure(StartFailure.FAILED, e.getMessage());

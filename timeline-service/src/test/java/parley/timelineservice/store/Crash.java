@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Processes that write a replica storage, one after the other, and are killed at random moments,
- * their opening included: each checks what the one before it left.
+ * Processes that write a replica storage, one after the other, and end in every way at random
+ * moments, their opening included. Each compares the state that the one before it left with a
+ * replay of the log. No repair is allowed.
  *
  * <p>{@code make crash} does so many times, and tells how far it has come. It ends with 1 and
  * leaves the file as soon as something is lost. Argument: an empty folder. System properties:
@@ -22,6 +23,13 @@ import java.util.stream.Stream;
  * same moment.
  */
 final class Crash {
+
+  enum Ending {
+    KILL,
+    TERMINATE,
+    EXIT,
+    START_FAILURE
+  }
 
   private static final long TELL_EVERY_SECONDS = 10;
 
@@ -108,6 +116,7 @@ final class Crash {
     kills++;
     if (!lines.isEmpty()) {
       check(lines.get(0), data);
+      lines.stream().filter(line -> line.startsWith("lost")).forEach(line -> check(line, data));
       int last = number(lines.get(lines.size() - 1));
       steps += last - told;
       told = last;
@@ -131,6 +140,7 @@ final class Crash {
 
   /** Returns all whole lines that the process printed. */
   private List<String> runAndKill(Path data, long script) throws IOException, InterruptedException {
+    Ending ending = Ending.values()[kills % Ending.values().length];
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -143,7 +153,8 @@ final class Crash {
                 SyncingWriter.class.getName(),
                 data.toString(),
                 Long.toString(script),
-                Integer.toString(told))
+                Integer.toString(told),
+                ending.name())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     List<String> lines = new ArrayList<>();
@@ -151,15 +162,19 @@ final class Crash {
         new BufferedReader(
             new InputStreamReader(process.getInputStream(), StandardCharsets.US_ASCII))) {
       if (random.nextInt(4) == 0) {
-        if (process.waitFor(random.nextInt(OPENING_MS_MAX), TimeUnit.MILLISECONDS)) {
-          throw new AssertionError("kill %d of seed %d: it ended by itself".formatted(kills, seed));
-        }
+        process.waitFor(random.nextInt(OPENING_MS_MAX), TimeUnit.MILLISECONDS);
       } else {
         readLines(out, 1 + random.nextInt(STEPS_MAX), lines);
       }
-      process.toHandle().destroyForcibly();
-      process.waitFor();
+      switch (ending) {
+        case KILL -> process.toHandle().destroyForcibly();
+        case TERMINATE -> process.toHandle().destroy();
+        case EXIT -> process.getOutputStream().close();
+        case START_FAILURE -> process.waitFor();
+      }
       readLines(out, Integer.MAX_VALUE, lines);
+
+      process.waitFor();
     } finally {
       process.destroyForcibly().waitFor();
     }

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a process told is durable survives kill -9 at any moment; {@link Crash} does the same many
- * times.
+ * What a process told is durable survives every way of ending it, at any moment; {@link Crash} does
+ * the same many times.
  */
 @Tag("system")
 class KilledWriterTest {
 
-  private static final int KILLS = 5;
+  private static final int KILLS = 9;
   private static final int KILLS_MAX = 100;
 
   @TempDir Path folder;

@@ -1,6 +1,7 @@
 package parley.timelineservice.store.tables;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -9,18 +10,21 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Random;
 import parley.log.Command;
 import parley.timelineservice.state.Change;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.store.postings.PostingIndex;
 
 /**
  * Measures what replica storage costs: {@code write FOLDER POSTS BATCH} writes posts of 100 bytes
  * by a thousand authors and prints how much each takes, {@code graph FOLDER USERS FOLLOWS} puts
- * users and follows right into the tables, {@code open FOLDER} tells how long a start takes.
+ * users and follows right into the tables, {@code open FOLDER} tells how long a start takes, and
+ * {@code repair FOLDER} what checking and rebuilding cost.
  */
 final class StorageCosts {
 
@@ -34,6 +38,7 @@ final class StorageCosts {
     Path folder = Path.of(arguments[1]);
     switch (arguments[0]) {
       case "open" -> open(folder);
+      case "repair" -> repair(folder);
       case "graph" -> graph(folder, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]));
       default -> write(folder, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]));
     }
@@ -55,6 +60,35 @@ final class StorageCosts {
           jvm.totalMemory() - jvm.freeMemory(),
           graph.bytes());
     }
+  }
+
+  private static void repair(Path folder) throws SQLException {
+    DatabaseFile file = new DatabaseFile(folder);
+    time("start", () -> ReplicaStorage.open(folder, () -> 1).close());
+    try (ReplicaStorage storage = ReplicaStorage.open(folder, () -> 1)) {
+      StateCheck check = storage.newCheck();
+      time(
+          "check",
+          () -> {
+            while (check.step()) {}
+          });
+    }
+    Connection connection = file.open();
+    Sql.update(connection, "DELETE FROM checksums");
+    DatabaseFile.shutDown(connection);
+    time("first start after an upgrade", () -> ReplicaStorage.open(folder, () -> 1).close());
+    time("rebuild", () -> TableRebuild.run(file, OptionalInt.empty()).close());
+  }
+
+  private static void time(String what, Runnable work) {
+    long start = System.nanoTime();
+    long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    work.run();
+    System.out.printf(
+        "%s: %.1f s, %.1f s of CPU%n",
+        what,
+        (System.nanoTime() - start) / 1e9,
+        (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpu) / 1e9);
   }
 
   private static void write(Path folder, int posts, int batch) throws IOException {
@@ -79,7 +113,8 @@ final class StorageCosts {
     ReplicaStorage.open(folder, () -> 1).close();
     Random random = new Random(1);
     try (Connection connection = new DatabaseFile(folder).open();
-        PreparedStatement user = connection.prepareStatement("INSERT INTO users VALUES(?, ?, ?)");
+        PreparedStatement user =
+            connection.prepareStatement("INSERT INTO users VALUES(?, ?, ?, 0)");
         Statement replica = connection.createStatement()) {
       connection.setAutoCommit(false);
       for (int id = 0; id < users; id++) {
@@ -109,8 +144,11 @@ final class StorageCosts {
           "UPDATE replica SET committed_slot = 1, applied_slot = 1, applied_index = %1$d, indexed_index = %1$d"
               .formatted(index));
       connection.commit();
+      replica.execute("DELETE FROM checksums");
+      connection.commit();
       replica.execute("CHECKPOINT SYNC");
     }
+    UpgradeCheck.trustTables(new DatabaseFile(folder));
   }
 
   /** Of digits and letters: no disk compresses them much. */

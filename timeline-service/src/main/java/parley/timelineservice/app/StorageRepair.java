@@ -1,0 +1,156 @@
+package parley.timelineservice.app;
+
+import com.google.common.base.Throwables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.common.config.HostFolder;
+import parley.common.config.RepairNotes;
+import parley.timelineservice.store.ReplicaStorage;
+import parley.timelineservice.store.TableRebuild;
+import parley.timelineservice.store.files.StorageFailure;
+import parley.timelineservice.store.tables.DatabaseFile;
+import parley.timelineservice.store.tables.UpgradeCheck;
+
+/**
+ * Decides what a host does about damaged storage. At a start it takes the first way that works:
+ *
+ * <ol>
+ *   <li>Rebuild the tables from its own log.
+ *   <li>Rejoin as a newcomer (R15), if all other voters vote.
+ *   <li>Serve and report the damage, if only the log has it.
+ *   <li>Refuse to start. The supervisor tries again.
+ * </ol>
+ */
+final class StorageRepair {
+
+  private static final Logger log = LoggerFactory.getLogger(StorageRepair.class);
+
+  private final HostFolder folder;
+  private final DatabaseFile file;
+  private final RepairNotes notes;
+  private final OptionalInt onlyVoter;
+  private final BooleanSupplier othersVote;
+  private final LongSupplier incarnations;
+
+  /**
+   * @param onlyVoter this host, if no other one votes
+   * @param othersVote whether the cluster can give this host its data and its vote back; may block
+   */
+  StorageRepair(
+      HostFolder folder,
+      OptionalInt onlyVoter,
+      BooleanSupplier othersVote,
+      LongSupplier incarnations) {
+    this.folder = folder;
+    this.onlyVoter = onlyVoter;
+    this.othersVote = othersVote;
+    this.incarnations = incarnations;
+    file = new DatabaseFile(folder.timeline(), folder.acknowledged());
+    notes = new RepairNotes(folder.timeline());
+  }
+
+  /**
+   * Opens the storage, after a repair if it needs one. That may take minutes.
+   *
+   * @throws StorageFailure with the reason and what to do, in one line
+   */
+  ReplicaStorage open() throws IOException {
+    if (notes.damage().isEmpty()) {
+      try {
+        return openAsItIs();
+      } catch (StorageFailure e) {
+        notes.damaged(requireDamage(e).getMessage(), true);
+      }
+    }
+    log.warn("Repairing this host's data, because {}", notes.damage().orElseThrow());
+
+    try {
+      return repaired(TableRebuild.run(file, onlyVoter), "The tables are rebuilt from the log");
+    } catch (StorageFailure e) {
+      log.warn("The tables cannot be rebuilt: {}", requireDamage(e).getMessage());
+      return othersVote.getAsBoolean() ? rejoin() : tolerate(e);
+    }
+  }
+
+  private ReplicaStorage openAsItIs() {
+    return ReplicaStorage.open(folder.timeline(), folder.acknowledged(), incarnations);
+  }
+
+  private static StorageFailure requireDamage(StorageFailure e) {
+    if (e.damage() == StorageFailure.Damage.NONE) {
+      throw e;
+    }
+    return e;
+  }
+
+  private ReplicaStorage rejoin() throws IOException {
+    file.moveAside();
+    return repaired(
+        openAsItIs(), "This host copies the data from the others, and votes again afterwards");
+  }
+
+  private ReplicaStorage repaired(ReplicaStorage storage, String how) throws IOException {
+    if (Files.isDirectory(folder.search())) {
+      // The search index may have been fed from the damaged tables.
+      try (Stream<Path> files = Files.list(folder.search())) {
+        for (Path part : files.filter(Files::isRegularFile).toList()) {
+          Files.delete(part);
+        }
+      }
+    }
+    notes.repaired();
+    log.warn(how);
+    return storage;
+  }
+
+  private ReplicaStorage tolerate(StorageFailure failure) {
+    StorageFailure reason = failure;
+    try {
+      if (failure.damage() == StorageFailure.Damage.LOG
+          && (!notes.blocksServing() || onlyVoter.isPresent() && UpgradeCheck.trustTables(file))) {
+        notes.tolerate(toleratedNote(failure));
+        return openAsItIs();
+      }
+    } catch (StorageFailure e) {
+      reason = requireDamage(e);
+    }
+    throw new StorageFailure(reason.getMessage() + ". " + advice(), reason);
+  }
+
+  private String toleratedNote(StorageFailure failure) {
+    return "%s. The host serves what it can read. %s"
+        .formatted(Throwables.getRootCause(failure).getMessage(), advice());
+  }
+
+  private String advice() {
+    return onlyVoter.isPresent()
+        ? "This is the only copy: check the disk, and restore a backup with parley restore"
+        : "It copies the data as soon as all other hosts vote. If they cannot, see parley recover"
+            + " --help, or restore a backup";
+  }
+
+  /**
+   * Notes what the background check has found. Returns whether the process must restart for a
+   * repair.
+   */
+  boolean onDamage(StorageFailure failure) {
+    if (failure.damage() == StorageFailure.Damage.STATE) {
+      notes.damaged(failure.getMessage(), true);
+      return true;
+    }
+    notes.tolerate(toleratedNote(failure));
+    return othersVote.getAsBoolean();
+  }
+
+  /** Deletes the damaged files. Call it only while this replica is no newcomer. */
+  void onRejoined() throws IOException {
+    file.deleteDamaged();
+  }
+}
