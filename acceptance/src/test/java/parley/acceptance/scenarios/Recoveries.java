@@ -3,7 +3,9 @@ package parley.acceptance.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.acceptance.cluster.ActiveFault;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.Fault;
@@ -18,6 +22,8 @@ import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.StoredPost;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
+import parley.common.config.HostFolder;
+import parley.timelineservice.store.tables.DatabaseFile;
 
 /** What operators can do when a majority cannot help any more, as design/operations.md has it. */
 interface Recoveries extends Scenario {
@@ -94,6 +100,36 @@ interface Recoveries extends Scenario {
     hosts().start();
     PATIENCE.await("all hosts serve", hosts()::serving);
     assertThat(postsBy("survivor", 3)).isEqualTo(before).endsWith("before the fire");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UPDATE slots SET digest = 0", "DELETE FROM founders"})
+  default void hostWithChangedRowsRepairsItself(String change) throws Exception {
+    try (ParleyClient client = ParleyClient.connect(hosts().frontends())) {
+      ParleyClient.await(client.createUser("mender"));
+      post(client.outbox("mender"), change, new ArrayList<>());
+    }
+    hosts().awaitLevel();
+    // A start brings all committed slots into the tables.
+    hosts().stop(2).orThrow();
+    hosts().start(2).orThrow();
+    double repairs = Monitoring.value(hosts(), 2, "parley_storage_repairs_total");
+    hosts().stop(2).orThrow();
+    Path timeline = HostFolder.of(hosts().data(2), 2).timeline();
+    Connection connection = new DatabaseFile(timeline).open();
+    assertThat(connection.createStatement().executeUpdate(change)).isPositive();
+    DatabaseFile.shutDown(connection);
+
+    hosts().start(2).orThrow();
+
+    PATIENCE.await(
+        "host 2 has repaired its data",
+        () -> Monitoring.value(hosts(), 2, "parley_storage_repairs_total") > repairs);
+    hosts().awaitServing();
+    PATIENCE.await(
+        "the damaged file is deleted",
+        () -> Files.notExists(timeline.resolve("timeline.mv.db.damaged")));
+    assertThat(postsBy("mender", 2)).endsWith(change);
   }
 
   private static void post(Outbox outbox, String text, List<String> posted) throws Exception {

@@ -217,8 +217,7 @@ public final class PeerCheck {
       halt.halt(
           "Host %d has forgotten some of what it told host %d: its data was put back from an older"
                   .formatted(host, other)
-              + " copy. Move its folder 'timeline' away and start again: it then copies what the"
-              + " other hosts hold",
+              + " copy. It copies the data as soon as all other hosts vote",
           null);
       return false;
     }

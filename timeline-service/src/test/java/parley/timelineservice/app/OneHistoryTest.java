@@ -67,8 +67,7 @@ class OneHistoryTest {
     replicas.stop(3);
     assertThatThrownBy(() -> replicas.start(3))
         .isInstanceOf(StorageFailure.class)
-        .hasMessageContaining("its newest writes are lost")
-        .hasMessageContaining("newest writes are lost");
+        .hasMessageContaining("its newest writes are lost");
   }
 
   /** Nobody is there who knows better: then it shows as soon as somebody is. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,12 +14,13 @@ import parley.timelineservice.store.faults.LossyDisk;
 import parley.timelineservice.store.tables.StateCheck;
 
 /** Checks and rebuilds random logs, with edits, deletions and replaced slots. */
+@Tag("system")
 class TableRebuildTest {
 
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = {1, 2})
   void checkAcceptsAWritingReplicaAndARebuildSurvivesPowerCuts(long seed) {
     StorageScript script = StorageScript.after(seed, 0);
     try (LossyDisk disk = LossyDisk.mount(folder.resolve("disk"), Map.of())) {

@@ -1,5 +1,6 @@
 package parley.timelineservice.store.faults;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -203,6 +205,8 @@ public final class LossyDisk implements Folder, AutoCloseable {
   /** The files as they may be found if the power goes at this moment. */
   public synchronized Map<String, byte[]> leftAt(int moment, Random random) {
     Map<String, Leftover> left = new TreeMap<>();
+    // A file stays if the rename that replaces it is lost.
+    List<Leftover> replaced = new ArrayList<>();
     found.forEach((name, bytes) -> left.put(name, Leftover.found(name, bytes)));
     for (Operation operation : operations.subList(0, moment)) {
       if (operation instanceof Operation.Created created) {
@@ -210,11 +214,12 @@ public final class LossyDisk implements Folder, AutoCloseable {
       } else if (operation instanceof Operation.Renamed renamed) {
         Leftover leftover = left.remove(renamed.file());
         leftover.renamed(renamed.name());
-        left.put(renamed.name(), leftover);
+        Optional.ofNullable(left.put(renamed.name(), leftover)).ifPresent(replaced::add);
       } else if (operation instanceof Operation.Deleted deleted) {
         left.remove(deleted.file());
       } else if (operation instanceof Operation.NamesSynced) {
         left.values().forEach(Leftover::namesSynced);
+        replaced.clear();
       } else if (operation instanceof Operation.Synced synced) {
         left.get(synced.file()).synced();
       } else if (operation instanceof Operation.Changed changed) {
@@ -222,7 +227,7 @@ public final class LossyDisk implements Folder, AutoCloseable {
       }
     }
     Map<String, byte[]> files = new TreeMap<>();
-    for (Leftover leftover : left.values()) {
+    for (Leftover leftover : Iterables.concat(replaced, left.values())) {
       String name = leftover.name(random);
       if (name != null) {
         files.put(name, leftover.cut(random));
