@@ -10,6 +10,7 @@ import java.util.Properties;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.MethodFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -43,6 +44,9 @@ public final class TestsInLaboratoryMain {
         .execute(
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClass(args[0]))
+                .filters(
+                    MethodFilter.includeMethodNamePatterns(
+                        ".*#(%s)".formatted(System.getenv().getOrDefault("LAB_METHODS", ".*"))))
                 .build(),
             new Record(results));
     try (OutputStream file = Files.newOutputStream(Path.of(args[1]))) {

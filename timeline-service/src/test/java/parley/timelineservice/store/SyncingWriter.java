@@ -51,7 +51,7 @@ public final class SyncingWriter {
     Thread exit =
         new Thread(
             () -> {
-              new Scanner(System.in, StandardCharsets.US_ASCII).hasNext();
+              new Scanner(System.in, StandardCharsets.US_ASCII).forEachRemaining(word -> {});
               System.exit(EXIT_STATUS);
             });
     exit.setDaemon(true);
