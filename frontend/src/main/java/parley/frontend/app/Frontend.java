@@ -49,6 +49,7 @@ import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
+import parley.frontend.replicas.Availability;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.replicas.CommandProducer;
@@ -98,6 +99,7 @@ public final class Frontend implements AutoCloseable {
   private final AppliedTimeline timeline;
   private final CommandProducer producer;
   private final PrimaryLink primaryLink;
+  private final Availability availability;
   private final PushSender pushSender;
   private final ParleyService parley;
   private final Optional<SingleSignOn> signOn;
@@ -216,6 +218,7 @@ public final class Frontend implements AutoCloseable {
     int silentMs = settings.primarySilentMs();
     EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
     Replicas replicas = new Replicas(loop, host, channels.byHost(), silentMs);
+    availability = new Availability(stores.size());
     clusterTime = replicas.time();
     timeline = new AppliedTimeline(new TailBacklog(loop, replicas, decoder));
     producer =
@@ -371,6 +374,7 @@ public final class Frontend implements AutoCloseable {
     // Do this after the flush. A waiting client goes to the first frontend that says that it
     // serves.
     loop.atEndOfEachTurn(this::tellState);
+    loop.every(Availability.TICK_MS, () -> checkAvailability(replicas));
     loop.every(RETRY_MS, channels::retryBroken);
     loop.every(TOKENS_MS, access::endExpired);
   }
@@ -443,6 +447,11 @@ public final class Frontend implements AutoCloseable {
     return warnings;
   }
 
+  /** Returns whether clients should use this host. Use the result only on the loop. */
+  public Availability availability() {
+    return availability;
+  }
+
   /** Returns the port for gRPC. */
   public int port() {
     return server.ports().get(0);
@@ -512,7 +521,21 @@ public final class Frontend implements AutoCloseable {
     }
   }
 
+  private boolean hasPrimary() {
+    return timeline.isStarted() && primaryLink.isOpen();
+  }
+
+  private void checkAvailability(Replicas replicas) {
+    if (!hasPrimary()) {
+      long reached = replicas.hosts().stream().skip(1).filter(replicas::isAlive).count();
+      availability.tickWithoutPrimary((int) reached, false);
+    }
+  }
+
   private void tellState() {
+    if (hasPrimary()) {
+      availability.onServing();
+    }
     boolean ready = timeline.isStarted() && primaryLink.brokenMs() == 0;
     if (ready && !serving) {
       setServing(true);
