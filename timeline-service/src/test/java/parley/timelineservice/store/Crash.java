@@ -64,6 +64,11 @@ final class Crash {
     Crash writers =
         new Crash(
             Path.of(arguments[0]), seed.isEmpty() ? new Random().nextLong() : Long.parseLong(seed));
+    Path open = writers.root.resolve("open");
+    if (OpenTransaction.isStoredAtExit(open, true) || OpenTransaction.isStoredAtExit(open, false)) {
+      System.out.println("an orderly exit has stored an open transaction in " + open);
+      System.exit(1);
+    }
     long begun = System.nanoTime();
     long told = begun;
     while (writers.kills() < kills) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,21 +22,6 @@ class SecondWriterTest {
 
   @TempDir Path folder;
 
-  /** Opens a transaction, and exits at the end of its input. */
-  static final class OpenTransaction {
-    public static void main(String[] arguments) throws Exception {
-      Connection connection = new DatabaseFile(Path.of(arguments[0])).open();
-      beginTransaction(connection);
-      System.out.println("open");
-      System.exit(System.in.read());
-    }
-  }
-
-  private static void beginTransaction(Connection connection) throws SQLException {
-    connection.setAutoCommit(false);
-    connection.createStatement().execute("UPDATE replica SET posts = 5");
-  }
-
   @BeforeEach
   void create() {
     ReplicaStorage.open(folder, () -> 1).close();
@@ -46,31 +30,7 @@ class SecondWriterTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void orderlyExitWritesNothing(boolean bySignal) throws Exception {
-    Path file = new DatabaseFile(folder).path();
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                OpenTransaction.class.getName(),
-                folder.toString())
-            .start();
-    try {
-      assertThat(process.inputReader().readLine()).isEqualTo("open");
-      byte[] before = Files.readAllBytes(file);
-
-      if (bySignal) {
-        process.toHandle().destroy();
-      } else {
-        process.getOutputStream().close();
-      }
-      process.waitFor();
-
-      assertThat(file).hasBinaryContent(before);
-    } finally {
-      process.destroyForcibly().waitFor();
-    }
+    assertThat(OpenTransaction.isStoredAtExit(folder, bySignal)).isFalse();
   }
 
   @ParameterizedTest
@@ -80,7 +40,7 @@ class SecondWriterTest {
     Connection writer = file.open();
     Connection reader = file.open();
     new H2SingleWriter(writer).claim();
-    beginTransaction(writer);
+    OpenTransaction.begin(writer);
     byte[] before = Files.readAllBytes(file.path());
 
     Throwable failure =
