@@ -34,6 +34,7 @@ import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import parley.proto.v1.ErrorReason;
 
@@ -296,7 +297,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             client, Request.authorization(head), Request.features(head), context.executor());
     current = new Request(head, client, body, bodyStream, web.parley(calls));
     var unused = current.ended().thenRun(calls::end);
-    web.answer(current).thenAccept(response -> peer.thread().execute(() -> answer(response)));
+    if (StreamAdmission.isStream(current.path())) {
+      web.streams().admit(context.executor(), current.ended(), this::handle);
+    } else {
+      handle();
+    }
+  }
+
+  private CompletionStage<Void> handle() {
+    return web.answer(current)
+        .thenAccept(response -> peer.thread().execute(() -> answer(response)));
   }
 
   /** Sends the answer, unless the client has gone or got an error meanwhile. */

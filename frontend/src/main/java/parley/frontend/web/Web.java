@@ -77,6 +77,7 @@ public final class Web implements AutoCloseable {
   private final Connections connections;
   private final InProcessServer services;
   private final StaticFiles files;
+  private final StreamAdmission streams = new StreamAdmission();
   private final Router router = new Router(this::file);
   private final HttpHeaders headers = new DefaultHttpHeaders();
 
@@ -182,6 +183,10 @@ public final class Web implements AutoCloseable {
       to.set(HttpHeaderNames.DATE, now.text);
     }
     response.headers().forEach(to::set);
+  }
+
+  StreamAdmission streams() {
+    return streams;
   }
 
   Channel parley(HttpRequestCalls calls) {

@@ -42,6 +42,7 @@ public final class Streams implements AutoCloseable {
 
   private static final int FRONTEND_MB = 1_280;
   private static final String AUTHOR = "author";
+  private static final String BYSTANDER = "bystander";
   private static final int OPENING_AT_ONCE = 200;
   private static final int TIMED_POSTS = 5;
   private static final int FOLLOWEES = 10;
@@ -111,6 +112,9 @@ public final class Streams implements AutoCloseable {
     Entry.Builder create = Entry.newBuilder();
     create.getCreateUserBuilder().setName(AUTHOR);
     entries.add(create);
+    Entry.Builder bystander = Entry.newBuilder();
+    bystander.getCreateUserBuilder().setName(BYSTANDER);
+    entries.add(bystander);
     IntStream.range(0, people).boxed().flatMap(Dataset::signUp).forEach(entries::add);
     for (int user = 0; user < people; user++) {
       Entry.Builder follow = Entry.newBuilder();
@@ -209,11 +213,18 @@ public final class Streams implements AutoCloseable {
     long start = System.nanoTime();
     hosts.killFrontend(1);
     List<Double> postSeconds = new ArrayList<>();
+    List<Double> otherSeconds = new ArrayList<>();
     PATIENCE
-        .lookingEvery(Duration.ofSeconds(POST_PAUSE_S))
+        .lookingEvery(Duration.ofMillis(250))
         .await(
             "all streams are back",
             () -> {
+              long asked = System.nanoTime();
+              post(BYSTANDER, "Nobody follows me");
+              otherSeconds.add(secondsSince(asked));
+              if (secondsSince(start) < postSeconds.size() * POST_PAUSE_S) {
+                return false;
+              }
               // Look first, so that the last post finds all streams open.
               boolean areBack =
                   counts.broken.get() >= people
@@ -233,6 +244,8 @@ public final class Streams implements AutoCloseable {
     note("after the kill: all are back, s", (counts.lastOpenedNanos - start) / 1e9);
     note("failed attempts to connect", counts.failedAttempts.get());
     note("longest time to post meanwhile, s", Table.worst(postSeconds));
+    note("posts of a bystander, median, s", Table.median(otherSeconds));
+    note("posts of a bystander, worst, s", Table.worst(otherSeconds));
     note("deliveries due meanwhile", (long) postSeconds.size() * people);
     note("missed", counts.skipped.get());
     note("doubled or out of order", counts.repeated.get());
@@ -243,15 +256,18 @@ public final class Streams implements AutoCloseable {
   }
 
   private void post() {
-    newestIndex =
-        ParleyGrpc.newBlockingStub(author)
-            .createPost(
-                CreatePostRequest.newBuilder()
-                    .setAuthor(AUTHOR)
-                    .setText(LiveStream.text(++posts))
-                    .setRequestId(UUID.randomUUID().toString())
-                    .build())
-            .getIndex();
+    newestIndex = post(AUTHOR, LiveStream.text(++posts));
+  }
+
+  private long post(String user, String text) {
+    return ParleyGrpc.newBlockingStub(author)
+        .createPost(
+            CreatePostRequest.newBuilder()
+                .setAuthor(user)
+                .setText(text)
+                .setRequestId(UUID.randomUUID().toString())
+                .build())
+        .getIndex();
   }
 
   private void awaitPosts() throws IOException {

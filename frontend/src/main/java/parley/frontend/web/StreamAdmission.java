@@ -1,0 +1,83 @@
+package parley.frontend.web;
+
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * Opens only a few live streams at a time, so that other requests do not queue behind a crowd that
+ * reconnects. The other streams wait in their order of arrival, at most one per connection. Any
+ * thread may call it.
+ */
+final class StreamAdmission {
+
+  /** Enough to share read confirmations, and about 50 ms of work. */
+  static final int OPENING_MAX = 24;
+
+  /** A stream that waits for its user's rate limit or for a primary must not hold up the others. */
+  static final long TURN_MS = 2_000;
+
+  private static final Pattern STREAMS =
+      Pattern.compile("/v1/users/[^/]+/home/events|/api/v1/streaming(?!/health).*");
+
+  private final Set<Runnable> waiting = new LinkedHashSet<>();
+  private final Set<Runnable> opening = new HashSet<>();
+
+  static boolean isStream(String path) {
+    return STREAMS.matcher(path).matches();
+  }
+
+  /**
+   * Opens a stream when its turn comes.
+   *
+   * @param thread the connection's thread, on which {@code open} runs and {@code ended} completes
+   * @param open completes when the stream has opened or failed
+   */
+  void admit(
+      ScheduledExecutorService thread,
+      CompletableFuture<Void> ended,
+      Supplier<CompletionStage<?>> open) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    Runnable turn =
+        () ->
+            thread.execute(
+                () -> {
+                  if (!ended.isDone()) {
+                    Future<?> timeout =
+                        thread.schedule(() -> done.complete(null), TURN_MS, TimeUnit.MILLISECONDS);
+                    done.thenRun(() -> timeout.cancel(false));
+                    open.get().whenComplete((opened, failure) -> done.complete(null));
+                  }
+                });
+    done.thenRun(() -> leave(turn));
+    enter(turn);
+    ended.thenRun(() -> done.complete(null));
+  }
+
+  private synchronized void enter(Runnable turn) {
+    waiting.add(turn);
+    startNext();
+  }
+
+  private synchronized void leave(Runnable turn) {
+    waiting.remove(turn);
+    opening.remove(turn);
+    startNext();
+  }
+
+  private void startNext() {
+    if (opening.size() < OPENING_MAX && !waiting.isEmpty()) {
+      Runnable next = waiting.iterator().next();
+      waiting.remove(next);
+      opening.add(next);
+      next.run();
+    }
+  }
+}
