@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
@@ -166,6 +167,42 @@ interface Browsers extends Scenario {
       assertThat(ParleyClient.await(client.posts("traveller", PageRequest.first(10))).items())
           .extracting(Post::text)
           .isEqualTo(all);
+    }
+  }
+
+  @Test
+  default void thePageOpensWithoutAnyHostAndKeepsUnsentPostsAndDrafts() throws Exception {
+    try (Reader member = Reader.open(hosts().web(1), PATIENCE)) {
+      member.signUp("commuter", Communities.PASSWORD);
+      member.goTo("/");
+      member.write("before the outage");
+      member.awaitRead(List.of("before the outage"));
+      PATIENCE.await(
+          "the page is saved",
+          () ->
+              member
+                  .runAsync(
+                      "await navigator.serviceWorker.ready; return !!await"
+                          + " caches.match('/offline/bundle.json');")
+                  .equals(true));
+
+      hosts().powerOff(Set.of(1, 2, 3));
+      try {
+        member.write("unsent");
+        member.type("main textarea", "a draft");
+        member.reload();
+        member.awaitShown("No connection, retrying");
+        member.awaitShown("waiting for connection");
+
+        assertThat(member.await("main textarea").getDomProperty("value")).isEqualTo("a draft");
+        assertThat(member.await("main").getText()).doesNotContain("before the outage");
+      } finally {
+        hosts().start();
+      }
+
+      member.awaitRead(List.of("unsent", "before the outage"));
+      member.click("#navigation [href='/settings']");
+      member.await("[data-action=sign-out]");
     }
   }
 

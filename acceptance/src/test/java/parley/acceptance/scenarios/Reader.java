@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.openqa.selenium.By;
@@ -26,6 +27,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
+import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.client.ServerAddress;
 
@@ -71,7 +73,8 @@ final class Reader implements AutoCloseable {
       requestAnimationFrame(frame);
       """;
 
-  private static final int REGISTRATIONS_MAX = 5;
+  /** Each reader can register a service worker at each host. */
+  private static final AtomicInteger REGISTRATIONS_MAX = new AtomicInteger();
 
   /** Browsers that have no reader. */
   private static final Deque<ChromeDriver> FREE = new ArrayDeque<>();
@@ -81,6 +84,7 @@ final class Reader implements AutoCloseable {
   private final ProgressWait progressWait;
 
   private Reader(ChromeDriver driver, String origin, ProgressWait progressWait) {
+    REGISTRATIONS_MAX.addAndGet(LocalCluster.COUNT);
     this.driver = driver;
     this.origin = origin;
     this.progressWait = progressWait;
@@ -166,7 +170,7 @@ final class Reader implements AutoCloseable {
     driver.executeCdpCommand("ServiceWorker.enable", Map.of());
     // Only an event tells the number of a registration, and the driver passes on no events. The
     // browser counts from 0, and ignores numbers that this origin does not have.
-    for (int id = 0; id < REGISTRATIONS_MAX; id++) {
+    for (int id = 0; id < REGISTRATIONS_MAX.get(); id++) {
       driver.executeCdpCommand(
           "ServiceWorker.deliverPushMessage",
           Map.of("origin", origin, "registrationId", "" + id, "data", message));

@@ -97,9 +97,10 @@ final class StaticFiles {
   }
 
   private Optional<Content> content(String path, Request request) {
+    boolean hasPage = path.equals(PAGE) || path.equals(PageBundle.PATH);
     boolean takesPasswords =
-        path.endsWith(".html") && (settings.takesPlaintext() || request.isSecret());
-    Language language = path.equals(PAGE) ? request.language() : Language.ENGLISH;
+        (hasPage || path.endsWith(".html")) && (settings.takesPlaintext() || request.isSecret());
+    Language language = hasPage ? request.language() : Language.ENGLISH;
     return Optional.ofNullable(
         files.computeIfAbsent(new Version(path, takesPasswords, language), this::read));
   }
@@ -157,32 +158,53 @@ final class StaticFiles {
     return StaticFiles.class.getResourceAsStream(path);
   }
 
-  private Content read(Version version) {
-    String path = version.path;
+  /** Returns null if no file can have this path. */
+  private static String type(String path) {
     var name = NAME.matcher(path);
-    String type = name.matches() ? TYPES.get(name.group(1)) : null;
-    if (type == null) {
-      return null;
+    return name.matches() ? TYPES.get(name.group(1)) : null;
+  }
+
+  /** Returns null if there is no such file. */
+  private byte[] plain(Version version) {
+    String path = version.path;
+    if (path.equals(PageBundle.PATH)) {
+      return PageBundle.pack(
+          PAGE,
+          part ->
+              new PageBundle.File(
+                  type(part),
+                  new String(
+                      plain(new Version(part, version.takesPasswords, version.language)),
+                      StandardCharsets.UTF_8)));
     }
     try (InputStream file = open(path)) {
       if (file == null) {
         return null;
       }
       byte[] read = file.readAllBytes();
-      byte[] plain =
-          path.equals("openapi.json")
-              ? OpenApi.complete(read)
-              : path.endsWith(".html") ? complete(read, version) : read;
-      ByteArrayOutputStream zipped = new ByteArrayOutputStream();
-      try (OutputStream zip = new GZIPOutputStream(zipped)) {
-        zip.write(plain);
-      }
-      CRC32 sum = new CRC32();
-      sum.update(plain);
-      String tag = "W/\"%08x-%x\"".formatted(sum.getValue(), plain.length);
-      return new Content(type, plain, zipped.toByteArray(), tag);
+      return path.equals("openapi.json")
+          ? OpenApi.complete(read)
+          : path.endsWith(".html") ? complete(read, version) : read;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + path + " from Parley's own files", e);
     }
+  }
+
+  private Content read(Version version) {
+    String type = type(version.path);
+    byte[] plain = type == null ? null : plain(version);
+    if (plain == null) {
+      return null;
+    }
+    ByteArrayOutputStream zipped = new ByteArrayOutputStream();
+    try (OutputStream zip = new GZIPOutputStream(zipped)) {
+      zip.write(plain);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot compress " + version.path, e);
+    }
+    CRC32 sum = new CRC32();
+    sum.update(plain);
+    return new Content(
+        type, plain, zipped.toByteArray(), "W/\"%08x-%x\"".formatted(sum.getValue(), plain.length));
   }
 }

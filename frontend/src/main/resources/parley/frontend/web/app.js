@@ -15,6 +15,7 @@ import { groupsKnown } from './group/memberships.js';
 import { t } from './i18n/translate.js';
 import { inbox, listen } from './inbox.js';
 import { cluster, connection } from './net.js';
+import { savePage } from './offline/save.js';
 import { bus, isNewcomer, me, setNewcomer, setSession, tell } from './session.js';
 import { load, loadAll, LoadError, restart } from './shell/modules.js';
 import { recall } from './storage.js';
@@ -252,7 +253,7 @@ async function show(url, { back = false, place } = {}) {
   view.shown?.();
   drawCommunity();
   if (me()) {
-    loadAll();
+    loadAll().then(savePage);
   }
 }
 

@@ -11,7 +11,8 @@
 import { community } from './community.js';
 import { choice, h } from './dom.js';
 import { language, t } from './i18n/translate.js';
-import { call, path, query, unlessGone } from './net.js';
+import { call, path,  unlessGone } from './net.js';
+import { registerWorker } from './offline/save.js';
 import { bus, me, tell, token } from './session.js';
 import { onElsewhere, recall, remember } from './storage.js';
 
@@ -81,8 +82,7 @@ async function reportLanguage(always) {
 
 /** Gives the cluster a new subscription, unless it has the browser's present one. */
 async function renew(ring) {
-  const reminder = t('Open Parley, or this device will stay silent.');
-  await navigator.serviceWorker.register(`/worker.js${query({ reminder })}`);
+  await registerWorker();
   await reportLanguage(ring);
   const registration = await navigator.serviceWorker.ready;
   const used = token();

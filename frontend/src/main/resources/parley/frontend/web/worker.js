@@ -1,7 +1,9 @@
 /**
- * Shows what the push service brings, also while the page is closed. It stores no files, answers no requests, and has no
- * token. `push.js` registers it, and hears its messages.
+ * Shows what the push service brings, also while the page is closed. It has no token. `offline/save.js` registers it, and
+ * `push.js` hears its messages.
  */
+
+importScripts('/offline/fallback.js');
 
 const ICON = '/icon-192.png';
 
