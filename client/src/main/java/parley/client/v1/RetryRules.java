@@ -14,9 +14,7 @@ import io.grpc.protobuf.StatusProto;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import parley.client.WrongPort;
 import parley.client.v1.ParleyException.Kind;
@@ -31,34 +29,6 @@ final class RetryRules {
 
   /** The default limit of gRPC servers. */
   private static final int MESSAGE_BYTES_MAX = 4 << 20;
-
-  private static final Pattern READ = Pattern.compile("(Get|BatchGet|List|Search)[A-Z].*");
-
-  /** Writes that set a state, and succeed if it is set already. */
-  private static final Set<String> IDEMPOTENT =
-      Set.of(
-          "AddReaction",
-          "RemoveReaction",
-          "BlockUser",
-          "UnblockUser",
-          "FollowUser",
-          "UnfollowUser",
-          "RemoveFollower",
-          "MuteUser",
-          "UnmuteUser",
-          "MarkRead",
-          "PinPost",
-          "UnpinPost",
-          "WithdrawInvitationLink",
-          "EncodeQrCodes",
-          "SetGroupMember",
-          "RemoveGroupMember",
-          "UpdateGroup",
-          "UpdateGroupChoices",
-          "SetPush",
-          "DeletePush",
-          "UpdatePicture",
-          "UpdateUser");
 
   private static final String REQUEST_ID = "request_id";
 
@@ -88,18 +58,17 @@ final class RetryRules {
         : (Q) request.toBuilder().setField(id, UUID.randomUUID().toString()).build();
   }
 
-  /** Returns the rule for an arbitrary call. A write that is not known to be safe is sent once. */
+  /** Returns the rule for an arbitrary call, from its {@code idempotency_level} and its key. */
   static Repeat repeat(MethodDescriptor<?, ?> method, Message request) {
     if (request instanceof CreateGroupPostRequest outer) {
       return repeat(method, outer.getPost());
     }
-    String name = method.getBareMethodName();
-    if (READ.matcher(name).matches()) {
+    if (method.isSafe()) {
       return Repeat.ALWAYS;
     }
     FieldDescriptor id = request.getDescriptorForType().findFieldByName(REQUEST_ID);
     boolean hasId = id != null && request.hasField(id);
-    return hasId || IDEMPOTENT.contains(name) ? Repeat.UNLESS_FULL : Repeat.NEVER;
+    return hasId || method.isIdempotent() ? Repeat.UNLESS_FULL : Repeat.NEVER;
   }
 
   /** Returns the failure to report for a single call. Empty if it should be repeated. */

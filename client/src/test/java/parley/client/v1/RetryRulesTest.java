@@ -32,14 +32,36 @@ class RetryRulesTest {
     "SignIn, NEVER",
     "AddReport, NEVER",
     "UpdatePost, NEVER",
-    "ListenLater, NEVER"
+    "FollowTag, UNLESS_FULL",
+"UnfollowTag, UNLESS_FULL",
+"MuteThread, UNLESS_FULL",
+"UnmuteThread, UNLESS_FULL",
+"UpdatePreferences, UNLESS_FULL",
+"UpdateRelationship, UNLESS_FULL",
+"UpdateFilter, UNLESS_FULL",
+"JoinGroup, UNLESS_FULL",
+"DeleteGroup, UNLESS_FULL"
   })
   void onlyCallsThatAreKnownToBeSafeAreRepeated(String name, Repeat expected) {
     var method =
-        ParleyGrpc.getGetUserMethod().toBuilder()
-            .setFullMethodName("parley.v1.Parley/" + name)
-            .build();
+        ParleyGrpc.getServiceDescriptor().getMethods().stream().filter(each -> name.equals(each.getBareMethodName())).findFirst().orElseThrow();
     assertThat(RetryRules.repeat(method, GetUserRequest.getDefaultInstance())).isEqualTo(expected);
+  }
+
+  @Test
+  void everyCallDeclaresItsIdempotencyLevel() {
+    assertThat(GetUserRequest.getDescriptor().getFile().findServiceByName("Parley").getMethods())
+        .filteredOn(method -> !method.getOptions().hasIdempotencyLevel())
+        .extracting(method -> method.getName())
+        .as("calls that need 'option idempotency_level' in parley.proto")
+        .isEmpty();
+  }
+
+  @Test
+  void onlyUnaryReadsDeclareNoSideEffects() {
+    assertThat(ParleyGrpc.getServiceDescriptor().getMethods())
+        .allSatisfy(method -> assertThat(method.isSafe()).as(method.getBareMethodName())
+            .isEqualTo(method.getBareMethodName().matches("(Get|BatchGet|List|Search)[A-Z].*")));
   }
 
   @Test
