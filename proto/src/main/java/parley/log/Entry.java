@@ -33,6 +33,14 @@ public record Entry(
     this(producerId, sequence, false, command);
   }
 
+  /**
+   * Returns an entry that uses up a sequence and has no other effect (R12). Every log format
+   * rejects its command, because nobody can unfollow themselves.
+   */
+  public static Entry placeholder(long producerId, long sequence) {
+    return new Entry(producerId, sequence, true, new Command.Unfollow("", ""));
+  }
+
   /** Returns whether the command is a post, with or without its text. */
   public boolean isPost() {
     return command instanceof Command.Post || command instanceof Command.RemovedPost;

@@ -33,18 +33,21 @@ class RetryRulesTest {
     "AddReport, NEVER",
     "UpdatePost, NEVER",
     "FollowTag, UNLESS_FULL",
-"UnfollowTag, UNLESS_FULL",
-"MuteThread, UNLESS_FULL",
-"UnmuteThread, UNLESS_FULL",
-"UpdatePreferences, UNLESS_FULL",
-"UpdateRelationship, UNLESS_FULL",
-"UpdateFilter, UNLESS_FULL",
-"JoinGroup, UNLESS_FULL",
-"DeleteGroup, UNLESS_FULL"
+    "UnfollowTag, UNLESS_FULL",
+    "MuteThread, UNLESS_FULL",
+    "UnmuteThread, UNLESS_FULL",
+    "UpdatePreferences, UNLESS_FULL",
+    "UpdateRelationship, UNLESS_FULL",
+    "UpdateFilter, UNLESS_FULL",
+    "JoinGroup, UNLESS_FULL",
+    "DeleteGroup, UNLESS_FULL"
   })
   void onlyCallsThatAreKnownToBeSafeAreRepeated(String name, Repeat expected) {
     var method =
-        ParleyGrpc.getServiceDescriptor().getMethods().stream().filter(each -> name.equals(each.getBareMethodName())).findFirst().orElseThrow();
+        ParleyGrpc.getServiceDescriptor().getMethods().stream()
+            .filter(each -> name.equals(each.getBareMethodName()))
+            .findFirst()
+            .orElseThrow();
     assertThat(RetryRules.repeat(method, GetUserRequest.getDefaultInstance())).isEqualTo(expected);
   }
 
@@ -60,8 +63,12 @@ class RetryRulesTest {
   @Test
   void onlyUnaryReadsDeclareNoSideEffects() {
     assertThat(ParleyGrpc.getServiceDescriptor().getMethods())
-        .allSatisfy(method -> assertThat(method.isSafe()).as(method.getBareMethodName())
-            .isEqualTo(method.getBareMethodName().matches("(Get|BatchGet|List|Search)[A-Z].*")));
+        .allSatisfy(
+            method ->
+                assertThat(method.isSafe())
+                    .as(method.getBareMethodName())
+                    .isEqualTo(
+                        method.getBareMethodName().matches("(Get|BatchGet|List|Search)[A-Z].*")));
   }
 
   @Test

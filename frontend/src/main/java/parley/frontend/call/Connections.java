@@ -19,6 +19,9 @@ public final class Connections extends ServerTransportFilter {
    */
   public static final Attributes.Key<LongConsumer> HELD = Attributes.Key.create("parley-held");
 
+  /** Present on the connections of HTTP clients. */
+  public static final Attributes.Key<Boolean> HTTP = Attributes.Key.create("parley-http");
+
   private static final int IPV6_NETWORK_BYTES = 8;
 
   private static final Attributes.Key<Long> ID = Attributes.Key.create("parley-connection");

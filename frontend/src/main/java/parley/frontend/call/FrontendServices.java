@@ -183,8 +183,8 @@ public record FrontendServices(
   }
 
   /**
-   * Sends the commands of a call in its caller's name. Withdraws them if the client leaves before
-   * they have a sequence.
+   * Sends the commands of a call in its caller's name. Withdraws them if the client leaves: see
+   * {@link UnaryCall#withdraw}.
    */
   public CommandLane submit(
       UnaryCall<?, ?> call, List<? extends Command> commands, OutcomeListener listener) {
@@ -214,10 +214,13 @@ public record FrontendServices(
     return submit(call, lane("", sender(call.caller(), rule, to), listener), commands);
   }
 
-  private static CommandLane submit(
+  /** Does the same through a given lane. */
+  public static CommandLane submit(
       UnaryCall<?, ?> call, CommandLane lane, List<? extends Command> commands) {
-    commands.forEach(lane::add);
-    call.onGone(lane::withdraw);
+    if (call.isPending()) {
+      commands.forEach(lane::add);
+      call.onGone(() -> call.withdraw(lane));
+    }
     return lane;
   }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.replicas.CommandLane;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -152,6 +153,16 @@ public final class UnaryCall<Q, R> extends ServerCall.Listener<Q>
    */
   public void onGone(Runnable task) {
     onGone = task;
+  }
+
+  /**
+   * Takes back the commands of this call, which has ended without a reply. HTTP clients repeat a
+   * request at another host, often without a key, so their commands are not resent either.
+   *
+   * @return see {@link CommandLane#withdraw}
+   */
+  public int withdraw(CommandLane lane) {
+    return call.getAttributes().get(Connections.HTTP) == null ? lane.withdraw() : lane.abandon();
   }
 
   /** Sets the task to run when the call ends in any way. */

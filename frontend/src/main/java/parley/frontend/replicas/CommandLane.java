@@ -34,6 +34,11 @@ public final class CommandLane {
   /** The number of commands that are ready, or sent and not answered. */
   private int unanswered;
 
+  /** The first sequence of the newest submission with a command of this lane; 0 if none. */
+  private long lastSubmission;
+
+  private boolean isAbandoned;
+
   /** Says what the log learns about the caller behind a lane. */
   public interface Sender {
 
@@ -117,6 +122,25 @@ public final class CommandLane {
     return withdrawn;
   }
 
+  /**
+   * Does what {@link #withdraw} does, and has the producer resend placeholders instead of the
+   * commands in this lane's last submission (R12). The listener gets the outcome of whichever copy
+   * the log applies first. A placeholder's outcome is a failure.
+   */
+  public int abandon() {
+    isAbandoned = true;
+    return withdraw();
+  }
+
+  /**
+   * Returns whether the submission that begins at this sequence needs placeholders. Earlier
+   * submissions stay whole: a replica may hold the last one, which must not take effect without
+   * them.
+   */
+  boolean hasAbandoned(long firstSequence) {
+    return isAbandoned && firstSequence == lastSubmission;
+  }
+
   private void makeReady(Command command) {
     unanswered++;
     ready.add(command);
@@ -188,7 +212,9 @@ public final class CommandLane {
         next);
   }
 
-  Command poll() {
+  /** Removes the next command, for the submission that begins at this sequence. */
+  Command poll(long firstSequence) {
+    lastSubmission = firstSequence;
     return ready.poll();
   }
 }

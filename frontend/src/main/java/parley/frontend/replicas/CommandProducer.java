@@ -24,7 +24,8 @@ import parley.log.Outcome;
  * <p>Commands wait in lanes. Lanes take turns, one command each, to fill a submission, so a
  * flooding lane cannot delay the others. A command gets its sequence when it enters a submission.
  * The producer keeps each submission, as encoded, until all its outcomes have arrived. It sends the
- * same bytes again on a new stream, or when the primary refuses them.
+ * same bytes again on a new stream, or when the primary refuses them, except for {@linkplain
+ * CommandLane#abandon abandoned} commands.
  *
  * <p>After a refusal, it sends nothing until the fate of all outstanding submissions is known.
  * Example ({@code CommandProducerTest}):
@@ -170,7 +171,7 @@ public final class CommandProducer {
       }
       entries.write(encoded, 0, encoded.length);
       senders.add(lane);
-      commands.add(lane.poll());
+      commands.add(lane.poll(nextSequence));
       lanes.poll();
       if (!lane.isEmpty()) {
         lanes.add(lane);
@@ -269,7 +270,7 @@ public final class CommandProducer {
       return false;
     }
     outstanding.add(submission.firstSequence());
-    stream.submit(submission);
+    stream.submit(submission.withPlaceholders(producerId));
     return true;
   }
 

@@ -3,6 +3,8 @@ package parley.frontend.replicas;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import parley.log.Command;
+import parley.log.Entry;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 
 /**
@@ -20,6 +22,23 @@ record Submission(
 
   int count() {
     return commands.size();
+  }
+
+  /** Returns this submission with a placeholder for each abandoned command. */
+  Submission withPlaceholders(long producerId) {
+    if (lanes.stream().noneMatch(lane -> lane.hasAbandoned(firstSequence))) {
+      return this;
+    }
+    byte[] original = entries.toByteArray();
+    ByteString.Output replaced = ByteString.newOutput(original.length);
+    for (int i = 0; i < count(); i++) {
+      byte[] entry =
+          lanes.get(i).hasAbandoned(firstSequence)
+              ? EntryCodec.encode(List.of(Entry.placeholder(producerId, firstSequence + i)))
+              : EntryCodec.part(original, i, i + 1);
+      replaced.write(entry, 0, entry.length);
+    }
+    return new Submission(firstSequence, replaced.toByteString(), commands, lanes);
   }
 
   void onOutcome(long sequence, Outcome outcome, long index, long timeMs) {

@@ -63,6 +63,7 @@ final class HttpPeer {
     attributes =
         connections.transportReady(
             Attributes.newBuilder()
+                .set(Connections.HTTP, true)
                 .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, from)
                 .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, to)
                 .set(Connections.HELD, held)

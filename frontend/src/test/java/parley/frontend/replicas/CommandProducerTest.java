@@ -154,6 +154,61 @@ class CommandProducerTest {
   }
 
   @Test
+  void abandonedCommandIsResentAsAPlaceholderBetweenTheOthers() {
+    List<Long> indexes = new ArrayList<>();
+    List<CommandLane> lanes = new ArrayList<>();
+    for (String author : List.of("stays", "abandons", "withdraws")) {
+      CommandLane lane = lane((command, outcome, index) -> indexes.add(index));
+      lane.add(post(author, 1));
+      lanes.add(lane);
+    }
+    List<Entry> first = reconnect().entries(0);
+    lanes.get(1).abandon();
+    lanes.get(2).withdraw();
+
+    Recorder second = reconnect();
+    assertThat(second.entries(0))
+        .containsExactly(
+            first.get(0), EntryCodec.message(parley.log.Entry.placeholder(5, 2)), first.get(2));
+    byte[] resent = second.submissions.get(0).entries().toByteArray();
+    EntryCodec.check(resent, 5, 1, 3);
+    assertThat(EntryCodec.withoutTexts(resent, (position, user) -> position == 1))
+        .as("replicas erase entries without effect")
+        .isEqualTo(resent);
+    assertThat(
+            producer.onResults(1, List.of(Outcome.DONE, Outcome.INVALID_USER, Outcome.DONE), 7, 0))
+        .isEmpty();
+    assertThat(indexes).containsExactly(7L, 0L, 8L);
+    assertThat(producer.underWay()).isZero();
+  }
+
+  @Test
+  void abandonedLaneLosesOnlyTheEndOfItsCommands() {
+    CommandLane lane = lane((command, outcome, index) -> {});
+    Recorder first = reconnect();
+    for (int number = 1; number <= 2; number++) {
+      lane.add(post("a", number));
+      producer.flush();
+    }
+    lane.add(post("a", 3));
+    assertThat(lane.abandon()).isEqualTo(1);
+
+    Recorder second = reconnect();
+    assertThat(second.submissions).hasSize(2);
+    assertThat(second.entries(0)).isEqualTo(first.entries(0));
+    assertThat(second.entries(1))
+        .containsExactly(EntryCodec.message(parley.log.Entry.placeholder(5, 2)));
+  }
+
+  private Recorder reconnect() {
+    Recorder stream = new Recorder();
+    producer.onPrimaryLost();
+    producer.onPrimaryConnected(stream);
+    producer.flush();
+    return stream;
+  }
+
+  @Test
   void submissionsAndWhatIsInFlightAreBounded() {
     Recorder stream = new Recorder();
     CommandLane lane = lane((command, outcome, index) -> {});

@@ -42,6 +42,9 @@ final class Cluster {
 
   private final long backup;
 
+  /** Whether callers may leave while their frontend has no primary. */
+  boolean abandonsCommands;
+
   Cluster(int voters, int observers, SplittableRandom random, Tally tally) {
     this(voters, observers, random, tally, new History(), List.of());
   }
@@ -119,7 +122,21 @@ final class Cluster {
   private SimulatedFrontend newFrontend(int host) {
     long from = random.nextBoolean() ? 0 : invariants.history().effects();
     return new SimulatedFrontend(
-        host, random.nextLong() | 1, from, random.split(), writers, invariants.history());
+        host,
+        random.nextLong() | 1,
+        from,
+        random.split(),
+        writers,
+        invariants.history(),
+        this::maybeAbandon);
+  }
+
+  private boolean maybeAbandon() {
+    boolean abandons = abandonsCommands && random.nextInt(4) == 0;
+    if (abandons) {
+      tally.fault(Tally.Fault.COMMAND_ABANDONED);
+    }
+    return abandons;
   }
 
   /** The host's frontend has ended, whatever it still had on its stream; a new process begins. */

@@ -59,6 +59,7 @@ final class History {
   private final List<Entry> effective = new ArrayList<>();
 
   private final Map<Long, List<Command>> invoked = new HashMap<>();
+  private final Set<Entry> placeholders = new HashSet<>();
   private final List<Judged> slots = new ArrayList<>();
   private final List<Long> hashes = new ArrayList<>();
   private long firstIndexOfSlot;
@@ -69,6 +70,12 @@ final class History {
   /** What the producers of a backup have sent before it was made. */
   void onRestored(History before) {
     invoked.putAll(before.invoked);
+    placeholders.addAll(before.placeholders);
+  }
+
+  /** Allows either this placeholder or the original command to use up the sequence. */
+  void onAbandoned(Entry placeholder) {
+    placeholders.add(placeholder);
   }
 
   /** A producer's next command, before it is sent for the first time. */
@@ -106,8 +113,10 @@ final class History {
       return new Result.Duplicate(outcome(producerId, entry.sequence()));
     }
     Command sent = invoked.get(producerId).get(Math.toIntExact(last));
-    Violation.unless(sent.equals(entry.command()), NAME, "%s was sent as %s", entry, sent);
-    Outcome outcome = effect(entry.command());
+    boolean isPlaceholder = placeholders.contains(entry);
+    Violation.unless(
+        isPlaceholder || sent.equals(entry.command()), NAME, "%s was sent as %s", entry, sent);
+    Outcome outcome = isPlaceholder ? Outcome.INVALID_USER : effect(entry.command());
     lastSequences.put(producerId, last + 1);
     outcomes.get(producerId).add(outcome);
     if (outcome == Outcome.DONE) {

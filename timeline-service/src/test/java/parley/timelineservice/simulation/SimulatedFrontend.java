@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import parley.log.Command;
 import parley.log.Entry;
@@ -55,6 +56,7 @@ final class SimulatedFrontend {
   private final RandomGenerator random;
   private final List<SimulatedWriter> writers;
   private final History history;
+  private final BooleanSupplier abandons;
 
   private SimulatedStream stream;
   private boolean registered;
@@ -78,6 +80,7 @@ final class SimulatedFrontend {
 
   /**
    * @param writers clients that may come to any frontend at any time
+   * @param abandons decides whether the caller of an unanswered command has left
    */
   SimulatedFrontend(
       int host,
@@ -85,7 +88,9 @@ final class SimulatedFrontend {
       long deliveredIndex,
       RandomGenerator random,
       List<SimulatedWriter> writers,
-      History history) {
+      History history,
+      BooleanSupplier abandons) {
+    this.abandons = abandons;
     this.host = host;
     this.incarnation = incarnation;
     this.deliveredIndex = deliveredIndex;
@@ -126,7 +131,18 @@ final class SimulatedFrontend {
     draining = false;
     asked.clear();
     chunks.forEach(submission -> submission.outstanding = false);
+    chunks.forEach(this::abandonSome);
     sayHello();
+  }
+
+  private void abandonSome(Submission submission) {
+    for (int i = 0; i < submission.commands.size(); i++) {
+      if (abandons.getAsBoolean()) {
+        Entry placeholder = Entry.placeholder(incarnation, submission.firstSequence + i);
+        submission.commands.set(i, placeholder.command());
+        history.onAbandoned(placeholder);
+      }
+    }
   }
 
   void disconnect() {

@@ -18,6 +18,9 @@ final class Simulation {
   /** So long one host of it may lack the backup. */
   private static final int STEPS_INCOMPLETE = 500;
 
+  /** In one run of so many, frontends resend some commands as placeholders (R12). */
+  private static final int ABANDONING = 12;
+
   private final long seed;
   private final int voters;
   private final int observers;
@@ -39,6 +42,7 @@ final class Simulation {
         cluster = cluster.restored();
         forgetOneHost(cluster, faults);
       }
+      cluster.abandonsCommands = seed % ABANDONING == 0;
       new Disturbance(cluster, faults).run(STEPS_MIN + random.nextInt(STEPS_MORE));
       new Recovery(cluster).demand();
     } catch (Violation e) {

@@ -49,6 +49,7 @@ class SimulationTest {
     Tally fixed = search(LongStream.rangeClosed(1, runs), voters, observers);
     assertThat(fixed.slots()).as("slots chosen in all runs").isGreaterThan(30L * runs);
     assertThat(fixed.reads()).as("reads in all runs").isGreaterThan(10L * runs);
+    assertThat(fixed.count(Tally.Fault.COMMAND_ABANDONED)).as("abandoned commands").isPositive();
     return fixed;
   }
 

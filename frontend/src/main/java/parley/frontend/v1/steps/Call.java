@@ -266,7 +266,11 @@ public final class Call implements PendingCall {
 
   /** Sends a command with an operator's rights. The audit log attributes it to single sign-on. */
   public CommandResult submitAsSignOn(Command command) {
-    return outcomes(1, listener -> services.signOnCommands(GroupRef.NONE, listener).add(command))
+    return outcomes(
+            1,
+            listener ->
+                FrontendServices.submit(
+                    unary, services.signOnCommands(GroupRef.NONE, listener), List.of(command)))
         .get(0);
   }
 

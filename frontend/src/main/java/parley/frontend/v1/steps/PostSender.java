@@ -37,6 +37,9 @@ public final class PostSender {
    */
   public void send(
       UnaryCall<?, ?> call, Destination to, Command command, OutcomeListener listener) {
+    if (!call.isPending()) {
+      return;
+    }
     if (underWay == UNDER_WAY_MAX) {
       call.fail(OpenCalls.TOO_MANY);
       return;
@@ -65,6 +68,6 @@ public final class PostSender {
         };
     CommandLane lane = services.commands(call.caller(), call.host(), to, counted);
     lane.add(command);
-    call.onGone(() -> underWay -= lane.withdraw());
+    call.onGone(() -> underWay -= call.withdraw(lane));
   }
 }
