@@ -43,6 +43,7 @@ fi
 if [[ $target == system || $target == operations ]] && { $ci || [[ $(id -u) == 0 ]]; }; then
   need ip iproute2
   need iptables iptables
+  need arping iputils-arping
   compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null || missing+=(libfaketime)
   need_on_debian /usr/bin/chromium chromium
   need_on_debian /usr/bin/chromedriver chromium-driver
@@ -55,6 +56,9 @@ if [[ $target == system || $target == operations ]] && { $ci || [[ $(id -u) == 0
   else
     need toot toot
     need restic restic
+    need nsupdate bind9-dnsutils
+    need sudo sudo
+    ! $ci || need named bind9 # It starts a server too.
     [[ -d /usr/lib/python3/dist-packages/mastodon ]] || missing+=(python3-mastodon)
     need_on_debian pebble-challtestsrv pebble
     need_on_debian debootstrap debootstrap

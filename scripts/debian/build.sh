@@ -29,6 +29,7 @@ ln -s /var/lib/parley "$share/data"
 ln -s /var/cache/parley "$share/cache"
 ln -s /var/cache/parley/public.conf "$root/etc/parley/public.conf"
 chmod -R u=rwX,go=rX "$root"
+install -D -m 0440 "$here/sudoers" "$root/etc/sudoers.d/parley"
 
 cp "$here"/{preinst,postinst,prerm,postrm} "$root/DEBIAN"
 chmod 755 "$root"/DEBIAN/*
@@ -41,6 +42,7 @@ Priority: optional
 Maintainer: Parley <parley@localhost>
 Installed-Size: $(du -sk "$root" | cut -f1)
 Depends: default-jre-headless (>= 2:1.17) | java17-runtime-headless, util-linux, adduser, init-system-helpers
+Suggests: sudo, iproute2, iputils-arping
 Description: timeline service on three machines that keeps working whatever breaks
  Users, followers and posts: a small Twitter. Nothing that was acknowledged is
  lost, whichever process, machine or network interface fails.

@@ -104,6 +104,10 @@ public final class ClusterProbe implements AutoCloseable {
             .flatMap(view -> view.getHostsList().stream())
             .filter(Cluster.Host::hasBackups)
             .map(ClusterProbe::backups)
+            .toList(),
+        views.stream()
+            .filter(view -> !view.getServiceNotice().isEmpty())
+            .map(view -> "host " + view.getAnsweringHost() + ": " + view.getServiceNotice())
             .toList());
   }
 

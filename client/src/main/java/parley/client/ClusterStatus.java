@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param copies how many hosts the cluster has, including those that are down or were not asked; 0
  *     if unknown
  * @param backups of the hosts that answer and make daily backups; empty for strangers
+ * @param notices lines for people, such as which host holds the service address
  */
 public record ClusterStatus(
     List<Host> hosts,
@@ -21,7 +22,8 @@ public record ClusterStatus(
     long posts,
     Optional<Change> lastChange,
     int copies,
-    List<Backups> backups) {
+    List<Backups> backups,
+    List<String> notices) {
 
   /**
    * The daily backups of one host.
@@ -144,6 +146,18 @@ public record ClusterStatus(
   public ClusterStatus {
     hosts = List.copyOf(hosts);
     backups = List.copyOf(backups);
+    notices = List.copyOf(notices);
+  }
+
+  /** Creates a status without notices. */
+  public ClusterStatus(
+      List<Host> hosts,
+      long users,
+      long posts,
+      Optional<Change> lastChange,
+      int copies,
+      List<Backups> backups) {
+    this(hosts, users, posts, lastChange, copies, backups, List.of());
   }
 
   /** Creates the state of a cluster without daily backups. */

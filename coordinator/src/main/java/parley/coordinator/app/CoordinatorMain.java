@@ -1,18 +1,26 @@
 package parley.coordinator.app;
 
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import parley.common.RepeatedTask;
+import parley.common.config.ConfigException;
+import parley.common.config.Host;
 import parley.common.config.ProcessKind;
+import parley.coordinator.address.ServiceAddress;
 import parley.coordinator.ensemble.EnsemblePeer;
 import parley.coordinator.ensemble.PeerState;
 import parley.coordinator.supervision.ArchiveMaker;
 import parley.coordinator.supervision.DailyBackups;
 import parley.coordinator.supervision.HostProcess;
+import parley.coordinator.supervision.ServiceCommand;
 import parley.coordinator.supervision.TenthProcess;
+import parley.coordinator.zookeeper.HolderElection;
+import parley.coordinator.zookeeper.ZooKeeperClient;
 import parley.coordinator.zookeeper.ZooKeeperLock;
 
 /**
@@ -36,7 +44,7 @@ public final class CoordinatorMain {
         Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "coordinator"));
     process.probedBy(() -> CompletableFuture.runAsync(() -> {}, loop));
     DeadSessionCloser sessions = new DeadSessionCloser(process.config(), process.folder());
-    process.supervise(sessions);
+    process.supervise(ServiceAddress.releasingOnDeath(process, sessions));
     // A peer that has failed may have lost what it had promised. Only a new process may continue.
     EnsemblePeer peer =
         new EnsemblePeer(
@@ -49,6 +57,9 @@ public final class CoordinatorMain {
     process.beforeStop(tenth::close);
     ArchiveMaker.start(process, tenth);
     DailyBackups.start(process, tenth);
+    if (!process.config().settings().service().command().isEmpty()) {
+      startServiceCommand(process, tenth);
+    }
     AtomicBoolean rehearsed = new AtomicBoolean();
     loop.scheduleWithFixedDelay(
         new RepeatedTask(
@@ -61,6 +72,33 @@ public final class CoordinatorMain {
         0,
         LOOK_MS,
         TimeUnit.MILLISECONDS);
+  }
+
+  private static void startServiceCommand(HostProcess process, TenthProcess tenth)
+      throws ConfigException {
+    Host own = process.config().host(process.arguments().hostId());
+    ZooKeeperClient zooKeeper = ZooKeeperClient.reader(process.config());
+    HolderElection election = new HolderElection(zooKeeper, own.name());
+    zooKeeper.start();
+    ServiceCommand.start(
+        process,
+        tenth,
+        () ->
+            election
+                .view()
+                .filter(
+                    view -> view.holder().equals(own.name()) && view.serving().contains(own.name()))
+                .map(
+                    view ->
+                        new ServiceCommand.Hosts(
+                            own.address(), addresses(process, view.serving()))));
+  }
+
+  private static List<String> addresses(HostProcess process, Set<String> names) {
+    return process.config().hosts().values().stream()
+        .filter(host -> names.contains(host.name()))
+        .map(Host::address)
+        .toList();
   }
 
   /** Tells people the state of the peer. Returns whether the peer serves. */

@@ -23,4 +23,12 @@ public interface ClusterLock {
    * @return false if another host holds the lock, or if the cluster cannot be asked now
    */
   boolean tryRun(Task task) throws IOException, InterruptedException;
+
+  /**
+   * Runs a task likewise, but first makes the present holder lose the lock. Waits a few seconds at
+   * most.
+   *
+   * @return false if another host was faster, or if the cluster cannot be asked now
+   */
+  boolean preempt(Task task) throws IOException, InterruptedException;
 }

@@ -150,6 +150,11 @@ public final class HostProcess implements Closeable {
     return arguments;
   }
 
+  /** Returns the path of one of this installation's scripts. */
+  public Path script(String name) {
+    return installation().home().resolve("scripts").resolve(name);
+  }
+
   public HostFolder folder() {
     return arguments.folder();
   }

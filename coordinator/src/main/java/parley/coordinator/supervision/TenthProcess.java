@@ -75,6 +75,11 @@ public final class TenthProcess implements AutoCloseable {
     return hostServes() && lock.tryRun(lost -> job.run(new HelperProcess(arguments.data(), lost)));
   }
 
+  /** Runs an urgent job likewise, after killing the process of any other job on any host. */
+  boolean preempt(Job job) throws IOException, InterruptedException {
+    return lock.preempt(lost -> job.run(new HelperProcess(arguments.data(), lost)));
+  }
+
   private boolean hostServes() {
     return ProcessState.ofHost(arguments.folder()).stream()
         .allMatch(process -> process.doing().equals(HostProcess.SERVING));

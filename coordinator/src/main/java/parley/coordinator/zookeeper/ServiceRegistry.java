@@ -56,7 +56,11 @@ public final class ServiceRegistry {
                     (rc, path, context, stat) -> {
                       if (rc == Code.NONODE.intValue()) {
                         client.execute(
-                            () -> client.curator().ifPresent(curator -> create(curator, entry)));
+                            () ->
+                                client
+                                    .curator()
+                                    .ifPresent(
+                                        curator -> create(curator, entry.path(), entry.json())));
                       } else if (rc == Code.OK.intValue() && stat.getEphemeralOwner() == 0) {
                         // The node of a stranger, which would stay for ever.
                         handle.delete(path, stat.getVersion(), (done, at, why) -> {}, null);
@@ -65,17 +69,18 @@ public final class ServiceRegistry {
                     null));
   }
 
-  private static void create(CuratorFramework curator, ServiceEntry entry) {
+  /** Creates an ephemeral node in the background. */
+  static void create(CuratorFramework curator, String path, byte[] data) {
     try {
       curator
           .create()
           .creatingParentsIfNeeded()
           .withMode(CreateMode.EPHEMERAL)
-          .inBackground((from, event) -> log.debug("{}: {}", entry.path(), event))
-          .forPath(entry.path(), entry.json());
+          .inBackground((from, event) -> log.debug("{}: {}", path, event))
+          .forPath(path, data);
     } catch (Exception e) {
       // The next look at the entry tries again.
-      log.warn("{} cannot be registered now: {}", entry.path(), e.toString());
+      log.warn("{} cannot be registered now: {}", path, e.toString());
     }
   }
 }

@@ -36,6 +36,14 @@ class ZooKeeperLockTest {
                 assertThat(second.tryRun(unused -> {})).as("while the first holds it").isFalse();
                 assertThat(lost).isNotDone();
               });
+      assertThat(
+              first.tryRun(
+                  lost ->
+                      assertThat(
+                              second.preempt(unused -> assertThat(lost).succeedsWithin(PATIENCE)))
+                          .as("preempts even a holder that does not let go")
+                          .isTrue()))
+          .isTrue();
       boolean secondRan =
           second.tryRun(
               lost -> {

@@ -100,6 +100,7 @@ public final class Frontend implements AutoCloseable {
   private final CommandProducer producer;
   private final PrimaryLink primaryLink;
   private final Availability availability;
+  private final ServiceSockets serviceSockets;
   private final PushSender pushSender;
   private final ParleyService parley;
   private final Optional<SingleSignOn> signOn;
@@ -181,6 +182,9 @@ public final class Frontend implements AutoCloseable {
         listener);
     try {
       listen(listen, listenForHttp, settings, tls);
+      if (settings.service().hasAddress()) {
+        listenAtServiceAddress(settings, tls);
+      }
     } catch (IOException e) {
       close();
       throw e;
@@ -219,6 +223,9 @@ public final class Frontend implements AutoCloseable {
     EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
     Replicas replicas = new Replicas(loop, host, channels.byHost(), silentMs);
     availability = new Availability(stores.size());
+    serviceSockets = new ServiceSockets(settings.service().address(), tls.ports());
+    serviceSockets.setAvailable(availability.isAvailable());
+    availability.onChange(() -> serviceSockets.setAvailable(availability.isAvailable()));
     clusterTime = replicas.time();
     timeline = new AppliedTimeline(new TailBacklog(loop, replicas, decoder));
     producer =
@@ -304,7 +311,8 @@ public final class Frontend implements AutoCloseable {
         new ParleyService(
             loop,
             services,
-            new ClusterMethods(loop, cluster, access, host, addresses, pages),
+            new ClusterMethods(
+                loop, cluster, access, host, addresses, pages, serviceSockets::notice),
             new PictureUploads(
                 loop,
                 services,
@@ -382,7 +390,7 @@ public final class Frontend implements AutoCloseable {
   private void listen(
       InetSocketAddress listen, InetSocketAddress listenForHttp, Settings settings, Tls tls)
       throws IOException {
-    server = new PublicServer(settings.clientAnswerMs(), clients, grpc);
+    server = new PublicServer(settings.clientAnswerMs(), clients, grpc, serviceSockets::prepare);
     server.listen(listen, InsecureServerCredentials.create());
     if (tls.clients().isPresent()) {
       int port = listen.getPort() == 0 ? 0 : settings.tlsPort();
@@ -398,6 +406,29 @@ public final class Frontend implements AutoCloseable {
       }
       tls.ports().ifPresent(ports -> ports.open(server, shown, web::serve));
     }
+  }
+
+  /**
+   * Opens a second socket for each port that is bound to the host's own address. Those of HTTPS are
+   * bound to all addresses.
+   */
+  private void listenAtServiceAddress(Settings settings, Tls tls) throws IOException {
+    String address = settings.service().address();
+    Optional<PublicCertificate> certificate = tls.clients().filter(any -> tls.ports().isEmpty());
+    server.listen(new InetSocketAddress(address, port()), InsecureServerCredentials.create());
+    if (certificate.isPresent()) {
+      server.listen(new InetSocketAddress(address, tlsPort()), certificate.get().forGrpc());
+    }
+    if (settings.webPort() != 0) {
+      server.listenForHttp(
+          new InetSocketAddress(address, webPort()),
+          certificate.map(PublicCertificate::forHttp),
+          web::serve);
+    }
+  }
+
+  ServiceSockets serviceSockets() {
+    return serviceSockets;
   }
 
   /** Starts the loop of a frontend without ports. */
@@ -420,6 +451,7 @@ public final class Frontend implements AutoCloseable {
   private String warning(Tls tls, long nowMs) {
     return Stream.of(
             tls.warning(nowMs),
+            serviceSockets.problem(),
             pushSender.problem(),
             signOn.map(SingleSignOn::problem).orElse(""),
             limits.warning())

@@ -23,6 +23,7 @@ import parley.common.config.Settings;
 import parley.common.terminal.FileProblem;
 import parley.common.tls.ClusterKey;
 import parley.common.tls.HostCertificate;
+import parley.coordinator.address.ServiceAddress;
 import parley.coordinator.supervision.DeathListener;
 import parley.coordinator.supervision.HostProcess;
 import parley.coordinator.supervision.StartFailure;
@@ -77,6 +78,7 @@ public final class FrontendMain {
       tls.ports()
           .orElseThrow()
           .httpOpened()
+          .thenCompose(port -> frontend.serviceSockets().reachable())
           .thenRun(
               () ->
                   CertificateRenewal.start(
@@ -94,8 +96,11 @@ public final class FrontendMain {
     }
     process.probedBy(frontend::turn);
     ZooKeeperClient zooKeeper = register(process, host, settings);
+    Optional<ServiceAddress> address =
+        ServiceAddress.start(process, host, zooKeeper, frontend.serviceSockets());
     process.beforeStop(
         () -> {
+          address.ifPresent(ServiceAddress::close);
           drain(frontend);
           zooKeeper.close();
         });

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Listens on the public ports for gRPC and HTTP. */
@@ -57,12 +58,20 @@ final class PublicServer implements AutoCloseable {
 
   private final List<Server> servers = new ArrayList<>();
   private final GrpcServices services;
+  private final Consumer<Channel> onListener;
   private final List<Channel> httpSockets = new ArrayList<>();
+
+  PublicServer(int answerMs, ClientMemory clients, GrpcServices services) {
+    this(answerMs, clients, services, listener -> {});
+  }
 
   /**
    * @param answerMs how long a client may take to answer a ping
+   * @param onListener takes each listening socket before it is bound
    */
-  PublicServer(int answerMs, ClientMemory clients, GrpcServices services) {
+  PublicServer(
+      int answerMs, ClientMemory clients, GrpcServices services, Consumer<Channel> onListener) {
+    this.onListener = onListener;
     this.answerMs = answerMs;
     this.clients = clients;
     this.services = services;
@@ -136,9 +145,10 @@ final class PublicServer implements AutoCloseable {
         "%s:%d (%s)".formatted(address.getHostString(), address.getPort(), why.getMessage()), why);
   }
 
-  private static ServerChannel listening(ClientMemory clients) {
+  private ServerChannel listening(ClientMemory clients) {
     ServerChannel socket = EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     socket.pipeline().addLast(clients);
+    onListener.accept(socket);
     return socket;
   }
 

@@ -3,6 +3,7 @@ package parley.frontend.v1;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.Audience;
 import parley.frontend.call.UnaryCall;
@@ -20,6 +21,7 @@ import parley.proto.v1.ParleyGrpc;
  * @param ownHost the host that answers
  * @param addresses the addresses of all hosts, as {@code zoo.cfg} names them
  * @param pages the addresses of the hosts' pages
+ * @param serviceNotice tells whether this host holds the service address
  */
 public record ClusterMethods(
     FrontendLoop loop,
@@ -27,7 +29,8 @@ public record ClusterMethods(
     AccessControl access,
     int ownHost,
     Map<Integer, String> addresses,
-    Map<Integer, String> pages) {
+    Map<Integer, String> pages,
+    Supplier<String> serviceNotice) {
   public static final List<Rpc<ClusterMethods>> CALLS =
       List.of(
           Rpc.onLoop(ParleyGrpc.getGetClusterMethod(), "GET /v1/cluster", ClusterMethods::get)
@@ -58,7 +61,10 @@ public record ClusterMethods(
 
   /** Keeps what a page needs to change hosts, and a monitor to warn. No number tells of members. */
   private static Cluster forStrangers(Cluster whole) {
-    Cluster.Builder cluster = Cluster.newBuilder().setAnsweringHost(whole.getAnsweringHost());
+    Cluster.Builder cluster =
+        Cluster.newBuilder()
+            .setAnsweringHost(whole.getAnsweringHost())
+            .setServiceNotice(whole.getServiceNotice());
     for (Cluster.Host host : whole.getHostsList()) {
       cluster
           .addHostsBuilder()
@@ -79,7 +85,8 @@ public record ClusterMethods(
             .setUsers(view.users())
             .setPosts(view.posts())
             .setPostsPerSecond(view.postsPerSecond())
-            .setAnsweringHost(ownHost);
+            .setAnsweringHost(ownHost)
+            .setServiceNotice(serviceNotice.get());
     if (view.lastChange() != null) {
       cluster.setLastChange(event(view.lastChange()));
     }

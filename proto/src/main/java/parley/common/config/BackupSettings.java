@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param command backup.command: copies the backups off the machine, and may contain credentials
  */
 public record BackupSettings(String folder, int days, Secret command) {
-  private static final Pattern SHELL_SYNTAX = Pattern.compile("[\"'`|;<>$&*]");
+  static final Pattern SHELL_SYNTAX = Pattern.compile("[\"'`|;<>$&*]");
 
   static BackupSettings read(Settings.Keys keys, KeyValueFile file) throws ConfigException {
     BackupSettings settings =

@@ -123,6 +123,7 @@ public final class ClusterConfig {
     int clientPort = clientPort(file, servers.values());
     zooKeeper.put(CLIENT_PORT, Integer.toString(clientPort));
     refuseSessionOutsideBounds(zooCfg, zooKeeper, settings);
+    settings.service().refuseConflicts(parleyConf, hosts.values());
     return new ClusterConfig(confDir, hosts, clientPort, zooKeeper, settings);
   }
 

@@ -46,6 +46,7 @@ import java.util.stream.Stream;
  * @param pushContact push.contact: the operator's e-mail address or URL for push services, or empty
  * @param oidc oidc.*: single sign-on
  * @param backup backup.*: daily backups
+ * @param service service.*: the address that moves to a serving host
  * @param nameBytesMax name.bytes.max: longest user name, in bytes of UTF-8
  * @param textBytesMax text.bytes.max: longest text of a post, in bytes of UTF-8
  * @param picturesDayMb pictures.day.mb: megabytes that a user's pictures of one day may take on a
@@ -107,6 +108,7 @@ public record Settings(
     String pushContact,
     OidcSettings oidc,
     BackupSettings backup,
+    ServiceSettings service,
     int nameBytesMax,
     int textBytesMax,
     int picturesDayMb,
@@ -203,6 +205,7 @@ public record Settings(
             keys.text("push.contact"),
             OidcSettings.read(keys, file),
             BackupSettings.read(keys, file),
+            ServiceSettings.read(keys, file),
             keys.number("name.bytes.max", 64, 1, 1_024),
             keys.number("text.bytes.max", 4_096, 1, 65_536),
             keys.number("pictures.day.mb", 100, 1, 1 << 20),

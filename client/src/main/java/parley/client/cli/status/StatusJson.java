@@ -19,7 +19,8 @@ final class StatusJson {
       Integer copies,
       ChangeFields lastChange,
       List<HostFields> hosts,
-      List<BackupFields> backups) {}
+      List<BackupFields> backups,
+      List<String> notices) {}
 
   private record BackupFields(int host, int days, Long ageSeconds, boolean hasCommand) {}
 
@@ -61,7 +62,8 @@ final class StatusJson {
             cluster.hosts().stream().map(host -> fields(cluster, host)).toList(),
             cluster.backups().isEmpty()
                 ? null
-                : cluster.backups().stream().map(StatusJson::fields).toList()));
+                : cluster.backups().stream().map(StatusJson::fields).toList(),
+            cluster.notices().isEmpty() ? null : cluster.notices()));
   }
 
   private static BackupFields fields(ClusterStatus.Backups backups) {

@@ -81,6 +81,7 @@ final class StatusTable {
                   + " backup.command to copy them elsewhere.");
     }
     cluster.backups().forEach(backups -> lines.add(backups(backups)));
+    cluster.notices().forEach(notice -> lines.add(Printable.of(notice)));
     cluster.lastChange().ifPresent(change -> lines.add(told(change)));
     for (Host host : cluster.hosts()) {
       host.replica()

@@ -1,0 +1,161 @@
+package parley.acceptance.scenarios;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import parley.acceptance.cluster.ActiveFault;
+import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.Equipment;
+import parley.acceptance.cluster.Fault.Kind;
+import parley.acceptance.cluster.InLaboratory;
+import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.Network;
+import parley.acceptance.cluster.ProgressWait;
+import parley.acceptance.cluster.RealHosts;
+
+/** The service address moves between real hosts, with the kernel's own ARP. */
+@Tag("operations")
+@InLaboratory
+class ServiceAddressIT {
+  private static final String ADDRESS = "10.77.0.50";
+  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final ProgressWait PATIENCE =
+      new ProgressWait(LIMIT).lookingEvery(Duration.ofMillis(300));
+
+  @TempDir private Path folder;
+  private Network network;
+  private LocalCluster hosts;
+
+  @Test
+  void oneServingHostHoldsTheAddress() throws Exception {
+    network = Network.ofThisProcess();
+    try (LocalCluster cluster = LocalCluster.create(RealHosts.home(), network, Equipment.PLAIN)) {
+      hosts = cluster;
+      assumeThat(hosts.wires()).isPresent();
+      Path command =
+          Files.writeString(
+              folder.resolve("command"), "echo \"$PARLEY_HOLDER: $PARLEY_SERVING\" >$0.out");
+      Files.writeString(
+          hosts.conf().resolve("parley.conf"),
+          "\nservice.address=%s\nservice.command=sh %s\n".formatted(ADDRESS, command),
+          CREATE,
+          APPEND);
+
+      run(words("ip address add " + ADDRESS + "/32 dev bridge"));
+      hosts.start();
+      PATIENCE.await(
+          "the refusal", () -> status(hosts.address(1)).contains("another machine answers"));
+      assertThat(holders()).isEmpty();
+      run(words("ip address delete " + ADDRESS + "/32 dev bridge"));
+
+      int first = awaitHolderOtherThan(0);
+      assertThat(
+              hosts.script("parley", "status", "--server", ADDRESS + ":3055").await(LIMIT).output())
+          .contains(": holds service.address " + ADDRESS);
+      assertThat(on(first, "ip route get " + hosts.address(first % 3 + 1)))
+          .contains("src " + hosts.address(first));
+
+      ActiveFault unplugged = Kind.UNPLUG.of(first).inject(hosts);
+      int second = awaitHolderOtherThan(first);
+      awaitCommand(second, List.of(1, 2, 3).stream().filter(host -> host != first).toList());
+      unplugged.heal();
+      awaitCommand(second, List.of(1, 2, 3));
+      assertThat(holders()).as("it does not move back").containsExactly(second);
+
+      for (int host = 1; host <= LocalCluster.COUNT; host++) {
+        on(host, "iptables -I INPUT -p tcp --dport 2181 -j REJECT --reject-with tcp-reset");
+      }
+      hosts.killFrontend(second);
+      PATIENCE.await("the address to be removed", () -> !holders().contains(second));
+      int third = awaitHolderOtherThan(0);
+      for (int host = 1; host <= LocalCluster.COUNT; host++) {
+        on(host, "iptables -F");
+      }
+      awaitCommand(third, List.of(1, 2, 3));
+
+      hosts.stop(third).orThrow();
+      assertThat(holders()).doesNotContain(third);
+      awaitHolderOtherThan(third);
+    }
+  }
+
+  private void awaitCommand(int holder, List<Integer> serving) {
+    String expected =
+        hosts.address(holder)
+            + ": "
+            + String.join(" ", serving.stream().map(hosts::address).toList());
+    Path output = folder.resolve("command.out");
+    PATIENCE.await(
+        "service.command for " + expected,
+        () -> Files.exists(output) && Files.readString(output).strip().equals(expected));
+  }
+
+  private int awaitHolderOtherThan(int former) {
+    return PATIENCE.awaitPresent(
+        "one holder other than host " + former,
+        () -> {
+          List<Integer> holders = holders();
+          return holders.stream()
+              .findFirst()
+              .filter(
+                  host ->
+                      holders.size() == 1
+                          && host != former
+                          && status(ADDRESS).contains("holds service.address"));
+        });
+  }
+
+  private String status(String address) {
+    try {
+      URLConnection connection =
+          URI.create("http://" + address + ":8055/v1/cluster")
+              .toURL()
+              .openConnection(Proxy.NO_PROXY);
+      connection.setConnectTimeout(5_000);
+      connection.setReadTimeout(5_000);
+      try (InputStream body = connection.getInputStream()) {
+        return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+      }
+    } catch (IOException e) {
+      return e.toString();
+    }
+  }
+
+  private List<Integer> holders() throws Exception {
+    List<Integer> holders = new ArrayList<>();
+    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      if (on(host, "ip -4 address").contains(ADDRESS + "/")) {
+        holders.add(host);
+      }
+    }
+    return holders;
+  }
+
+  private String on(int host, String command) throws Exception {
+    return run(network.onHost(host, words(command)));
+  }
+
+  private static List<String> words(String command) {
+    return List.of(command.split(" "));
+  }
+
+  private String run(List<String> command) throws Exception {
+    return CommandRun.start(command, folder).await(LIMIT).orThrow().output();
+  }
+}

@@ -1,0 +1,106 @@
+package parley.acceptance.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThatCode;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.RealHosts;
+
+/**
+ * The scripts behind the {@code service.*} settings, with real sudo and BIND in private namespaces.
+ */
+@Tag("operations")
+class ServiceScriptsIT {
+  @TempDir private Path folder;
+
+  @Test
+  void sudoRuleManagesOnlyTheConfiguredAddress() throws Exception {
+    assumeThatCode(() -> run("type sudo arping")).doesNotThrowAnyException();
+    String output =
+        run(
+            """
+            mkdir layers; mount -t tmpfs none layers; mkdir layers/{upper,work}
+            mount -t overlay -o lowerdir=/etc,upperdir=layers/upper,workdir=layers/work none /etc
+            cp -r "$scripts" layers/scripts
+            mount -t tmpfs -o mode=755 none /usr/share
+            mount -t tmpfs -o mode=755 none /run
+            helper=/usr/share/parley/scripts/service_address.sh
+            install -D layers/scripts/service_address.sh $helper
+            install -m 0440 layers/scripts/debian/sudoers /etc/sudoers.d/parley
+            echo "127.0.0.1 $HOSTNAME" >>/etc/hosts
+            id parley &>/dev/null || useradd --system --no-log-init parley
+            mkdir -p /etc/parley
+            ip link add v0 type veth peer name v1
+            ip address add 10.9.0.1/24 dev v0
+            ip link set v0 up; ip link set v1 up
+            while ip route | grep -q linkdown; do sleep 0.1; done
+            as_parley() { setpriv --reuid parley "$@" 2>&1 || true; }
+            for address in 10.9.0.1 10.9.0.255 10.8.0.1 10.9.0.50; do
+              echo "service.address = $address" >/etc/parley/parley.conf
+              as_parley sudo -n $helper hold
+            done
+            as_parley sudo -n $helper hold 10.9.0.51
+            as_parley $helper hold
+            while ip address | grep -q 10.9.0.50; do sleep 0.1; done
+            echo expired
+            """);
+    assertThat(output)
+        .containsSubsequence(
+            "for another purpose",
+            "broadcast address",
+            "in no subnet",
+            "free 10.9.0.50",
+            "sudo: ",
+            "CAP_NET_RAW is missing",
+            "expired")
+        .doesNotContain("free 10.9.0.51");
+  }
+
+  @Test
+  void nsupdateExampleReplacesTheRecordsButNeverRemovesAll() throws Exception {
+    assumeThatCode(() -> run("type named nsupdate dig")).doesNotThrowAnyException();
+    String output =
+        run(
+            """
+            tsig-keygen parley >key
+            printf '%s\\n' '@ 60 SOA ns root 1 60 60 60 60' '@ 60 NS ns' 'ns 60 A 127.0.0.1' >zone
+            cat key - >named.conf <<END
+            options { directory "$PWD"; pid-file none; session-keyfile none; recursion no; dnssec-validation no; notify no; };
+            controls {};
+            zone "example.test" { type primary; file "zone"; allow-update { key parley; }; };
+            END
+            named -g -n 1 -c "$PWD/named.conf" &>named.log &
+            until grep -q ' running$' named.log; do kill -0 $!; sleep 0.1; done
+            for serving in '10.0.0.1 10.0.0.2 10.0.0.3' '10.0.0.2 10.0.0.3' ''; do
+              PARLEY_SERVING=$serving "$scripts/nsupdate_example.sh" key 127.0.0.1 talk.example.test || echo failed
+              dig +short @127.0.0.1 talk.example.test | sort | xargs
+            done
+            """);
+    assertThat(output.lines())
+        .containsExactly(
+            "10.0.0.1 10.0.0.2 10.0.0.3", "10.0.0.2 10.0.0.3", "failed", "10.0.0.2 10.0.0.3");
+  }
+
+  /** All processes of the script end with it. */
+  private String run(String script) throws Exception {
+    List<String> command =
+        List.of(
+            "unshare",
+            "--net",
+            "--pid",
+            "--mount-proc",
+            "--kill-child",
+            "bash",
+            "-ec",
+            "cd \"$0\"; scripts=$1/scripts; ip link set lo up\n" + script,
+            folder.toString(),
+            RealHosts.home().toAbsolutePath().toString());
+    return CommandRun.start(command, folder).await(Duration.ofSeconds(90)).orThrow().output();
+  }
+}

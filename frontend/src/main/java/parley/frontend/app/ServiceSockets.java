@@ -1,0 +1,147 @@
+package parley.frontend.app;
+
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
+import io.grpc.netty.shaded.io.netty.channel.group.DefaultChannelGroup;
+import io.grpc.netty.shaded.io.netty.channel.unix.IntegerUnixChannelOption;
+import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import parley.coordinator.address.ServiceAddress;
+
+/**
+ * The frontend's side of {@code service.address}: its sockets there, and its lines for the status.
+ * Thread-safe.
+ */
+final class ServiceSockets implements ServiceAddress.Server {
+  /** Linux drops packets with a lower time to live. Clients send 64 or 128. */
+  private static final ChannelOption<Integer> IP_MINTTL =
+      new IntegerUnixChannelOption("IP_MINTTL", 0, 21);
+
+  private static final int TTL_MAX = 255;
+  private static final int CLOSE_MS_MAX = 300;
+  private static final int HOLDER_WAIT_S = 30;
+
+  private final String address;
+  private final Optional<HttpsPorts> https;
+  private final CompletableFuture<Void> held = new CompletableFuture<>();
+  private final ChannelGroup listeners = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+  private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+  private volatile boolean available;
+  private volatile String notice = "";
+  private volatile String problem = "";
+
+  /** Takes the service address, which is empty if there is none. */
+  ServiceSockets(String address, Optional<HttpsPorts> https) {
+    this.https = https;
+    this.address = address;
+  }
+
+  /**
+   * Lets a new listener bind to the address while another host holds it, and tracks its
+   * connections.
+   */
+  void prepare(Channel listener) {
+    if (address.isEmpty()) {
+      return;
+    }
+    listener.config().setOption(EpollChannelOption.IP_FREEBIND, true);
+    listener
+        .pipeline()
+        .addLast(
+            new ChannelInboundHandlerAdapter() {
+              @Override
+              public void channelActive(ChannelHandlerContext context) {
+                if (isAtAddress(listener)
+                    || ((InetSocketAddress) listener.localAddress())
+                        .getAddress()
+                        .isAnyLocalAddress()) {
+                  listeners.add(listener);
+                }
+                context.fireChannelActive();
+              }
+
+              @Override
+              public void channelRead(ChannelHandlerContext context, Object accepted) {
+                // This assigns the connection's event loop.
+                context.fireChannelRead(accepted);
+                if (accepted instanceof Channel client && isAtAddress(client)) {
+                  connections.add(client);
+                }
+              }
+            });
+  }
+
+  private boolean isAtAddress(Channel socket) {
+    return socket.localAddress() instanceof InetSocketAddress local
+        && local.getAddress().getHostAddress().equals(address);
+  }
+
+  /**
+   * Ignores attempts to connect meanwhile. A refused client would report an error, because it has
+   * no other address. An ignored one repeats its SYN a second later, and reaches the successor.
+   */
+  @Override
+  public void vacate(Runnable removal) {
+    setMinimumTtl(TTL_MAX);
+    connections.close().awaitUninterruptibly(CLOSE_MS_MAX);
+    removal.run();
+    setMinimumTtl(0);
+  }
+
+  private void setMinimumTtl(int ttl) {
+    for (Channel listener : listeners) {
+      // Only its own thread knows that the socket is still open.
+      listener
+          .eventLoop()
+          .submit(() -> listener.isOpen() && listener.config().setOption(IP_MINTTL, ttl))
+          .awaitUninterruptibly(CLOSE_MS_MAX);
+    }
+  }
+
+  void setAvailable(boolean available) {
+    this.available = available;
+  }
+
+  @Override
+  public boolean isAvailable() {
+    return available;
+  }
+
+  @Override
+  public void report(String notice, String problem) {
+    this.notice = notice;
+    this.problem = problem;
+  }
+
+  @Override
+  public boolean hasCertificate() {
+    return https.map(ports -> ports.httpsOpened().isDone()).orElse(true);
+  }
+
+  @Override
+  public void onHeld() {
+    held.complete(null);
+  }
+
+  /** Completes when a certificate authority can reach the address, or after a bounded wait. */
+  CompletableFuture<Void> reachable() {
+    return address.isEmpty()
+        ? CompletableFuture.completedFuture(null)
+        : held.completeOnTimeout(null, HOLDER_WAIT_S, TimeUnit.SECONDS);
+  }
+
+  String notice() {
+    return notice;
+  }
+
+  String problem() {
+    return problem;
+  }
+}
