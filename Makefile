@@ -57,6 +57,7 @@ operations: $(TESTED) ## Test the procedures of design/operations.md on real hos
 
 evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,reading,streams (the default) for design/evaluation.md in under an hour; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading with another build
 	@$(if $(findstring reading,$(or $(EXPERIMENTS),reading)),scripts/install_tools.sh evaluation)
+	@$(if $(findstring faults,$(EXPERIMENTS)),scripts/install_tools.sh faults)
 	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \
 	  $(if $(EXPERIMENTS),--experiments '$(EXPERIMENTS)') $(if $(SECONDS),--seconds $(SECONDS)) $(if $(POSTS),--posts $(POSTS)) \
 	  $(if $(PEOPLE),--people $(PEOPLE)) $(if $(BASELINE),--baseline '$(BASELINE)') \
@@ -78,7 +79,7 @@ replay: EXPERIMENTS = replay
 faults: EXPERIMENTS = faults
 bench: evaluation ## Measure commit latency against a minimal pipeline, and peak throughput
 replay: evaluation ## Replay a real trace, kill the primary halfway, and check every delivery
-faults: evaluation ## Measure the pause for each kind of fault, which takes hours; CELLS=kill-*,stop-primary REPETITIONS=3 selects a subset
+faults: evaluation ## Measure the pause for each kind of fault, which takes hours; CELLS=kill-*,stop-primary REPETITIONS=3 selects a subset; CELLS=clients-* measures what apps and browsers wait, in minutes, and with BASELINE=folder for another build too
 fuzz: ONLY = clients
 fuzz: MINUTES = 5
 fuzz: chaos ## Run only the hostile clients, for MINUTES=5

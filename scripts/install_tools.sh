@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks that this machine has the tools to build Parley. With the argument test, system, operations or evaluation, also checks
+# Checks that this machine has the tools to build Parley. With the argument test, system, operations, faults or evaluation, also checks
 # the tools of that make target. For root it installs missing packages, and says so. It tells other users what to type. Tests
 # that lack a tool are skipped, but with CI=true this script fails. `make` calls this.
 set -euo pipefail
@@ -40,20 +40,22 @@ if [[ $target == test || $target == system || $target == operations ]]; then
   need node nodejs
   need npm npm
 fi
-if [[ $target == system || $target == operations ]] && { $ci || [[ $(id -u) == 0 ]]; }; then
+if [[ $target == system || $target == operations || $target == faults ]] && { $ci || [[ $(id -u) == 0 ]]; }; then
   need ip iproute2
   need iptables iptables
   need arping iputils-arping
   compgen -G '/usr/lib/*/faketime/libfaketimeMT.so.1' >/dev/null || missing+=(libfaketime)
   need_on_debian /usr/bin/chromium chromium
   need_on_debian /usr/bin/chromedriver chromium-driver
+  need /usr/bin/openssl openssl
+  [[ -d /usr/lib/python3/dist-packages/requests ]] || missing+=(python3-requests)
   if [[ $target == system ]]; then
     need git git
     need_on_debian dpkg-deb dpkg
     need_on_debian deb-systemd-helper init-system-helpers
     # This package also starts a server, which does not belong on a developer's machine.
     ! $ci || need promtool prometheus
-  else
+  elif [[ $target == operations ]]; then
     need toot toot
     need restic restic
     need nsupdate bind9-dnsutils

@@ -25,7 +25,7 @@ public record ActiveFault(List<ServiceProcess> victims, Cure cure) {
   }
 
   /** Several, healed in the order given. */
-  static ActiveFault all(List<ActiveFault> faults) {
+  public static ActiveFault all(List<ActiveFault> faults) {
     return new ActiveFault(
         faults.stream().flatMap(fault -> fault.victims.stream()).toList(),
         () -> {

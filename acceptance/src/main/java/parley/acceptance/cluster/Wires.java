@@ -2,6 +2,7 @@ package parley.acceptance.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +17,18 @@ public final class Wires {
 
   Wires(Namespaces namespaces) {
     this.namespaces = namespaces;
+  }
+
+  /** Returns the hosts whose interface has an address. */
+  public List<Integer> hostsWith(String address) throws IOException, InterruptedException {
+    List<Integer> hosts = new ArrayList<>();
+    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      if (CommandRun.output("ip", "-n", namespaces.host(host), "address", "show", "eth0")
+          .contains(" " + address + "/")) {
+        hosts.add(host);
+      }
+    }
+    return hosts;
   }
 
   /** Takes a host's network interface down. */

@@ -97,7 +97,7 @@ final class EvaluationMain implements Callable<Integer> {
   @Option(
       names = "--baseline",
       paramLabel = "DIR",
-      description = "Another built Parley, which reading measures on the same data.")
+      description = "Another built Parley, which reading and the faults clients-* also measure.")
   private Path baseline;
 
   @Option(names = "--trace", paramLabel = "FILE", description = "What is replayed.")
@@ -157,7 +157,7 @@ final class EvaluationMain implements Callable<Integer> {
     for (String name : chosen) {
       report.say("%s", name);
       if (name.equals(FAULTS)) {
-        good &= faults.measure(home, spec.commandLine());
+        good &= faults.measure(home, Optional.ofNullable(baseline), spec.commandLine());
         continue;
       }
       try (LocalCluster hosts = LocalCluster.create(home)) {

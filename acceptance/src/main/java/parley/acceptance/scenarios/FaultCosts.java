@@ -21,6 +21,7 @@ import parley.acceptance.cluster.ProcessCounter;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.ProgressWait.StallException;
+import parley.acceptance.failover.ClientFailover;
 import parley.acceptance.history.HistoryCheck.Findings;
 import parley.acceptance.load.Judge;
 import parley.acceptance.load.Load;
@@ -52,10 +53,16 @@ public final class FaultCosts {
 
   @Option(
       names = "--repetitions",
-      defaultValue = "10",
       paramLabel = "N",
-      description = "Of each fault (${DEFAULT-VALUE}).")
-  private int repetitions;
+      description = "Of each fault (10; for clients-* 1).")
+  private Optional<Integer> repetitions = Optional.empty();
+
+  @Option(
+      names = "--libraries",
+      defaultValue = "target/acceptance",
+      paramLabel = "DIR",
+      description = "Where the build has put the libraries for clients-* (${DEFAULT-VALUE}).")
+  private Path libraries;
 
   @Option(
       names = "--rate",
@@ -82,17 +89,26 @@ public final class FaultCosts {
    * Measures the chosen cells that can be tried here, and prints a table.
    *
    * @param home the built Parley
+   * @param baseline another build, for the cells of {@link ClientFailover}
    * @return whether every history was right
    */
-  public boolean measure(Path home, CommandLine command) throws IOException, InterruptedException {
-    List<Cell> cells = Matrix.cells().stream().filter(this::isChosen).toList();
-    if (cells.isEmpty() || repetitions < 1 || rate < 1) {
+  public boolean measure(Path home, Optional<Path> baseline, CommandLine command)
+      throws IOException, InterruptedException {
+    List<Cell> cells = Matrix.cells().stream().filter(cell -> isChosen(cell.id())).toList();
+    ClientFailover clients =
+        new ClientFailover(this::isChosen, repetitions.orElse(1), keep, progress);
+    if ((cells.isEmpty() && clients.cells().isEmpty()) || repetitions() < 1 || rate < 1) {
       throw new CommandLine.ParameterException(
           command, "--repetitions and --rate must be positive, and --cells some of --list");
     }
     if (list) {
       cells.forEach(cell -> System.out.printf("%-40s %s%n", cell.id(), cell.name()));
+      clients.cells().forEach(System.out::println);
       return true;
+    }
+    good &= clients.measure(home, libraries);
+    if (baseline.isPresent()) {
+      good &= clients.measure(baseline.get(), libraries);
     }
     Map<Equipment, List<Cell>> groups =
         cells.stream()
@@ -104,17 +120,23 @@ public final class FaultCosts {
         runOnNewHosts(home, group.getKey(), left);
       }
     }
-    System.out.println(table);
+    if (!cells.isEmpty()) {
+      System.out.println(table);
+    }
     return good;
   }
 
-  private boolean isChosen(Cell cell) {
+  private int repetitions() {
+    return repetitions.orElse(10);
+  }
+
+  private boolean isChosen(String id) {
     return chosen.stream()
         .anyMatch(
             name ->
                 name.endsWith("*")
-                    ? cell.id().startsWith(name.substring(0, name.length() - 1))
-                    : cell.id().equals(name));
+                    ? id.startsWith(name.substring(0, name.length() - 1))
+                    : id.equals(name));
   }
 
   // Until one goes wrong, or the hosts hold so much that reading it takes long.
@@ -143,7 +165,7 @@ public final class FaultCosts {
   }
 
   private boolean run(LocalCluster hosts, Cell cell) throws IOException, InterruptedException {
-    progress.say("%s: %s, %d times", cell.id(), cell.name(), repetitions);
+    progress.say("%s: %s, %d times", cell.id(), cell.name(), repetitions());
     Path history = Files.createTempFile("parley-history-" + cell.id() + "-", ".gz");
     boolean right = false;
     try {
@@ -178,7 +200,7 @@ public final class FaultCosts {
                 UserPlans.steady(name, cell.clientsAt(), WRITERS, rate, List.of()),
                 history)) {
       MACHINE.getCpuLoad(); // Each call tells of the time since the last one.
-      for (int repetition = 1; repetition <= repetitions; repetition++) {
+      for (int repetition = 1; repetition <= repetitions(); repetition++) {
         Measurement cost = new Trial(hosts, load, cell, progressWait).run();
         progress.say("%d. %s: %s", repetition, cell.id(), cost);
         measured.add(cost);
