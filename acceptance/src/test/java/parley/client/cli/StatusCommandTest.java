@@ -95,6 +95,15 @@ class StatusCommandTest extends ClusterCommandTest {
   }
 
   @Test
+  void checkAddsTheProblemOfAHostToItsFailedWrite() {
+    store.stop(2);
+    store.holdCommits();
+
+    assertThat(run("check --timeout 5").out())
+        .contains("0 of 2 hosts", "; its timeline service does not answer host 2");
+  }
+
+  @Test
   void checkDoesNotKnowAfterWrongUsageOrWithoutAConfiguration() {
     CommandRun missing = CommandRun.of("check", "--conf", folder.resolve("none").toString());
     assertThat(missing.out()).startsWith("PARLEY UNKNOWN - " + folder).hasLineCount(1);

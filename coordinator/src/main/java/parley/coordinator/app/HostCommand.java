@@ -78,7 +78,7 @@ public final class HostCommand {
     SetupHost.requireData(config, arguments.folder());
     ClosedMarker marker = ClosedMarker.of(config, host.id());
     if (arguments.folder().lacksDatabase() && marker.forbidsFounding(config)) {
-      System.err.println("parley: " + marker.advice(arguments.folder()));
+      System.err.println("parley: " + marker.advice(config, arguments.folder()));
     }
     HostStart start = new HostStart(home, arguments, config);
     Map<ProcessKind, String> obstacles = takenPorts(start, new Ports(config, host));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.common.config.HostFolder;
+import parley.common.config.RepairNotes;
 import parley.frontend.replicas.OwnHost;
 
 /** A host reports on the disk that really holds its timeline, also if that disk hangs. */
@@ -37,6 +38,38 @@ class HostViewTest {
 
     assertThat(view.get(1, TimeUnit.MINUTES).diskFreeBytes())
         .isCloseTo(there, withinPercentage(10));
+  }
+
+  @Test
+  void damageIsNamedUntilItIsRepaired(@TempDir Path data) throws Exception {
+    HostFolder folder = HostFolder.of(data, 1);
+    RepairNotes notes = new RepairNotes(Files.createDirectories(folder.timeline()));
+
+    notes.damaged("the tables differ", true);
+    OwnHost.View damaged = look(folder);
+    notes.repaired();
+    OwnHost.View repaired = look(folder);
+
+    assertThat(damaged.problem()).startsWith("its data needs repair: the tables differ");
+    assertThat(damaged.damaged()).isTrue();
+    assertThat(damaged.repairs()).isZero();
+    assertThat(repaired.problem()).doesNotContain("repair");
+    assertThat(repaired.damaged()).isFalse();
+    assertThat(repaired.repairs()).isOne();
+  }
+
+  @Test
+  void damageIsReportedAlthoughAFullDiskLeftItsNoteEmpty(@TempDir Path data) throws Exception {
+    HostFolder folder = HostFolder.of(data, 1);
+    Files.createFile(Files.createDirectories(folder.timeline()).resolve("damaged-log.txt"));
+
+    assertThat(look(folder).problem()).startsWith("its data needs repair: a check has failed");
+  }
+
+  private static OwnHost.View look(HostFolder folder) throws Exception {
+    CompletableFuture<OwnHost.View> view = new CompletableFuture<>();
+    new HostView(folder, NO_PEER, Duration.ofMinutes(1)).look(view::complete);
+    return view.get(1, TimeUnit.MINUTES);
   }
 
   @Test

@@ -40,7 +40,11 @@ public record ClosedMarker(Path path) {
   }
 
   /** Returns the advice for the operator of a marked host that has no data. */
-  public String advice(HostFolder folder) {
+  public String advice(ClusterConfig config, HostFolder folder) {
+    if (config.hosts().size() == 1) {
+      return "%s: the closed community's data is missing. This host founds no new cluster, which would be open to everybody. If a disk is not mounted, stop the host and mount it. If the data is lost, use parley restore. To start over, stop the host, move %s away, and delete %s."
+          .formatted(folder.timeline(), folder.path(), path);
+    }
     return "%s: the closed community's data is missing. This host copies it if the other hosts have it, and founds no new cluster, which would be open to everybody. If a disk is not mounted, stop the host and mount it. If all copies are lost, use parley restore. To start over, stop all hosts, move %s away, delete %s, and do the same on the other hosts."
         .formatted(folder.timeline(), folder.path(), path);
   }

@@ -22,7 +22,10 @@ public record RepairNotes(Path folder) {
 
   /** Returns the damage that is not repaired yet, in one line. */
   public Optional<String> damage() {
-    return read(BLOCKING).or(() -> read(TOLERATED));
+    // A crash or a full disk can leave a note empty.
+    return read(BLOCKING)
+        .or(() -> read(TOLERATED))
+        .map(what -> what.isEmpty() ? "a check has failed" : what);
   }
 
   /** Returns whether the host must not serve before a repair. */

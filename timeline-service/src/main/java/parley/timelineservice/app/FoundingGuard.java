@@ -51,7 +51,7 @@ final class FoundingGuard {
     }
     boolean isEmpty = !stored.voter() && stored.backup() == 0 && stored.committedSlot() == 0;
     if (isEmpty && marker.forbidsFounding(config)) {
-      log.warn("{}", marker.advice(folder));
+      log.warn("{}", marker.advice(config, folder));
       return stored.withLostData();
     }
     return stored;

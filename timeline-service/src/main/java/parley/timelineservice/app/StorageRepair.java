@@ -121,6 +121,9 @@ final class StorageRepair {
     } catch (StorageFailure e) {
       reason = requireDamage(e);
     }
+    if (!notes.blocksServing()) {
+      notes.damaged(reason.getMessage(), false); // Replaces the note that says that it serves.
+    }
     throw new StorageFailure(reason.getMessage() + ". " + advice(), reason);
   }
 

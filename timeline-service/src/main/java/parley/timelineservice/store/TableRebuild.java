@@ -32,7 +32,10 @@ public final class TableRebuild {
       // The replay saw edited posts without their texts, so it has indexed them incompletely.
       PostingIndex.delete(file.files());
       ReplicaStorage storage = open(file);
-      file.deleteDamaged();
+      // A newcomer keeps the files of its former replica until it has rejoined.
+      if (storage.durableState().voter()) {
+        file.deleteDamaged();
+      }
       return storage;
     } catch (IOException e) {
       throw file.writeFailure(e);

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import parley.common.config.ClosedMarker;
 import parley.common.config.ClusterConfig;
 import parley.common.config.HostFolder;
 import parley.common.config.SetupHost;
@@ -58,6 +59,14 @@ class FoundingGuardTest {
     assertThat(emptyHostMayFound()).isTrue();
     running.onSettings(CommunitySettings.OPEN.with(false, Joiners.APPROVED));
     assertThat(emptyHostMayFound()).isFalse();
+  }
+
+  @Test
+  void adviceForASingleHostNamesNoOtherHosts() throws Exception {
+    ClusterConfig config = ClusterConfig.load(conf);
+    assertThat(ClosedMarker.of(config, 1).advice(config, HostFolder.of(conf, 1)))
+        .contains("parley restore", "host1.closed")
+        .doesNotContain("hosts");
   }
 
   @Test

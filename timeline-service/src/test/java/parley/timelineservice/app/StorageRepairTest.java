@@ -216,7 +216,7 @@ class StorageRepairTest {
     Files.delete(file().path());
 
     assertThatThrownBy(() -> repair().open())
-        .hasMessageContaining("parley restore")
+        .hasMessageContainingAll("timeline.mv.db is missing", "parley restore")
         .hasMessageNotContaining("other hosts");
     assertThat(entries).hasBinaryContent(log);
   }
@@ -249,6 +249,30 @@ class StorageRepairTest {
     try (ReplicaStorage storage = repair().open()) {
       assertThat(storage.durableState().voter()).isFalse();
     }
+  }
+
+  @Test
+  void hostThatRefusesToStartDoesNotClaimToServe() throws Exception {
+    useSingleHost("before");
+    damageFirstBatch();
+    repair().open().close();
+    change("DELETE FROM followees");
+
+    assertThatThrownBy(() -> repair().open()).hasMessageContaining("parley restore");
+    assertThat(notes().damage().orElseThrow()).contains("tables differ").doesNotContain("serves");
+  }
+
+  @Test
+  void crashAtTheBeginningOfARejoinKeepsTheOldLog() throws Exception {
+    change("UPDATE replica SET promised_number = 0");
+    othersVote = true;
+    repair().open().close();
+    notes().damaged("the crash came before this note was deleted", true);
+
+    repair().open().close();
+
+    assertThat(file().files().names())
+        .contains("timeline.mv.db.damaged", "timeline.entries.damaged");
   }
 
   private void damageFirstBatch() throws IOException {

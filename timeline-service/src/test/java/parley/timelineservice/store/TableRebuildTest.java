@@ -6,11 +6,16 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.log.Command;
 import parley.timelineservice.store.faults.LossyDisk;
+import parley.timelineservice.store.tables.DatabaseFile;
 import parley.timelineservice.store.tables.StateCheck;
 
 /** Checks and rebuilds random logs, with edits, deletions and replaced slots. */
@@ -42,6 +47,33 @@ class TableRebuildTest {
           assertRebuilds(left, script);
         }
       }
+    }
+  }
+
+  @Test
+  void usersWhoAreReadInSeveralPartsPassTheCheckAndAreRebuilt() {
+    long stateHash;
+    try (TestReplica replica = new TestReplica(folder)) {
+      for (int first = 0; first < 2_100; first += 100) {
+        replica.commitProven(
+            IntStream.range(first, first + 100)
+                .mapToObj(id -> "user" + id)
+                .<Command>flatMap(
+                    name ->
+                        Stream.of(
+                            new Command.CreateUser(name, Command.Profile.EMPTY, "hash", 1),
+                            new Command.Follow(name, "user0"),
+                            new Command.Follow("user0", name)))
+                .toArray(Command[]::new));
+      }
+      replica.store();
+      assertThat(replica.timeline.graph().id("user2099")).isEqualTo(2_099);
+      StateCheck check = replica.storage.newCheck();
+      while (check.step()) {}
+      stateHash = replica.timeline.stateHash();
+    }
+    try (ReplicaStorage storage = TableRebuild.run(new DatabaseFile(folder), OptionalInt.empty())) {
+      assertThat(storage.timeline().stateHash()).isEqualTo(stateHash);
     }
   }
 

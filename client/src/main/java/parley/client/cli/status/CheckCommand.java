@@ -72,7 +72,7 @@ public final class CheckCommand implements Callable<Integer> {
     writes.forEach(write -> problems.put(write.frontend(), write.failure()));
     long committed = writes.stream().filter(write -> write.failure().isEmpty()).count();
     for (ClusterStatus.Host host : probe.status(timeout).hosts()) {
-      problems.merge(host.frontend(), host.problem(), (own, more) -> own.isEmpty() ? more : own);
+      problems.merge(host.frontend(), host.problem(), CheckCommand::explained);
     }
     problems.values().removeIf(String::isEmpty);
     String times =
@@ -94,6 +94,14 @@ public final class CheckCommand implements Callable<Integer> {
                         .collect(Collectors.joining()),
                     times.isEmpty() ? "" : " | " + times));
     return state.ordinal();
+  }
+
+  /** Adds the problem that a host reports to the failure of its write. Either may be empty. */
+  private static String explained(String failure, String problem) {
+    if (failure.isEmpty()) {
+      return problem;
+    }
+    return problem.isEmpty() || problem.contains(failure) ? failure : failure + "; " + problem;
   }
 
   private static String oneLine(Map.Entry<ServerAddress, String> problem) {

@@ -149,8 +149,7 @@ public final class DatabaseFile {
       Files.createDirectories(folder);
       if (!files.names().contains(NAME + SUFFIX)) {
         if (BatchFile.size(files) > 0) {
-          throw StorageFailure.damagedState(
-              "the database file %s is missing beside its log", path());
+          throw missing();
         }
         writeUnfinished(initial);
         files.rename(NAME_UNFINISHED + SUFFIX, NAME + SUFFIX);
@@ -167,6 +166,10 @@ public final class DatabaseFile {
     return open();
   }
 
+  private StorageFailure missing() {
+    return StorageFailure.damagedState("the database file %s is missing beside its log", path());
+  }
+
   private void writeUnfinished(Contents contents) throws SQLException, IOException {
     files.delete(NAME_UNFINISHED + SUFFIX);
     Connection connection = connect(NAME_UNFINISHED, options);
@@ -180,6 +183,9 @@ public final class DatabaseFile {
 
   /** Replaces the closed database in one step. Keeps the old one until {@link #deleteDamaged}. */
   void replace(Contents contents) throws SQLException, IOException {
+    if (!files.names().contains(NAME + SUFFIX)) {
+      throw missing();
+    }
     try {
       writeUnfinished(contents);
       if (!files.names().contains(NAME + SUFFIX + DAMAGED)) {

@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +39,7 @@ import parley.timelineservice.state.SocialGraph.Followees;
 import parley.timelineservice.state.TimelineReads.IndexedPost;
 import parley.timelineservice.state.TimelineReads.Selection;
 import parley.timelineservice.state.TimelineReads.Slot;
+import parley.timelineservice.store.TableRebuild;
 import parley.timelineservice.store.TestReplica;
 import parley.timelineservice.store.postings.PostingIndex;
 
@@ -393,6 +395,27 @@ class RemovalTest {
     assertThat(use(owl).isShown()).isFalse();
     replica.awaitNoFileHas("an owl");
     eventually().untilAsserted(() -> assertThat(gone).contains(owl.name()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rebuildKeepsAPictureThatOnlyAnEditedPostShows(boolean removalIsStored) {
+    Picture cat = picture(1, "a cat");
+    replica.commit(new Command.AddPicture("ann", cat, 0), showing(cat), showing(cat));
+    replica.commit(new Command.EditPost("ann", 4, "edited", warning("", cat)));
+    replica.store();
+    replica.commit(new Command.RemovePost("ann", 5));
+    if (removalIsStored) {
+      replica.commit(new Command.EditPost("ann", 4, "again", warning("", cat)));
+      replica.store();
+    }
+
+    replica.close();
+    TableRebuild.run(new DatabaseFile(folder), OptionalInt.empty()).close();
+    replica = new TestReplica(folder, 400);
+
+    assertThat(isRemoved(3)).isFalse();
+    assertThat(use(cat).isShown()).isTrue();
   }
 
   private static Command message(String author, long talk, String other, String text, More more) {
