@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Ends the processes of this host and data folder, and no others. The frontend ends first, and commits the
-# posts that clients have sent. Then the timeline service hands over the lead. The coordinator ends last.
+# Ends the processes of this host and data folder, and no others. The frontend ends first, after it has finished its
+# requests and committed its posts. Then the timeline service hands over the lead. The coordinator ends last.
 # Each gets SIGTERM, and after 10 s SIGKILL. Returns when all are gone.
 # Use this script also to stop release 0.4 or earlier. It kills their timeline service, whose tables SIGTERM can damage.
 #

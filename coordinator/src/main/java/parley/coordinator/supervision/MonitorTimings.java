@@ -22,6 +22,11 @@ record MonitorTimings(
   /** After each such part of a wait, the monitor checks whether it was running itself. */
   static final Duration SLICE = Duration.ofMillis(100);
 
+  /** A motionless frontend counts as hung after a fifth of {@link #probesLost}, rounded up. */
+  int probesLostMotionless() {
+    return (probesLost - 1) / 5 + 1;
+  }
+
   static MonitorTimings of(Settings settings) {
     Duration probe = Duration.ofMillis(settings.probeMs());
     return new MonitorTimings(

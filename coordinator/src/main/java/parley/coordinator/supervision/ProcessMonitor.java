@@ -158,11 +158,11 @@ final class ProcessMonitor {
         LivenessAddress.read(files.info()).filter(found -> found.pid() == running);
     Optional<LivenessProbe> connection =
         info.flatMap(found -> LivenessProbe.connect(found.port(), System::nanoTime));
-    boolean silent = connection.isPresent() && !follow(connection.get());
+    Optional<String> silence = connection.flatMap(open -> follow(open, running));
     // A live process keeps its information file true. If that has changed, another process was
     // silent.
-    if (silent && LivenessAddress.read(files.info()).equals(info)) {
-      onHung(running, "has lost " + monitorTimings.probesLost() + " probes in a row");
+    if (silence.isPresent() && LivenessAddress.read(files.info()).equals(info)) {
+      onHung(running, silence.get());
     } else if (++turnsWithoutLiveness > livenessWithin.dividedBy(TURN)) {
       String symptom = "has opened no liveness port for " + livenessWithin.toSeconds() + " s";
       if (onHung(running, symptom) && livenessWithin.compareTo(LIVENESS_WITHIN_MAX) < 0) {
@@ -174,35 +174,50 @@ final class ProcessMonitor {
   }
 
   /**
-   * Sends probes to a liveness port. Returns true when the connection ends, or false if it stays
-   * silent although the process runs.
+   * Sends probes to a liveness port. Returns nothing when the connection ends, or the symptom if it
+   * stays silent although the process runs.
+   *
+   * <p>A hung frontend's clients wait until it is killed, whereas nobody waits for another process.
+   * So a frontend gets fewer probes if the kernel shows that it is neither busy nor starved.
    */
-  private boolean follow(LivenessProbe connection) {
+  private Optional<String> follow(LivenessProbe connection, long running) {
     try (connection) {
       int lost = 0;
+      int motionless = 0;
+      boolean isUrgent = false;
       while (closed.getCount() > 0) {
+        OptionalLong ticks = isUrgent ? ProcessTable.cpuTicks(running) : OptionalLong.empty();
         switch (connection.probe(monitorTimings.answerWithin())) {
           case ALIVE -> {
             condition = Condition.ALIVE;
             turnsWithoutLiveness = 0;
             livenessWithin = monitorTimings.livenessWithin();
             lost = 0;
+            motionless = 0;
+            isUrgent = kind == ProcessKind.FRONTEND;
             if (!connection.rest(monitorTimings.probe())) {
-              return true;
+              return Optional.empty();
             }
           }
-          case UNSURE -> lost = 0;
+          case UNSURE -> {
+            lost = 0;
+            motionless = 0;
+          }
           case SILENT -> {
             if (++lost >= monitorTimings.probesLost()) {
-              return false;
+              return Optional.of("has lost " + lost + " probes in a row");
+            }
+            motionless = isUrgent && ProcessTable.isMotionless(running, ticks) ? motionless + 1 : 0;
+            if (motionless >= monitorTimings.probesLostMotionless()) {
+              return Optional.of("does not answer, and uses no processor time");
             }
           }
           case ENDED -> {
-            return true;
+            return Optional.empty();
           }
         }
       }
-      return true;
+      return Optional.empty();
     }
   }
 

@@ -3,6 +3,7 @@ package parley.coordinator.supervision;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,9 @@ import java.util.OptionalLong;
 final class ProcessTable {
   private static final Path PROC = Path.of("/proc");
   private static final int SESSION_FIELD = 3;
+  private static final int STATE_FIELD = 0;
+  private static final int USER_TICKS_FIELD = 11;
+  private static final int SYSTEM_TICKS_FIELD = 12;
 
   private ProcessTable() {}
 
@@ -85,12 +89,42 @@ final class ProcessTable {
     }
   }
 
+  /** Returns the processor time of a process in clock ticks; empty if it has ended. */
+  static OptionalLong cpuTicks(long pid) {
+    try {
+      String[] fields = fields(text(PROC.resolve(pid + "/stat")));
+      return OptionalLong.of(
+          Long.parseLong(fields[USER_TICKS_FIELD]) + Long.parseLong(fields[SYSTEM_TICKS_FIELD]));
+    } catch (IOException e) {
+      return OptionalLong.empty();
+    }
+  }
+
   /**
-   * Returns the session of a process. A command's name may contain blanks and parentheses, so
-   * fields are counted from the last parenthesis.
+   * Returns whether a process has used no processor time since an earlier {@link #cpuTicks}, and
+   * none of its threads waits for a processor (R) or a disk (D).
    */
+  static boolean isMotionless(long pid, OptionalLong ticksBefore) {
+    try (DirectoryStream<Path> threads = Files.newDirectoryStream(PROC.resolve(pid + "/task"))) {
+      for (Path thread : threads) {
+        String state = fields(text(thread.resolve("stat")))[STATE_FIELD];
+        if (state.equals("R") || state.equals("D")) {
+          return false;
+        }
+      }
+      return ticksBefore.isPresent() && cpuTicks(pid).equals(ticksBefore);
+    } catch (IOException | DirectoryIteratorException e) {
+      return false; // The process or one of its threads has just ended.
+    }
+  }
+
   private static long session(String stat) {
-    return Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[SESSION_FIELD]);
+    return Long.parseLong(fields(stat)[SESSION_FIELD]);
+  }
+
+  /** A command's name may contain blanks and parentheses, so fields begin after the last one. */
+  private static String[] fields(String stat) {
+    return stat.substring(stat.lastIndexOf(')') + 2).split(" ");
   }
 
   private static String text(Path file) throws IOException {

@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -25,6 +28,12 @@ final class StandIns {
 
   /** Processes so marked lose a thread by a stack overflow, and then one by a missing class. */
   static final String LOSES_THREADS = "loses-threads-";
+
+  /** Processes so marked answer one probe, and then none because they compute. */
+  static final String BUSY = "busy-";
+
+  /** Processes so marked answer one probe, and stop themselves with SIGSTOP at the next. */
+  static final String FREEZES = "freezes-";
 
   /** Processes so marked look after nobody. */
   static final String ALONE = "alone-";
@@ -103,7 +112,30 @@ final class StandIns {
             return CompletableFuture.completedFuture(null);
           });
     }
+    if (Files.deleteIfExists(data.resolve(BUSY + kind.label()))) {
+      process.probedBy(answerOnceThen(StandIns::spin));
+    }
+    if (Files.deleteIfExists(data.resolve(FREEZES + kind.label()))) {
+      process.probedBy(answerOnceThen(new ProcessBuilder("sh", "-c", "kill -STOP $PPID")::start));
+    }
     process.serving();
+  }
+
+  private static Probe answerOnceThen(Callable<?> fault) {
+    AtomicInteger probes = new AtomicInteger();
+    return () -> {
+      int probe = probes.incrementAndGet();
+      if (probe == 2) {
+        new Thread(new FutureTask<>(fault)).start();
+      }
+      return probe == 1 ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
+    };
+  }
+
+  private static Void spin() {
+    while (true) {
+      Thread.onSpinWait();
+    }
   }
 
   private static void loseThread(String name, Error error) throws InterruptedException {

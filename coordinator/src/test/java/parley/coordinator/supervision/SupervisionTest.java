@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import parley.common.config.ProcessKind;
 import parley.coordinator.supervision.Launcher.LaunchResult;
 
@@ -125,8 +127,26 @@ class SupervisionTest {
 
     host.awaitOtherThan(ProcessKind.FRONTEND, stopped);
 
-    assertThat(host.log(ProcessKind.COORDINATOR))
-        .contains("is hung: it has lost 6 probes in a row");
+    assertThat(host.log(ProcessKind.COORDINATOR)).contains("(pid %d) is hung".formatted(stopped));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    StandIns.FREEZES + ", uses no processor time",
+    StandIns.BUSY + ", has lost 6 probes in a row"
+  })
+  void onlyAMotionlessFrontendIsKilledEarly(String fault, String symptom) throws Exception {
+    try (HostUnderTest alone =
+        new HostUnderTest(folder, 1)
+            .withFault(StandIns.ALONE, ProcessKind.TIMELINE_SERVICE)
+            .withFault(StandIns.ALONE, ProcessKind.FRONTEND)
+            .withFault(fault, ProcessKind.FRONTEND)) {
+      alone.start(ProcessKind.COORDINATOR);
+
+      alone.awaitLogged(ProcessKind.COORDINATOR, "Killing the frontend");
+
+      assertThat(alone.log(ProcessKind.COORDINATOR)).contains(symptom);
+    }
   }
 
   @Test

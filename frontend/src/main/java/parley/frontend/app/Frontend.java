@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.PictureFolder;
@@ -55,6 +56,7 @@ import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.replicas.CommandProducer;
 import parley.frontend.replicas.EventDecoder;
 import parley.frontend.replicas.OlderPosts;
+import parley.frontend.replicas.OtherHosts;
 import parley.frontend.replicas.OwnHost;
 import parley.frontend.replicas.PictureSender;
 import parley.frontend.replicas.PostReferences;
@@ -87,6 +89,12 @@ public final class Frontend implements AutoCloseable {
   private static final int TOKENS_MS = 1_000;
   private static final int DRAIN_LOOK_MS = 10;
 
+  /** Calls and connections that were on the network when the ports closed arrive in this time. */
+  private static final int IN_FLIGHT_MS = 250;
+
+  /** An orderly stop waits this long for requests, which leaves time to commit what it holds. */
+  private static final int REQUESTS_MS_MAX = 4_000;
+
   /**
    * After this time without a primary, the frontend reports that it does not serve. Clients that
    * can choose then take another frontend. Most changes of primary are shorter. In a longer one no
@@ -100,6 +108,8 @@ public final class Frontend implements AutoCloseable {
   private final CommandProducer producer;
   private final PrimaryLink primaryLink;
   private final Availability availability;
+  private final ReplicaChannels otherFrontends;
+  private final Optional<HttpsPorts> httpsPorts;
   private final ServiceSockets serviceSockets;
   private final PushSender pushSender;
   private final ParleyService parley;
@@ -170,6 +180,7 @@ public final class Frontend implements AutoCloseable {
         new Environment(
             Platform.SYSTEM,
             new ReplicaChannels(stores, tls.stores(), tls.hostName()),
+            otherFrontends(host, stores, listen.getPort()),
             PushClient::new,
             () -> new NimbusSender(Network.SYSTEM)),
         host,
@@ -223,6 +234,12 @@ public final class Frontend implements AutoCloseable {
     EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
     Replicas replicas = new Replicas(loop, host, channels.byHost(), silentMs);
     availability = new Availability(stores.size());
+    otherFrontends = environment.otherFrontends();
+    httpsPorts = tls.ports();
+    // This listener is the first, so that clients get a reset before any error, and retry
+    // elsewhere.
+    availability.onChange(this::updateHttpsPorts);
+    updateHttpsPorts();
     serviceSockets = new ServiceSockets(settings.service().address(), tls.ports());
     serviceSockets.setAvailable(availability.isAvailable());
     availability.onChange(() -> serviceSockets.setAvailable(availability.isAvailable()));
@@ -382,9 +399,21 @@ public final class Frontend implements AutoCloseable {
     // Do this after the flush. A waiting client goes to the first frontend that says that it
     // serves.
     loop.atEndOfEachTurn(this::tellState);
-    loop.every(Availability.TICK_MS, () -> checkAvailability(replicas));
+    OtherHosts others = new OtherHosts(loop, replicas, otherFrontends, availability);
+    loop.every(Availability.TICK_MS, () -> others.tick(hasPrimary()));
     loop.every(RETRY_MS, channels::retryBroken);
     loop.every(TOKENS_MS, access::endExpired);
+  }
+
+  /** All frontends have the same port. If the kernel chooses it (0), the others' are unknown. */
+  private static ReplicaChannels otherFrontends(
+      int host, Map<Integer, InetSocketAddress> stores, int port) {
+    return new ReplicaChannels(
+        Maps.transformValues(
+            Maps.filterKeys(stores, id -> id != host && port != 0),
+            store -> InetSocketAddress.createUnresolved(store.getHostString(), port)),
+        Tls.NONE.stores(),
+        Tls.NONE.hostName());
   }
 
   private void listen(
@@ -404,7 +433,8 @@ public final class Frontend implements AutoCloseable {
         server.listenForHttp(
             listenForHttp, tls.ports().isPresent() ? Optional.empty() : shown, web::serve);
       }
-      tls.ports().ifPresent(ports -> ports.open(server, shown, web::serve));
+      tls.ports()
+          .ifPresent(ports -> ports.open(loop, server, tls.clients().orElseThrow(), web::serve));
     }
   }
 
@@ -513,22 +543,44 @@ public final class Frontend implements AutoCloseable {
   }
 
   /**
-   * Ends all connections, and waits until the commands that came over them are committed.
+   * Closes the ports of a frontend that has them, finishes the requests under way, and ends all
+   * connections. Then waits until the commands that came over them are committed.
    *
-   * @return completes once nothing is under way; never completes while there is no primary
+   * @return completes once nothing is under way; never completes while commands lack a primary
    */
   public CompletableFuture<Void> drain() {
-    closePorts();
-    CompletableFuture<Void> drained = new CompletableFuture<>();
-    loop.execute(() -> awaitIdle(drained));
-    return drained;
+    CompletableFuture<Void> closed =
+        CompletableFuture.runAsync(() -> httpsPorts.ifPresent(HttpsPorts::stopAccepting), loop)
+            // This blocks until the ports are closed, so it leaves the loop.
+            .thenRunAsync(server::stopAccepting)
+            .thenRun(() -> Optional.ofNullable(web).ifPresent(Web::endKeepAlive))
+            .thenCompose(done -> when(() -> false, IN_FLIGHT_MS));
+    // gRPC does not wait for HTTP: an hw2 user cannot log in elsewhere while connected here.
+    return CompletableFuture.allOf(
+            closed
+                .thenCompose(done -> when(() -> !server.hasFiniteCalls(), REQUESTS_MS_MAX))
+                .thenRun(server::closeGrpc),
+            closed.thenCompose(done -> when(() -> web == null || web.isDrained(), REQUESTS_MS_MAX)))
+        .thenRun(this::closePorts)
+        .thenCompose(done -> when(() -> producer.underWay() == 0, Integer.MAX_VALUE));
   }
 
-  private void awaitIdle(CompletableFuture<Void> idle) {
-    if (producer.underWay() == 0) {
-      idle.complete(null);
-    } else {
-      loop.after(DRAIN_LOOK_MS, () -> awaitIdle(idle));
+  /** Completes on the loop when the condition holds there, or when the time is over. */
+  private CompletableFuture<Void> when(BooleanSupplier condition, int withinMs) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    loop.execute(
+        () -> {
+          loop.after(withinMs, () -> done.complete(null));
+          poll(condition, done);
+        });
+    return done;
+  }
+
+  private void poll(BooleanSupplier condition, CompletableFuture<Void> done) {
+    if (condition.getAsBoolean()) {
+      done.complete(null);
+    } else if (!done.isDone()) {
+      loop.after(DRAIN_LOOK_MS, () -> poll(condition, done));
     }
   }
 
@@ -545,6 +597,7 @@ public final class Frontend implements AutoCloseable {
     signOn.ifPresent(SingleSignOn::close);
 
     channels.close();
+    otherFrontends.close();
   }
 
   private void closePorts() {
@@ -557,11 +610,8 @@ public final class Frontend implements AutoCloseable {
     return timeline.isStarted() && primaryLink.isOpen();
   }
 
-  private void checkAvailability(Replicas replicas) {
-    if (!hasPrimary()) {
-      long reached = replicas.hosts().stream().skip(1).filter(replicas::isAlive).count();
-      availability.tickWithoutPrimary((int) reached, false);
-    }
+  private void updateHttpsPorts() {
+    httpsPorts.ifPresent(ports -> ports.setAvailable(availability.isAvailable()));
   }
 
   private void tellState() {

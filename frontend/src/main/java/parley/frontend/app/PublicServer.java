@@ -60,6 +60,7 @@ final class PublicServer implements AutoCloseable {
   private final GrpcServices services;
   private final Consumer<Channel> onListener;
   private final List<Channel> httpSockets = new ArrayList<>();
+  private final FiniteCalls finiteCalls = new FiniteCalls();
 
   PublicServer(int answerMs, ClientMemory clients, GrpcServices services) {
     this(answerMs, clients, services, listener -> {});
@@ -90,6 +91,7 @@ final class PublicServer implements AutoCloseable {
             .workerEventLoopGroup(threads)
             .channelFactory(() -> listening(clients))
             .addStreamTracerFactory(clients.tracers())
+            .addStreamTracerFactory(finiteCalls)
             .addTransportFilter(clients.filter())
             .flowControlWindow(WINDOW_BYTES)
             .handshakeTimeout(HANDSHAKE_S, TimeUnit.SECONDS)
@@ -164,10 +166,26 @@ final class PublicServer implements AutoCloseable {
         .toList();
   }
 
+  /** Closes the ports, and tells gRPC clients to start their next calls elsewhere (GOAWAY). */
+  void stopAccepting() {
+    httpSockets.forEach(socket -> socket.close().awaitUninterruptibly());
+    servers.forEach(Server::shutdown);
+  }
+
+  /** Returns whether a gRPC call is under way that ends by itself. */
+  boolean hasFiniteCalls() {
+    return !finiteCalls.isEmpty();
+  }
+
+  /** Ends all gRPC connections at once. */
+  void closeGrpc() {
+    servers.forEach(Server::shutdownNow);
+  }
+
   /** Ends all connections at once. */
   @Override
   public void close() {
-    servers.forEach(Server::shutdownNow);
+    closeGrpc();
     threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

@@ -62,6 +62,8 @@ public final class PublicCertificate {
   /** Null until there is a certificate. */
   private volatile X509Certificate shown;
 
+  private volatile Runnable onFirst = () -> {};
+
   /**
    * Creates an object without a certificate. {@link #renew} reads the files, which are in PEM.
    *
@@ -84,6 +86,11 @@ public final class PublicCertificate {
    */
   public static PublicCertificate requested(Path file) {
     return new PublicCertificate(file, file, "the first one is on its way");
+  }
+
+  /** Sets what runs when the first certificate arrives, on the thread that reads it. */
+  public void onFirst(Runnable listener) {
+    onFirst = listener;
   }
 
   /** Starts to look for renewed files, on a thread of its own. */
@@ -225,7 +232,11 @@ public final class PublicCertificate {
         ServerIdentity identity = ServerIdentity.read(certificate, key);
         current.updateIdentityCredentials(
             identity.chain().toArray(X509Certificate[]::new), identity.key());
+        boolean isFirst = shown == null;
         shown = identity.chain().get(0);
+        if (isFirst) {
+          onFirst.run();
+        }
         obstacle = "";
         flaw = "";
         logged = "";

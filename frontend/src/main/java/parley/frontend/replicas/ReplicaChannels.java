@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import parley.common.HostNameResolver;
 
 /**
- * Keeps one channel to each timeline service. Its settings make gRPC notice a broken network, and
- * try again.
+ * Keeps one channel to each timeline service, or to each other frontend. Its settings make gRPC
+ * notice a broken network, and try again.
  */
 public final class ReplicaChannels implements AutoCloseable {
   private static final int CONNECT_TIMEOUT_MS = 1_000;

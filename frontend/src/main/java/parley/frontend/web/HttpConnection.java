@@ -60,6 +60,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private static final int IDLE_S = 10;
 
+  /**
+   * In an orderly stop, an idle connection stays open this long. Closing it at once could cross a
+   * busy client's next request, which would fail. An answer can announce the end safely.
+   */
+  private static final int LAST_REQUEST_MS = 1_000;
+
   /** The connection closes when the timer has fired this often in a row, which takes a minute. */
   private static final int IDLE_TIMES_MAX = 6;
 
@@ -112,6 +118,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private State state = State.IDLE;
   private int idleTimes;
 
+  /** Whether the head of the current answer has announced an orderly stop. */
+  private boolean announcedClose;
+
   /** Whether the client has sent bytes since the timer fired last, although it has its answer. */
   private boolean isTalking;
 
@@ -156,12 +165,37 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private void become(State next) {
     if (state != State.CLOSED) {
       state = next;
+      if (next == State.IDLE) {
+        web.setAwaited(this, true);
+        if (web.isStopping()) {
+          closeSoonIfIdle();
+        }
+      } else if (next == State.UPGRADING || next == State.LINGERING || next == State.CLOSED) {
+        web.setAwaited(this, false);
+      }
     }
+  }
+
+  /** Closes the connection unless a last request arrives soon. Any thread may call. */
+  void closeSoonIfIdle() {
+    var unused =
+        context
+            .executor()
+            .schedule(
+                () -> {
+                  if (state == State.IDLE) {
+                    become(State.LINGERING);
+                    context.close();
+                  }
+                },
+                LAST_REQUEST_MS,
+                TimeUnit.MILLISECONDS);
   }
 
   @Override
   public void handlerAdded(ChannelHandlerContext added) {
     context = added;
+    become(State.IDLE);
   }
 
   @Override
@@ -328,6 +362,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
           answer, !response.headers().containsKey("content-length"));
       context.writeAndFlush(withHeaders(answer, response));
       become(State.STREAMING);
+      web.setAwaited(this, response.framing() == Framing.FILE);
       live = new LiveAnswer(context, response.framing(), this::finish);
       response.live().accept(live);
     } else {
@@ -343,6 +378,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private HttpResponse withHeaders(HttpResponse answer, Response response) {
     web.addHeaders(response, answer.headers());
+    announcedClose = web.isStopping();
     HttpUtil.setKeepAlive(answer, !isLast());
     return answer;
   }
@@ -382,7 +418,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   /** Returns whether the connection ends with this answer. */
   private boolean isLast() {
-    return state == State.SENDING_LAST
+    return announcedClose
+        || state == State.SENDING_LAST
         || state == State.UPGRADING
         || state == State.WEB_SOCKET
         || !HttpUtil.isKeepAlive(head)

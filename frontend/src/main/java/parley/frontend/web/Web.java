@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -88,6 +90,10 @@ public final class Web implements AutoCloseable {
   private final Set<InetAddress> proxies;
   private final LongSupplier clusterMs;
   private volatile boolean serving;
+  private volatile boolean stopping;
+
+  /** The connections that carry requests, or may do so. Endless answers are not among them. */
+  private final Set<HttpConnection> finite = ConcurrentHashMap.newKeySet();
 
   /**
    * @param connections learns of each client
@@ -165,6 +171,37 @@ public final class Web implements AutoCloseable {
     HttpConnection.serve(client, this, new HttpPeer(client, held, connections, proxies));
   }
 
+  /**
+   * Begins an orderly stop: each answer is now the last on its connection, idle connections close
+   * soon, and {@code /readyz} fails. Any thread may call.
+   *
+   * @return tells whether the connections of this moment have all ended, except endless answers
+   */
+  public BooleanSupplier endKeepAlive() {
+    stopping = true;
+    List<HttpConnection> open = List.copyOf(finite);
+    open.forEach(HttpConnection::closeSoonIfIdle);
+    return () -> open.stream().noneMatch(finite::contains);
+  }
+
+  /** Returns whether only endless answers are left. Any thread may call. */
+  public boolean isDrained() {
+    return finite.isEmpty();
+  }
+
+  boolean isStopping() {
+    return stopping;
+  }
+
+  /** Records whether an orderly stop must wait for a connection. */
+  void setAwaited(HttpConnection connection, boolean isAwaited) {
+    if (isAwaited) {
+      finite.add(connection);
+    } else {
+      finite.remove(connection);
+    }
+  }
+
   @Override
   public void close() {
     services.close();
@@ -225,6 +262,9 @@ public final class Web implements AutoCloseable {
   }
 
   private Response readiness() {
+    if (stopping) {
+      return Response.text("text/plain", "this host is stopping\n").withStatus(503);
+    }
     return serving
         ? Response.text("text/plain", "ok\n")
         : Response.text("text/plain", "this host waits for a primary\n").withStatus(503);

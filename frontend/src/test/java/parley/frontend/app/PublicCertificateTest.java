@@ -2,6 +2,7 @@ package parley.frontend.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.PemFiles.DAYS;
@@ -17,9 +18,11 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -40,6 +43,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,6 +60,7 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Loopback;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.PemFiles;
+import parley.frontend.fake.RawHttp;
 import parley.frontend.https.Challenges;
 import parley.frontend.https.Port80;
 import parley.frontend.https.PublicCertificate;
@@ -141,19 +146,48 @@ class PublicCertificateTest {
                 .headers()
                 .firstValue("location"))
         .contains("https://127.0.0.1/livez");
-    int https = port(ports.httpsOpened());
-    assertThatThrownBy(() -> askByHttp(files.certificate(), https, "/livez"))
-        .isInstanceOf(SSLException.class);
+    await().until(() -> plain.get("/readyz").statusCode() == 200);
     certificate.renew();
     await()
         .until(
             () -> plain.get("/v1/cluster").body(),
             answer -> answer.contains("refuse it: %s does not exist".formatted(later)));
+    assertThat(ports.httpsOpened()).isNotDone();
 
     Files.copy(files.certificate(), later);
     certificate.renew();
+    int https = port(ports.httpsOpened());
     assertThat(askByHttp(files.certificate(), https, "/")).contains("<html");
     askByGrpc(files.certificate());
+  }
+
+  @Test
+  void loneHostResetsAndRefusesHttpsUntilItServesAgain() throws Exception {
+    frontend.close();
+    HttpsPorts ports = startWithHttps(ANY_PORT);
+    int https = port(ports.httpsOpened());
+    try (Socket app =
+            trusting(files.certificate()).getSocketFactory().createSocket("127.0.0.1", https);
+        RawHttp operator = new RawHttp(frontend.webPort())) {
+      app.setSoTimeout(1_000 * PATIENCE_S);
+      ((SSLSocket) app).startHandshake();
+      store.dethrone();
+      store.stop(2);
+      store.stop(3);
+
+      assertThatThrownBy(() -> app.getInputStream().read()).hasMessageContaining("reset");
+      await()
+          .until(
+              () -> catchThrowable(() -> new RawHttp(https).close()) instanceof ConnectException);
+      assertThat(operator.send("GET /readyz HTTP/1.1\n\n").readAnswer()).startsWith("HTTP/1.1 503");
+      assertThat(Loopback.browser(port(ports.httpOpened())).get("/").statusCode()).isEqualTo(307);
+      askByGrpc(files.certificate());
+    }
+
+    store.changePrimary(1);
+    await()
+        .ignoreException(ConnectException.class)
+        .until(() -> askByHttp(files.certificate(), https, "/readyz").equals("ok\n"));
   }
 
   private HttpsPorts startWithHttps(InetSocketAddress http) throws IOException {
@@ -320,7 +354,7 @@ class PublicCertificateTest {
     return askByHttp(trusted, frontend.webPort(), path);
   }
 
-  private static String askByHttp(Path trusted, int port, String path) throws Exception {
+  private static SSLContext trusting(Path trusted) throws Exception {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     store.setCertificateEntry(
@@ -330,9 +364,13 @@ class PublicCertificateTest {
     trust.init(store);
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(null, trust.getTrustManagers(), null);
+    return context;
+  }
+
+  private static String askByHttp(Path trusted, int port, String path) throws Exception {
     URI page = URI.create("https://127.0.0.1:%d%s".formatted(port, path));
     return HttpClient.newBuilder()
-        .sslContext(context)
+        .sslContext(trusting(trusted))
         .build()
         .send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString())
         .body();

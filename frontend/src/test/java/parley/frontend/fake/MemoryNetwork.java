@@ -109,6 +109,7 @@ public final class MemoryNetwork implements TestNetwork {
         new Environment(
             platform,
             channels(stores),
+            channels(Map.of()),
             push -> new MemoryPushTransport(push, pushService, platform.timers()),
             () -> provider);
     Frontend frontend =

@@ -11,7 +11,7 @@ import parley.common.config.Settings;
 import parley.frontend.app.Frontend;
 
 /** Connects the stores, frontends and clients of a {@link FakeCluster}. */
-interface TestNetwork extends AutoCloseable {
+public interface TestNetwork extends AutoCloseable {
   /** A timeline service that accepts calls. */
   record Store(Server server, InetSocketAddress address) {}
 
