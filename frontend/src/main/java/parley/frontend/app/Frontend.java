@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -94,6 +95,9 @@ public final class Frontend implements AutoCloseable {
 
   /** An orderly stop waits this long for requests, which leaves time to commit what it holds. */
   private static final int REQUESTS_MS_MAX = 4_000;
+
+  /** Limits each of the two waits before the service address moves. */
+  private static final int HANDOVER_MS_MAX = 1_100;
 
   /**
    * After this time without a primary, the frontend reports that it does not serve. Clients that
@@ -543,6 +547,28 @@ public final class Frontend implements AutoCloseable {
   }
 
   /**
+   * Prepares an orderly move of the service address, which no connection survives. Blocks while
+   * keep-alive connections end, and still accepts new ones. The move then waits only for the
+   * requests under way.
+   */
+  void prepareHandover() {
+    BooleanSupplier keepAliveEnded = web == null ? () -> true : web.endKeepAlive();
+    awaitForHandover(keepAliveEnded);
+    serviceSockets.finishRequestsBy(
+        () -> awaitForHandover(() -> isHttpDrained() && !server.hasFiniteCalls()));
+  }
+
+  private void awaitForHandover(BooleanSupplier condition) {
+    when(() -> !serviceSockets.hasConnections() || condition.getAsBoolean(), HANDOVER_MS_MAX)
+        .completeOnTimeout(null, HANDOVER_MS_MAX, TimeUnit.MILLISECONDS) // the loop may hang
+        .join();
+  }
+
+  private boolean isHttpDrained() {
+    return web == null || web.isDrained();
+  }
+
+  /**
    * Closes the ports of a frontend that has them, finishes the requests under way, and ends all
    * connections. Then waits until the commands that came over them are committed.
    *
@@ -560,7 +586,7 @@ public final class Frontend implements AutoCloseable {
             closed
                 .thenCompose(done -> when(() -> !server.hasFiniteCalls(), REQUESTS_MS_MAX))
                 .thenRun(server::closeGrpc),
-            closed.thenCompose(done -> when(() -> web == null || web.isDrained(), REQUESTS_MS_MAX)))
+            closed.thenCompose(done -> when(this::isHttpDrained, REQUESTS_MS_MAX)))
         .thenRun(this::closePorts)
         .thenCompose(done -> when(() -> producer.underWay() == 0, Integer.MAX_VALUE));
   }

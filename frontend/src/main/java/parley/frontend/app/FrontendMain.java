@@ -100,6 +100,9 @@ public final class FrontendMain {
         ServiceAddress.start(process, host, zooKeeper, frontend.serviceSockets());
     process.beforeStop(
         () -> {
+          if (settings.service().hasAddress()) {
+            frontend.prepareHandover();
+          }
           address.ifPresent(ServiceAddress::close);
           drain(frontend);
           zooKeeper.close();

@@ -33,6 +33,7 @@ final class ServiceSockets implements ServiceAddress.Server {
   private final CompletableFuture<Void> held = new CompletableFuture<>();
   private final ChannelGroup listeners = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+  private volatile Runnable finishRequests = () -> {};
   private volatile boolean available;
   private volatile String notice = "";
   private volatile String problem = "";
@@ -90,9 +91,19 @@ final class ServiceSockets implements ServiceAddress.Server {
   @Override
   public void vacate(Runnable removal) {
     setMinimumTtl(TTL_MAX);
+    finishRequests.run();
     connections.close().awaitUninterruptibly(CLOSE_MS_MAX);
     removal.run();
     setMinimumTtl(0);
+  }
+
+  /** Sets a bounded wait that {@link #vacate} runs before it ends the connections. */
+  void finishRequestsBy(Runnable wait) {
+    finishRequests = wait;
+  }
+
+  boolean hasConnections() {
+    return !connections.isEmpty();
   }
 
   private void setMinimumTtl(int ttl) {
