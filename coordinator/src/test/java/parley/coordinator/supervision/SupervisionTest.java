@@ -142,6 +142,7 @@ class SupervisionTest {
             .withFault(StandIns.ALONE, ProcessKind.FRONTEND)
             .withFault(fault, ProcessKind.FRONTEND)) {
       alone.start(ProcessKind.COORDINATOR);
+      alone.awaitAlive(ProcessKind.COORDINATOR);
 
       alone.awaitLogged(ProcessKind.COORDINATOR, "Killing the frontend");
 

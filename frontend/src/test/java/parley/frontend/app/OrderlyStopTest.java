@@ -6,11 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.ConnectivityState;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import parley.common.config.ServiceSettings;
+import parley.common.config.Settings;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.Loopback;
 import parley.frontend.fake.ParleyClient;
@@ -95,6 +99,25 @@ class OrderlyStopTest {
       assertThat(catchThrowable(() -> new RawHttp(webPort).close()))
           .isInstanceOf(ConnectException.class);
       drained.get(PATIENCE_S, TimeUnit.SECONDS);
+    }
+  }
+
+  @Test
+  void holderEndsKeepAliveAndStillAcceptsBeforeItsAddressMoves() throws Exception {
+    ServiceSettings service =
+        new ServiceSettings("127.0.0.50", Settings.defaults().service().command());
+    try (FakeCluster moving = Loopback.cluster(Map.of("service", service))) {
+      Frontend holder = moving.frontend(1);
+      InetSocketAddress address = new InetSocketAddress(service.address(), holder.webPort());
+      try (RawHttp idle = new RawHttp(address)) {
+        assertThat(idle.send(LIVE).readAnswer()).doesNotContain("connection: close");
+        holder.prepareHandover();
+        assertThat(idle.isEnded()).isTrue();
+      }
+      try (RawHttp late = new RawHttp(address)) {
+        assertThat(late.send("GET /readyz HTTP/1.1\n\n").readAnswer())
+            .contains("connection: close", "this host is stopping");
+      }
     }
   }
 
