@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import parley.acceptance.cluster.ActiveFault;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.Equipment;
 import parley.acceptance.cluster.Fault.Kind;
+import parley.acceptance.cluster.Fault.Together;
 import parley.acceptance.cluster.InLaboratory;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Network;
@@ -57,6 +59,7 @@ class ServiceAddressIT {
           CREATE,
           APPEND);
 
+      enableHttps();
       run(words("ip address add " + ADDRESS + "/32 dev bridge"));
       hosts.start();
       PATIENCE.await(
@@ -89,9 +92,78 @@ class ServiceAddressIT {
       }
       awaitCommand(third, List.of(1, 2, 3));
 
-      hosts.stop(third).orThrow();
-      assertThat(holders()).doesNotContain(third);
-      awaitHolderOtherThan(third);
+      int fourth = cutWhileConnecting(third);
+      CommandRun stop =
+          hosts.scriptOn(fourth, "stop_zk_and_services.sh", hosts.hostOptions(fourth));
+      PATIENCE
+          .lookingEvery(Duration.ofMillis(20))
+          .await(
+              "the stop",
+              () -> {
+                assertThat(requestWithoutRetry()).startsWith("HTTP/1.1 200");
+                return !stop.isRunning();
+              });
+      stop.awaitSuccess(LIMIT);
+      assertThat(holders()).doesNotContain(fourth);
+      awaitHolderOtherThan(fourth);
+    }
+  }
+
+  private void enableHttps() throws Exception {
+    run(
+        List.of(
+            "openssl",
+            "req",
+            "-x509",
+            "-newkey",
+            "rsa:2048",
+            "-nodes",
+            "-subj",
+            "/CN=talk.test",
+            "-keyout",
+            folder + "/key",
+            "-out",
+            folder + "/certificate"));
+    Files.writeString(
+        hosts.conf().resolve("parley.conf"),
+        "https.port=443\ntls.certificate=%s/certificate\ntls.key=%s/key\n"
+            .formatted(folder, folder),
+        APPEND);
+  }
+
+  /**
+   * Cuts the holder from the other hosts, and returns its successor. A refused connection throws.
+   */
+  private int cutWhileConnecting(int holder) throws Exception {
+    ActiveFault cut =
+        new Together(Kind.CUT.of(holder, holder % 3 + 1), Kind.CUT.of(holder, (holder + 1) % 3 + 1))
+            .inject(hosts);
+    PATIENCE
+        .lookingEvery(Duration.ofMillis(10))
+        .await(
+            "the address to leave",
+            () -> {
+              new Socket(ADDRESS, 443).close();
+              return !on(holder, "ip -4 address").contains(ADDRESS);
+            });
+    PATIENCE.await("its HTTPS port to close", () -> !on(holder, "ss -ltn").contains(":443 "));
+    int successor = awaitHolderOtherThan(holder);
+    cut.heal();
+    awaitCommand(successor, List.of(1, 2, 3));
+    return successor;
+  }
+
+  private static String requestWithoutRetry() {
+    try (Socket socket = new Socket(ADDRESS, 8055)) {
+      socket.setSoTimeout((int) LIMIT.toMillis());
+      socket
+          .getOutputStream()
+          .write(
+              ("GET /v1/cluster HTTP/1.1\r\nHost: " + ADDRESS + "\r\nConnection: close\r\n\r\n")
+                  .getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      return e.toString();
     }
   }
 

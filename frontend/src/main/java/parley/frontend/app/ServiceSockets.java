@@ -1,9 +1,11 @@
 package parley.frontend.app;
 
+import com.google.common.net.InetAddresses;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelDuplexHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
 import io.grpc.netty.shaded.io.netty.channel.group.DefaultChannelGroup;
@@ -13,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import parley.common.config.ClusterConfig;
 import parley.coordinator.address.ServiceAddress;
 
 /**
@@ -25,7 +28,8 @@ final class ServiceSockets implements ServiceAddress.Server {
       new IntegerUnixChannelOption("IP_MINTTL", 0, 21);
 
   private static final int TTL_MAX = 255;
-  private static final int CLOSE_MS_MAX = 300;
+  private static final int CLOSE_MS_MAX = 150;
+  private static final int RESET_MS_MAX = 700;
   private static final int HOLDER_WAIT_S = 30;
 
   private final String address;
@@ -56,7 +60,21 @@ final class ServiceSockets implements ServiceAddress.Server {
     listener
         .pipeline()
         .addLast(
-            new ChannelInboundHandlerAdapter() {
+            new ChannelDuplexHandler() {
+              @Override
+              public void close(ChannelHandlerContext context, ChannelPromise closed) {
+                if (listener.isActive() && isHttps(listener) && isHeldHere()) {
+                  // The host sends its clients away, but they have nowhere to go until the address
+                  // moves.
+                  listener.config().setOption(IP_MINTTL, TTL_MAX);
+                  listeners.remove(listener);
+                  closeWhenMoved(context);
+                  closed.setSuccess();
+                } else {
+                  context.close(closed);
+                }
+              }
+
               @Override
               public void channelActive(ChannelHandlerContext context) {
                 if (isAtAddress(listener)
@@ -70,13 +88,45 @@ final class ServiceSockets implements ServiceAddress.Server {
 
               @Override
               public void channelRead(ChannelHandlerContext context, Object accepted) {
+                // A connection inherits the option if its handshake was under way.
+                Channel client = (Channel) accepted;
+                client.config().setOption(IP_MINTTL, 0);
                 // This assigns the connection's event loop.
                 context.fireChannelRead(accepted);
-                if (accepted instanceof Channel client && isAtAddress(client)) {
+                if (isAtAddress(client)) {
                   connections.add(client);
                 }
               }
             });
+  }
+
+  private void closeWhenMoved(ChannelHandlerContext listener) {
+    var unused =
+        listener
+            .executor()
+            .schedule(
+                () -> {
+                  if (isHeldHere() && !available) {
+                    closeWhenMoved(listener);
+                  } else {
+                    listener.close();
+                  }
+                },
+                CLOSE_MS_MAX,
+                TimeUnit.MILLISECONDS);
+  }
+
+  private boolean isHttps(Channel listener) {
+    return https
+        .filter(
+            ports ->
+                ports.https().getPort() == ((InetSocketAddress) listener.localAddress()).getPort())
+        .isPresent();
+  }
+
+  /** Returns whether this machine has the address now. */
+  private boolean isHeldHere() {
+    return !address.isEmpty() && ClusterConfig.isOwn(InetAddresses.forString(address));
   }
 
   private boolean isAtAddress(Channel socket) {
@@ -93,6 +143,11 @@ final class ServiceSockets implements ServiceAddress.Server {
     setMinimumTtl(TTL_MAX);
     finishRequests.run();
     connections.close().awaitUninterruptibly(CLOSE_MS_MAX);
+    // gRPC has only sent GOAWAY, and would wait for its streams.
+    for (Channel client : connections) {
+      Optional.ofNullable(client.pipeline().firstContext()).ifPresent(ChannelHandlerContext::close);
+    }
+    connections.newCloseFuture().awaitUninterruptibly(RESET_MS_MAX);
     removal.run();
     setMinimumTtl(0);
   }
