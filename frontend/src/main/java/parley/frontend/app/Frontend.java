@@ -99,9 +99,6 @@ public final class Frontend implements AutoCloseable {
   /** Limits each of the two waits before the service address moves. */
   private static final int HANDOVER_MS_MAX = 1_100;
 
-  /** An unavailable host has released the service address after this time. */
-  private static final int ADDRESS_RELEASE_MS = 1_500;
-
   /**
    * After this time without a primary, the frontend reports that it does not serve. Clients that
    * can choose then take another frontend. Most changes of primary are shorter. In a longer one no
@@ -243,15 +240,9 @@ public final class Frontend implements AutoCloseable {
     availability = new Availability(stores.size());
     otherFrontends = environment.otherFrontends();
     httpsPorts = tls.ports();
-    availability.onChange(
-        () -> {
-          if (settings.service().hasAddress() && !availability.isAvailable()) {
-            // The address must leave first. A client that it refuses has no other one to try.
-            loop.after(ADDRESS_RELEASE_MS, this::updateHttpsPorts);
-          } else {
-            updateHttpsPorts();
-          }
-        });
+    // This listener is the first, so that clients get a reset before any error, and retry
+    // elsewhere.
+    availability.onChange(this::updateHttpsPorts);
     updateHttpsPorts();
     serviceSockets = new ServiceSockets(settings.service().address(), tls.ports());
     serviceSockets.setAvailable(availability.isAvailable());
