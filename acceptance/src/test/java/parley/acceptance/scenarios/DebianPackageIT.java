@@ -150,6 +150,8 @@ class DebianPackageIT {
     String modes = bash(lines.formatted(RealHosts.home(), packages)).orThrow().output();
     assertThat(modes.lines().filter(line -> line.matches("[-dl]r.*")))
         .hasSizeGreaterThan(50)
+        // visudo demands this mode.
+        .filteredOn(line -> !line.matches("-r--r----- root/root .*/etc/sudoers.d/parley"))
         .allMatch(line -> line.matches("(-rw-r--r--|-rwxr-xr-x|drwxr-xr-x|lrwxrwxrwx) .*"));
   }
 
