@@ -27,7 +27,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 13;
+  public static final int FORMAT = 14;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -78,6 +78,9 @@ public final class EntryCodec {
 
   /** The first format with results of reports, and labels and states of single invitation links. */
   public static final int MODERATION_FORMAT = 13;
+
+  /** The first format with stricter rules for managers, passwords and single sign-on. */
+  public static final int STRICT_FORMAT = 14;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;
