@@ -74,7 +74,11 @@ final class StorageRepair {
     try {
       return repaired(TableRebuild.run(file, onlyVoter), "The tables are rebuilt from the log");
     } catch (StorageFailure e) {
-      log.warn("The tables cannot be rebuilt: {}", requireDamage(e).getMessage());
+      log.warn("The tables cannot be rebuilt: {}", e.getMessage());
+      if (e.damage() == StorageFailure.Damage.NONE && !notes.blocksServing()) {
+        return openAsItIs(); // The disk may have space for serving, but not for a rebuild.
+      }
+      requireDamage(e);
       return othersVote.getAsBoolean() ? rejoin() : tolerate(e);
     }
   }

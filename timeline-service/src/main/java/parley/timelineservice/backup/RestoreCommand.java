@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import parley.common.PictureFolder;
 import parley.common.config.ClusterConfig;
+import parley.common.config.ConfigException;
 import parley.coordinator.supervision.HostArguments;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -77,7 +78,8 @@ final class RestoreCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void restore(BackupFile backup, HostArguments host, HostData data) throws IOException {
+  private void restore(BackupFile backup, HostArguments host, HostData data)
+      throws IOException, ConfigException {
     PrintWriter out = spec.commandLine().getOut();
     LogSummary logSummary = backup.verify();
     if (data.exists()) {
@@ -93,9 +95,11 @@ final class RestoreCommand implements Callable<Integer> {
     } else {
       reportLeftOut(host, logSummary, out);
     }
-    out.printf(
-        "Host %d holds %s.%nRestore the same file on every other host, then start them all.%n",
-        host.hostId(), logSummary);
+    out.printf("Host %d holds %s.%n", host.hostId(), logSummary);
+    out.println(
+        ClusterConfig.load(host.conf()).voters().size() == 1
+            ? "Now start it."
+            : "Restore the same file on every other host, then start them all.");
   }
 
   private static void reportLeftOut(HostArguments host, LogSummary logSummary, PrintWriter out) {

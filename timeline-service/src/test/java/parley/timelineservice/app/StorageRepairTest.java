@@ -77,6 +77,7 @@ class StorageRepairTest {
       List.of(
           "UPDATE replica SET promised_number = 0",
           "UPDATE replica SET entries_end = 100",
+          "UPDATE replica SET writes = writes + 1",
           "UPDATE founders SET incarnation = 5",
           "DELETE FROM log WHERE slot > (SELECT committed_slot FROM replica)",
           "UPDATE checksums SET acceptor = 5");

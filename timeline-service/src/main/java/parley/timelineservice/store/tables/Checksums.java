@@ -26,13 +26,27 @@ record Checksums(long flushedRecord, long acceptor, long erasures, long state) {
 
   /** Returns the stored row, unless an older release has flushed records since. */
   static Optional<Checksums> read(Connection connection, ReplicaRow replica) throws SQLException {
-    return Sql.list(
-            connection,
-            "SELECT writes, acceptor, erasures, state FROM checksums",
-            row -> new Checksums(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)))
-        .stream()
-        .filter(sums -> sums.flushedRecord >= replica.flushedRecord())
-        .findFirst();
+    Optional<Checksums> stored =
+        Sql.list(
+                connection,
+                "SELECT writes, acceptor, erasures, state FROM checksums",
+                row ->
+                    new Checksums(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)))
+            .stream()
+            .findFirst();
+    return stored.isPresent() && stored.get().isOutdated(connection, replica)
+        ? Optional.empty()
+        : stored;
+  }
+
+  /** Real records change more than the record number, so a higher number alone is damage. */
+  private boolean isOutdated(Connection connection, ReplicaRow replica) throws SQLException {
+    return flushedRecord < replica.flushedRecord() && !coversAcceptor(connection, replica);
+  }
+
+  private boolean coversAcceptor(Connection connection, ReplicaRow replica) throws SQLException {
+    return acceptor
+        == acceptorSum(connection, replica, new ReplicaTable(connection).readFounders());
   }
 
   /**
@@ -64,7 +78,7 @@ record Checksums(long flushedRecord, long acceptor, long erasures, long state) {
   }
 
   void requireAcceptor(Connection connection, ReplicaRow replica) throws SQLException {
-    if (acceptor != acceptorSum(connection, replica, new ReplicaTable(connection).readFounders())) {
+    if (flushedRecord != replica.flushedRecord() || !coversAcceptor(connection, replica)) {
       throw StorageFailure.damagedState(
           "the promise, the founders or the accepted slots differ from their checksum");
     }
@@ -92,7 +106,6 @@ record Checksums(long flushedRecord, long acceptor, long erasures, long state) {
         replica.incarnation(),
         replica.lostData() ? 1 : 0,
         replica.backup(),
-        replica.flushedRecord(),
         replica.entriesEnd(),
         hard.voter() ? 1 : 0,
         hard.committedSlot(),
