@@ -1,14 +1,14 @@
 #!/bin/bash
 # Manages service.address on this machine, as root: service_address.sh probe|hold|release [ADDRESS]
 #   probe    asks the network whether another machine has the address
-#   hold     adds or renews the address for four seconds, announces it, and probes
+#   hold     adds or renews the address for six seconds, announces it, and probes
 #   release  removes the address, if this script has added it
 # Prints "free ADDRESS", "answered ADDRESS" or "released ADDRESS". Otherwise prints the reason, and exits with status 1.
 # Without ADDRESS, reads /etc/parley/parley.conf. The sudo rule allows only that form, so the service cannot choose the address.
 set -euo pipefail
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
 
-readonly LIFETIME_S=4 # HolderRule.LIFETIME_MS
+readonly LIFETIME_S=6 # HolderRule.LIFETIME_MS
 readonly ARP_WAIT_S=0.2
 readonly NET_ADMIN_AND_RAW=$((1 << 12 | 1 << 13))
 

@@ -15,8 +15,11 @@ package parley.coordinator.address;
  * </ol>
  */
 final class HolderRule {
-  /** The kernel removes the address after this time, which service_address.sh sets. */
-  static final long LIFETIME_MS = 4_000;
+  /**
+   * The kernel removes the address after this time, which service_address.sh sets. It outlasts the
+   * kill of a hung frontend, up to 4 s after the last renewal, so that its clients get a reset.
+   */
+  static final long LIFETIME_MS = 6_000;
 
   static final long RENEW_MS = 1_000;
   static final long TURN_MS = 3_000;

@@ -2,6 +2,7 @@ package parley.coordinator.address;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -92,11 +93,20 @@ public final class ServiceAddress implements AutoCloseable {
       return next;
     }
     AddressScript script = AddressScript.of(coordinator);
-    return kind -> {
-      if (kind == ProcessKind.FRONTEND) {
-        new Thread(() -> release(script), "address-release").start();
+    return new DeathListener() {
+      @Override
+      public CompletableFuture<Void> onDeath(ProcessKind kind) {
+        return next.onDeath(kind);
       }
-      return next.onDeath(kind);
+
+      @Override
+      public void onExit(ProcessKind kind) {
+        // Not earlier: the kernel needs the address to reset the connections of waiting clients.
+        if (kind == ProcessKind.FRONTEND) {
+          new Thread(() -> release(script), "address-release").start();
+        }
+        next.onExit(kind);
+      }
     };
   }
 

@@ -21,4 +21,11 @@ public interface DeathListener {
    *     long
    */
   CompletableFuture<Void> onDeath(ProcessKind kind);
+
+  /**
+   * Frees what must outlast the process. Unlike {@link #onDeath}, this follows the kill of a hung
+   * process, so the kernel has closed its connections. The same thread calls it, and it must not
+   * block.
+   */
+  default void onExit(ProcessKind kind) {}
 }

@@ -233,6 +233,7 @@ final class ProcessMonitor {
       log.warn("Killing the {} (pid {}) and starting it again.", kind.label(), hung);
       deaths.onDeath(kind);
       start(OptionalLong.of(hung));
+      deaths.onExit(kind);
       return true;
     }
     pause(TURN);
@@ -242,6 +243,7 @@ final class ProcessMonitor {
   private void onDead() throws InterruptedException {
     if (condition != Condition.DEAD) {
       condition = Condition.DEAD;
+      deaths.onExit(kind);
       awaitFreed(deaths.onDeath(kind));
     }
     if (mayHeal.getAsBoolean()) {
