@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import parley.proto.store.Entry.CommandCase;
+import parley.proto.store.Mark;
 import parley.proto.store.Posts;
 
 /**
@@ -107,6 +108,11 @@ public sealed interface Command {
   /** Returns the users in the command, in the order of its components. */
   default List<String> users() {
     return CommandType.of(this).users(this);
+  }
+
+  /** Returns whether the option {@code sent_by} in {@code log.proto} names this sender. */
+  default boolean allows(Mark.Sender sender) {
+    return CommandType.of(this).senders.contains(sender);
   }
 
   /** Returns the command's case in {@code log.proto}, for switches that must cover all commands. */

@@ -7,11 +7,13 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import parley.proto.store.Entry.CommandCase;
 import parley.proto.store.LogOptions;
@@ -36,6 +38,7 @@ final class CommandType {
 
   final CommandCase commandCase;
   final Mark.Readers readers;
+  final Set<Mark.Sender> senders = EnumSet.noneOf(Mark.Sender.class);
 
   /** The field of {@code Entry} that holds the command. */
   final FieldDescriptor field;
@@ -57,6 +60,7 @@ final class CommandType {
                 () -> new IllegalStateException("Entry in log.proto has no command " + name));
     commandCase = CommandCase.forNumber(field.getNumber());
     readers = field.getMessageType().getOptions().getExtension(LogOptions.readBy);
+    senders.addAll(field.getMessageType().getOptions().getExtension(LogOptions.sentBy));
     for (MarkedField marked :
         MarkedField.ENTRIES.fields().get(field.getNumber()).fields().values()) {
       fields.put(marked.descriptor().getJsonName(), marked);

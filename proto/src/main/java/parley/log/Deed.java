@@ -1,5 +1,7 @@
 package parley.log;
 
+import parley.proto.store.Mark.Sender;
+
 /**
  * Says who sent an entry for somebody else, or for the community, and why. So administrators use
  * the commands that exist, and the entries with a deed are the log of what they did.
@@ -32,23 +34,12 @@ public record Deed(String by, int rule, long timeMs) {
 
   /** Returns whether only administrators and hosts can send this command. */
   public static boolean isNeededFor(Command command) {
-    return command instanceof Command.SetCommunity
-        || command instanceof Command.SetStanding
-        || command instanceof Command.AddLinks
-        || command instanceof Command.RemoveLinks
-        || command instanceof Command.CloseReport;
+    return isPossibleFor(command) && !command.allows(Sender.ACTING_USER) && !command.allows(Sender.AUTHENTICATED_USER);
   }
 
   /** Returns whether administrators may send this command for any user. */
   public static boolean isPossibleFor(Command command) {
-    return isNeededFor(command)
-        || command instanceof Command.RemovePost
-        || command instanceof Command.RemoveMessage
-        || command instanceof Command.RemovePicture
-        || command instanceof Command.RemoveUser
-        || command instanceof Command.SetGroup
-        || command instanceof Command.SetMembership
-        || command instanceof Command.SetProfile;
+    return command.allows(Sender.ADMINISTRATOR);
   }
 
   /** Tells whether the entry's own user has sent it. */

@@ -169,8 +169,7 @@ public final class EntryCodec {
   }
 
   private static boolean isMadeByReplicas(Command command) {
-    return command instanceof Command.Register
-        || command instanceof Command.RaiseFormat
+    return command.allows(Mark.Sender.REPLICA)
         || command instanceof Command.RemovedPost
         || command instanceof Command.Post post && post.editedMs() != 0
         || command instanceof Command.EditPost edit && edit.removed()

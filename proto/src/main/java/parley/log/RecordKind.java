@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * The kinds of records that users and groups keep in the log. A new kind is one line here, and
- * needs no new log format. Its number is stored, so it is never changed or reused. The limits may
+ * needs a log format that no release has, because older replicas refuse to read it. Its number is stored, so it is never changed or reused. The limits may
  * change between releases.
  *
  * <p>Every replica keeps all records in memory, so mass data belongs in the posting index. A value
@@ -14,32 +14,32 @@ import java.util.Optional;
  */
 public enum RecordKind {
   /** A list of people, by its id. */
-  LIST(1, 50, 8_192, Readers.OWNER),
+  LIST(1, 50, 8_192, Readers.OWNER, EntryCodec.RECORD_FORMAT),
   /** A filter with its keywords, by its id. */
-  FILTER(2, 100, 8_192, Readers.OWNER),
+  FILTER(2, 100, 8_192, Readers.OWNER, EntryCodec.RECORD_FORMAT),
   /** All followed hashtags, under key 0. */
-  FOLLOWED_TAGS(3, 1, 20_480, Readers.OWNER),
+  FOLLOWED_TAGS(3, 1, 20_480, Readers.OWNER, EntryCodec.RECORD_FORMAT),
   /** A muted thread, by the index of its first post. */
-  MUTED_THREAD(4, 1_000, 16, Readers.OWNER),
+  MUTED_THREAD(4, 1_000, 16, Readers.OWNER, EntryCodec.RECORD_FORMAT),
   /** The defaults for new posts and the language of notifications, under key 0. */
-  PREFERENCES(5, 1, 1_024, Readers.OWNER),
+  PREFERENCES(5, 1, 1_024, Readers.OWNER, EntryCodec.RECORD_FORMAT),
   /** A request to be notified of each post of a user or a group, by its id. */
-  POST_ALERT(6, 200, 16, Readers.OWNER),
+  POST_ALERT(6, 200, 16, Readers.OWNER, EntryCodec.RECORD_FORMAT),
   /** A private note on a user, by that user's id. */
-  NOTE(7, 200, 8_192, Readers.OWNER),
+  NOTE(7, 200, 8_192, Readers.OWNER, EntryCodec.RECORD_FORMAT),
   /** The refresh token from a sign-on provider, under key 0. */
-  REFRESH_TOKEN(8, 1, 16_384, Readers.HOSTS),
+  REFRESH_TOKEN(8, 1, 16_384, Readers.HOSTS, EntryCodec.SIGN_ON_FORMAT),
   /** A group that is kept out of the home timeline, by its id. The value is not empty. */
-  HIDDEN_GROUP(9, 2_000, 16, Readers.OWNER),
+  HIDDEN_GROUP(9, 2_000, 16, Readers.OWNER, EntryCodec.GROUP_FORMAT),
   /** The index up to which a group is read, as an Int64Value, by the group's id. */
-  GROUP_READ(10, 2_000, 20, Readers.OWNER),
+  GROUP_READ(10, 2_000, 20, Readers.OWNER, EntryCodec.GROUP_FORMAT),
   /** A pinned post of a user or a group, by its index. It has no value. */
-  PIN(11, 5, 0, Readers.OWNER),
+  PIN(11, 5, 0, Readers.OWNER, EntryCodec.POLL_FORMAT),
   /**
    * Each write under key 0 asks the primary's frontend to check the owner at the sign-on provider.
    * The value has the ids of the newest logout tokens, separated by spaces.
    */
-  SIGN_ON_CHECK(12, 1, 1_024, Readers.HOSTS);
+  SIGN_ON_CHECK(12, 1, 1_024, Readers.HOSTS, EntryCodec.SIGN_ON_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {
@@ -53,17 +53,34 @@ public enum RecordKind {
   private final int limit;
   private final int valueBytesMax;
   private final Readers readers;
+  private final int format;
 
-  RecordKind(int number, int limit, int valueBytesMax, Readers readers) {
+  RecordKind(int number, int limit, int valueBytesMax, Readers readers, int format) {
     this.number = number;
     this.limit = limit;
     this.valueBytesMax = valueBytesMax;
     this.readers = readers;
+    this.format = format;
   }
 
   /** Finds the kind with a number. Empty for the kinds of later releases. */
   public static Optional<RecordKind> of(int number) {
     return Arrays.stream(values()).filter(kind -> kind.number == number).findFirst();
+  }
+
+  /** Returns the kind that a command writes, if a log of this format cannot have it yet. */
+  public static Optional<RecordKind> missingFor(Command command, int logFormat) {
+    return command instanceof Command.RecordWrite write ? of(write.kind()).filter(kind -> !kind.existsIn(logFormat)) : Optional.empty();
+  }
+
+  /** Returns the first log format whose hosts all know this kind. */
+  public int format() {
+    return format;
+  }
+
+  /** Returns whether a log of this format has the kind. If not, frontends read no such records and refuse to write them. */
+  public boolean existsIn(int logFormat) {
+    return logFormat >= format;
   }
 
   public int number() {

@@ -48,6 +48,24 @@ class LogSchemaTest {
   }
 
   @Test
+  void everyCommandNamesItsSenders() {
+    for (FieldDescriptor command : COMMANDS) {
+      assertThat(command.getMessageType().getOptions().getExtension(LogOptions.sentBy))
+          .as("option (sent_by) of %s", command.getMessageType().getName())
+          .containsAnyOf(Mark.Sender.REPLICA, Mark.Sender.FRONTEND, Mark.Sender.ACTING_USER, Mark.Sender.AUTHENTICATED_USER, Mark.Sender.ADMINISTRATOR);
+    }
+  }
+
+  @Test
+  void noRecordKindIsAddedToAReleasedFormat() {
+    for (RecordKind kind : RecordKind.values()) {
+      boolean isReleased = kind.number() <= RecordKind.SIGN_ON_CHECK.number();
+      assertThat(kind.format()).as("the format of %s", kind)
+          .isBetween(isReleased ? EntryCodec.RECORD_FORMAT : EntryCodec.MODERATION_FORMAT + 1, EntryCodec.FORMAT);
+    }
+  }
+
+  @Test
   void everyTextSaysWhetherItIsErased() {
     assertNoField(
         field -> isText(field) && field.holds() == Mark.Content.UNMARKED,

@@ -1,9 +1,11 @@
 package parley.frontend.call;
 
+import java.util.function.IntSupplier;
 import parley.frontend.replicas.CommandLane;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.GroupRef;
+import parley.log.RecordKind;
 
 /**
  * Tells the log who sends the commands of a lane. Only this class makes deeds. Owned by the loop.
@@ -12,7 +14,7 @@ import parley.log.GroupRef;
  * @param rule the reason for deeds, see {@link Deed}
  */
 record CommandSender(
-    AccessControl access, Principal principal, String host, int rule, Destination to)
+    AccessControl access, IntSupplier logFormat, Principal principal, String host, int rule, Destination to)
     implements CommandLane.Sender {
 
   /**
@@ -21,6 +23,9 @@ record CommandSender(
    */
   @Override
   public boolean isRefused(Command command) {
+    if (RecordKind.missingFor(command, logFormat.getAsInt()).isPresent()) {
+      return true;
+    }
     if (isAnnouncement(command) || Deed.isNeededFor(command)) {
       return deed(command).isNone();
     }

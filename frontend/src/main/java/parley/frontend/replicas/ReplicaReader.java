@@ -15,6 +15,7 @@ import parley.frontend.loop.FrontendLoop;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Identity;
+import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.store.AccountReply;
 import parley.proto.store.AccountRequest;
@@ -163,9 +164,9 @@ public final class ReplicaReader {
     return replicas.logFormat() >= EntryCodec.COMMUNITY_FORMAT;
   }
 
-  /** Returns whether the log may have records. */
-  boolean knowRecords() {
-    return replicas.logFormat() >= EntryCodec.RECORD_FORMAT;
+  /** Returns whether the log may have records of this kind. */
+  boolean know(RecordKind kind) {
+    return kind.existsIn(replicas.logFormat());
   }
 
   boolean knowGroups() {

@@ -7,9 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.delivery.AppliedRun;
 import parley.frontend.delivery.AppliedTimeline;
+import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
 import parley.log.CommunitySettings;
 import parley.log.EntryCodec;
+import parley.log.RecordKind;
 import parley.proto.store.CommunityReply;
 import parley.proto.store.CommunityRequest;
 import parley.proto.store.StoreGrpc;
@@ -60,6 +62,16 @@ public final class TimelineTail {
     this.replicas = replicas;
     this.decoder = decoder;
     this.timeline = timeline;
+    // The first record of a kind can arrive before a replica reports the new format.
+    timeline.onNotices(new NoticeListener() {
+@Override
+public void onRemoved(String author, long post) {}
+
+      @Override
+      public void onRecordChanged(String owner, RecordKind kind, long key) {
+        replicas.onLogFormat(kind.format());
+      }
+    });
   }
 
   /** Starts as soon as a replica is up to date. */

@@ -22,25 +22,21 @@ public final class LastingCommands {
    * post and the author. A follow must still last. A report lasts until it is closed.
    */
   public boolean has(long index, Command command) {
-    if (command instanceof Command.Report) {
-      return !removals.hasText(index);
-    }
-    if (command instanceof Command.RemovedPost
-        || command instanceof Command.TalkMessage message && message.removed()
-        || removals.hasText(index)
-        || !graph.isThere(graph.idAt(command.user(), index))) {
-      return false;
-    }
-    if (command instanceof Command.React react) {
-      return !removals.hasText(react.index()) && isUser(react.author());
-    }
-    if (command instanceof Command.Vote vote) {
-      return !removals.hasText(vote.index()) && isUser(vote.author());
-    }
-    return !(command instanceof Command.Follow follow)
-        || isUser(follow.followee())
-            && graph.followsSince(graph.id(follow.follower()), graph.id(follow.followee()))
-                == index;
+    return switch (command.commandCase()) {
+      case REPORT -> !removals.hasText(index);
+      case POST -> command instanceof Command.Post && isKept(index, command);
+      case MESSAGE -> !((Command.TalkMessage) command).removed() && isKept(index, command);
+      case REACT -> {
+        Command.React react = (Command.React) command;
+        yield isKept(index, react) && hasPost(react.index(), react.author());
+      }
+      case VOTE -> {
+        Command.Vote vote = (Command.Vote) command;
+        yield isKept(index, vote) && hasPost(vote.index(), vote.author());
+      }
+      case FOLLOW -> isKept(index, command) && stillFollows(index, (Command.Follow) command);
+      case REGISTER, CREATE_USER, UNFOLLOW, REMOVE_POST, REMOVE_USER, SET_PROFILE, SET_PASSWORD, ADD_TOKEN, REMOVE_TOKEN, MARK_READ, RAISE_FORMAT, MUTE, ADD_PICTURE, REMOVE_PICTURE, SET_COMMUNITY, SET_STANDING, ADD_LINKS, REMOVE_LINKS, CLOSE_REPORT, REMOVE_MESSAGE, LEAVE_TALK, SET_PUSH, MARK_PUSHED, SET_PUSH_KEY, EDIT_POST, SET_JOIN_REASON, USE_LINK, PUT, DROP, CREATE_GROUP, SET_GROUP, SET_MEMBERSHIP, COMMAND_NOT_SET -> isKept(index, command);
+    };
   }
 
   /**
@@ -52,6 +48,18 @@ public final class LastingCommands {
       return graph.groups().of(graph.id(set.member()), entry.group().id()).since() == index;
     }
     return entry.isAdministration() || has(index, entry.command());
+  }
+
+  private boolean isKept(long index, Command command) {
+    return !removals.hasText(index) && graph.isThere(graph.idAt(command.user(), index));
+  }
+
+  private boolean hasPost(long index, String author) {
+    return !removals.hasText(index) && isUser(author);
+  }
+
+  private boolean stillFollows(long index, Command.Follow follow) {
+    return isUser(follow.followee()) && graph.followsSince(graph.id(follow.follower()), graph.id(follow.followee())) == index;
   }
 
   private boolean isUser(String name) {

@@ -5,9 +5,10 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.Standing;
+import parley.proto.store.Mark.Sender;
 
 /**
- * Decides whether the sender of an entry may send it. Frontends only say who has sent it. So from
+ * Decides whether the sender of an entry may send it, by the option {@code sent_by} in {@code log.proto}. Frontends only say who has sent it. So from
  * the index of a suspension on, no command of that user takes effect, whatever a frontend believes.
  */
 final class Permissions {
@@ -28,17 +29,13 @@ final class Permissions {
 
   private boolean allowUser(Entry entry, int format) {
     Command command = entry.command();
-    if (Deed.isNeededFor(command)) {
-      return false;
-    }
-    // Frontends send these two for no user.
-    if (command instanceof Command.MarkPushed || command instanceof Command.SetPushKey) {
-      return true;
-    }
-    // A link is the proof of these two, and their outcomes judge it.
-    if (command instanceof Command.CreateUser
+    // The outcome of a SetPassword checks its link.
+    if (command.allows(Sender.FRONTEND)
         || command instanceof Command.SetPassword set && set.hasLink()) {
       return true;
+    }
+    if (!command.allows(Sender.ACTING_USER) && !command.allows(Sender.AUTHENTICATED_USER)) {
+      return false;
     }
     String user = command.user();
     // Not even a user without a password lets anybody act in a talk or a group.
@@ -46,7 +43,7 @@ final class Permissions {
         !entry.authenticated()
             && !command.revealsTalk()
             && entry.group().isNone()
-            && !(command instanceof Command.CreateGroup)
+            && command.allows(Sender.ACTING_USER)
             && !community.isClosed()
             && !graph.account(graph.id(user)).isProtected();
     return (entry.authenticated() || isAnybodys) && fits(community.standing(user), command, format);
@@ -58,16 +55,8 @@ final class Permissions {
   private static boolean fits(Standing standing, Command command, int format) {
     return switch (standing) {
       case MEMBER, ADMINISTRATOR -> true;
-      case SUSPENDED ->
-          command instanceof Command.SetPassword
-              || command instanceof Command.Unfollow && format >= EntryCodec.SAFEGUARD_FORMAT;
-      case WAITING ->
-          command instanceof Command.SetPassword
-              || command instanceof Command.AddToken
-              || command instanceof Command.RemoveToken
-              || command instanceof Command.SetJoinReason
-              || command instanceof Command.UseLink
-              || command instanceof Command.RemoveUser;
+      case SUSPENDED -> command.allows(Sender.SUSPENDED_USER) && (format >= EntryCodec.SAFEGUARD_FORMAT || !(command instanceof Command.Unfollow));
+      case WAITING -> command.allows(Sender.WAITING_USER);
     };
   }
 
@@ -81,8 +70,7 @@ final class Permissions {
     boolean isForManagers =
         !entry.group().isNone()
             && (entry.isAnnouncement()
-                || command instanceof Command.RemovePost
-                || command instanceof Command.RemoveLinks);
+                || command.allows(Sender.MANAGER));
     return Deed.isHost(by)
         || isAdministrator(by) && !needsHost(command)
         || isForManagers && community.standing(by).isMember();

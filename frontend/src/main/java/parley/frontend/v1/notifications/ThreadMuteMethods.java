@@ -11,7 +11,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.talks.TalkReader;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.v1.MuteThreadRequest;
 import parley.proto.v1.MuteThreadResponse;
@@ -24,13 +23,11 @@ public record ThreadMuteMethods(TalkReader talks) {
           Rpc.of(
                   ParleyGrpc.getMuteThreadMethod(),
                   "PUT /v1/users/{user}/muted-threads/{index}",
-                  ThreadMuteMethods::mute)
-              .since(EntryCodec.RECORD_FORMAT),
+                  ThreadMuteMethods::mute),
           Rpc.of(
                   ParleyGrpc.getUnmuteThreadMethod(),
                   "DELETE /v1/users/{user}/muted-threads/{index}",
-                  ThreadMuteMethods::unmute)
-              .since(EntryCodec.RECORD_FORMAT));
+                  ThreadMuteMethods::unmute));
 
   private static final OwnRecords.Type<Empty> MUTES =
       new OwnRecords.Type<>(RecordKind.MUTED_THREAD, Empty.parser(), "muted threads");

@@ -13,7 +13,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.RequestIds;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.v1.CreateFilterRequest;
 import parley.proto.v1.DeleteFilterRequest;
@@ -37,18 +36,15 @@ public record FilterMethods(RandomGenerator random) {
           Rpc.of(
                   ParleyGrpc.getCreateFilterMethod(),
                   "POST /v1/users/{user}/filters",
-                  FilterMethods::create)
-              .since(EntryCodec.RECORD_FORMAT),
+                  FilterMethods::create),
           Rpc.of(
                   ParleyGrpc.getUpdateFilterMethod(),
                   "PATCH /v1/users/{user}/filters/{id}",
-                  FilterMethods::update)
-              .since(EntryCodec.RECORD_FORMAT),
+                  FilterMethods::update),
           Rpc.of(
                   ParleyGrpc.getDeleteFilterMethod(),
                   "DELETE /v1/users/{user}/filters/{id}",
-                  FilterMethods::delete)
-              .since(EntryCodec.RECORD_FORMAT));
+                  FilterMethods::delete));
 
   static final OwnRecords.Type<Filter> FILTERS =
       new OwnRecords.Type<>(RecordKind.FILTER, Filter.parser(), "filters");

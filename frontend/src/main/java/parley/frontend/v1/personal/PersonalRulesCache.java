@@ -27,9 +27,6 @@ public final class PersonalRulesCache implements NoticeListener {
   private final Cache<String, PersonalRules> cached = Memo.create((user, rules) -> rules.bytes());
   private final Map<String, Load> loads = new HashMap<>();
 
-  /** The timeline can bring the first pin before this frontend learns of the new format. */
-  private boolean hasSeenPin;
-
   /** Create it before the listeners that read from it, so that it learns of each change first. */
   public PersonalRulesCache(FrontendServices services) {
     this.services = services;
@@ -53,7 +50,6 @@ public final class PersonalRulesCache implements NoticeListener {
 
   @Override
   public void onRecordChanged(String owner, RecordKind kind, long key) {
-    hasSeenPin |= kind == RecordKind.PIN;
     if (PersonalRules.KINDS.contains(kind)) {
       invalidate(owner);
     }
@@ -64,13 +60,6 @@ public final class PersonalRulesCache implements NoticeListener {
     if (post == 0) {
       invalidate(author);
     }
-  }
-
-  /** Returns the kinds that all replicas know, because they refuse a request with any other. */
-  private List<RecordKind> kinds() {
-    return hasSeenPin || services.knows(EntryCodec.POLL_FORMAT)
-        ? PersonalRules.KINDS
-        : PersonalRules.KINDS.stream().filter(kind -> kind != RecordKind.PIN).toList();
   }
 
   private void invalidate(String user) {
@@ -96,7 +85,7 @@ public final class PersonalRulesCache implements NoticeListener {
           .as(Reader.HOST)
           .records(
               user,
-              kinds(),
+              PersonalRules.KINDS,
               List.of(),
               asOf,
               new ReplicaCallback<>(this::keepIfWanted, records -> onAnswer(records, asOf)));

@@ -7,7 +7,6 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.RecordKind;
 import parley.proto.v1.GetPreferencesRequest;
@@ -28,8 +27,7 @@ public record PreferenceMethods() {
           Rpc.of(
                   ParleyGrpc.getUpdatePreferencesMethod(),
                   "PATCH /v1/users/{user}/preferences",
-                  PreferenceMethods::update)
-              .since(EntryCodec.RECORD_FORMAT));
+                  PreferenceMethods::update));
 
   static final OwnRecords.Type<Preferences> PREFERENCES =
       new OwnRecords.Type<>(RecordKind.PREFERENCES, Preferences.parser(), "preferences");

@@ -17,7 +17,6 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListRelationshipsRequest;
@@ -41,8 +40,7 @@ public record RelationshipMethods() {
           Rpc.of(
                   ParleyGrpc.getUpdateRelationshipMethod(),
                   "PATCH /v1/users/{user}/relationships/{other}",
-                  RelationshipMethods::update)
-              .since(EntryCodec.RECORD_FORMAT));
+                  RelationshipMethods::update));
 
   private static final OwnRecords.Type<StringValue> NOTES =
       new OwnRecords.Type<>(RecordKind.NOTE, StringValue.parser(), "notes");

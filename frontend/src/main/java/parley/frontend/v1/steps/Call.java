@@ -31,6 +31,7 @@ import parley.frontend.replicas.ReplicaCallback;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
+import parley.log.RecordKind;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -299,7 +300,12 @@ public final class Call implements PendingCall {
         then ->
             send.accept(
                 (command, outcome, index) -> {
-                  all.add(new CommandResult(caller(), command, outcome, index));
+Optional<RecordKind> missing = RecordKind.missingFor(command, services.logFormat().getAsInt());
+if (missing.isPresent()) {
+unary.fail(FrontendServices.notYet(missing.get().format()));
+return;
+}
+all.add(new CommandResult(caller(), command, outcome, index));
                   if (all.size() == count) {
                     then.accept(all);
                   }

@@ -8,7 +8,6 @@ import parley.frontend.error.ApiError;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 import parley.log.TextLinks;
 import parley.proto.records.StoredTags;
@@ -32,8 +31,7 @@ public record TagMethods() {
           Rpc.of(
                   ParleyGrpc.getFollowTagMethod(),
                   "PUT /v1/users/{user}/tags/{tag}",
-                  TagMethods::follow)
-              .since(EntryCodec.RECORD_FORMAT),
+                  TagMethods::follow),
           Rpc.of(
               ParleyGrpc.getUnfollowTagMethod(),
               "DELETE /v1/users/{user}/tags/{tag}",

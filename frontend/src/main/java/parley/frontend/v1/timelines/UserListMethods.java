@@ -18,7 +18,6 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.RequestIds;
 import parley.frontend.v1.steps.Rpc;
-import parley.log.EntryCodec;
 import parley.log.ListRule;
 import parley.log.RecordKind;
 import parley.log.TextFolding;
@@ -48,18 +47,15 @@ public record UserListMethods() {
           Rpc.of(
                   ParleyGrpc.getCreateUserListMethod(),
                   "POST /v1/users/{user}/lists",
-                  UserListMethods::create)
-              .since(EntryCodec.RECORD_FORMAT),
+                  UserListMethods::create),
           Rpc.of(
                   ParleyGrpc.getUpdateUserListMethod(),
                   "PATCH /v1/users/{user}/lists/{id}",
-                  UserListMethods::update)
-              .since(EntryCodec.RECORD_FORMAT),
+                  UserListMethods::update),
           Rpc.of(
                   ParleyGrpc.getDeleteUserListMethod(),
                   "DELETE /v1/users/{user}/lists/{id}",
-                  UserListMethods::delete)
-              .since(EntryCodec.RECORD_FORMAT));
+                  UserListMethods::delete));
 
   private static final OwnRecords.Type<StoredList> LISTS =
       new OwnRecords.Type<>(RecordKind.LIST, StoredList.parser(), "lists");
