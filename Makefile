@@ -15,7 +15,7 @@ unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
 export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m -XX:ReservedCodeCacheSize=160m
 
 .DEFAULT_GOAL := build
-.PHONY: build run test lint verify system operations evaluation chaos simulate bench replay faults fuzz crash dist packages clean help
+.PHONY: build run test lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages clean help
 
 build: ## Build a runnable Parley in target/parley (the default)
 	@scripts/install_tools.sh
@@ -90,6 +90,9 @@ crash: build ## End a process that writes the log KILLS=400 times, in every way,
 	$(JAVA) -XX:+UseSerialGC -Xmx128m -cp "timeline-service/target/test-classes:$(HOME_BUILT)/lib/*" \
 	  $(if $(KILLS),-Dkills=$(KILLS)) $(if $(SEED),-Dseed=$(SEED)) \
 	  parley.timelineservice.store.Crash target/crash
+
+# For scripts that call it after a change. The first start of a new build lists and archives its classes.
+classes: build
 
 # An earlier build may have left other versions of libraries.
 dist: ## Build target/parley-VERSION.tar.gz and .deb, for hosts and clients

@@ -63,7 +63,7 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- ZooKeeper's own shell needs it; the version that ZooKeeper is built with. -->
     <commonsCli.version>1.5.0</commonsCli.version>
-    <jline.version>3.30.6</jline.version>
+    <jline.version>3.30.17</jline.version>
     <progressbar.version>0.10.2</progressbar.version>
     <!-- A patch release of the version that Curator's service discovery is built with. -->
     <jackson.version>2.18.10</jackson.version>

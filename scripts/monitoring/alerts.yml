@@ -102,7 +102,10 @@ groups:
           summary: "The clients of {{ $labels.instance }} read too slowly; soon those that hold most are disconnected."
 
       - alert: ParleyCertificateExpires
-        expr: parley_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        # Hosts of older releases report no threshold, and get 14 days.
+        expr: >-
+          parley_certificate_expiry_timestamp_seconds - time()
+          < (parley_certificate_warning_seconds or parley_certificate_expiry_timestamp_seconds * 0 + 14 * 86400)
         for: 1h
         labels: {severity: warning}
         annotations:

@@ -8,6 +8,14 @@ const FOLDER = new URL('../../../main/resources/parley/frontend/web/i18n/', impo
 
 export const LANGUAGES = readdirSync(FOLDER).flatMap(name => name.match(/^(.+)\.json$/)?.[1] ?? []);
 
+/** The languages that `Language.java` offers. Only their catalogues must be complete. */
+const SHIPPED = Array.from(
+  readFileSync(new URL('../../../main/java/parley/frontend/i18n/Language.java', import.meta.url), 'utf8').matchAll(
+    /\("([\w-]+)", "(?:ltr|rtl)"\)/g,
+  ),
+  match => match[1],
+);
+
 /** @param {string} language @returns {Catalogue} */
 export const read = language => JSON.parse(readFileSync(new URL(`${language}.json`, FOLDER), 'utf8'));
 
@@ -63,7 +71,7 @@ export function messageProblems(language, source, message) {
   }
   const problems = /'[{}#<']/.test(message) ? ["write ’, because ICU takes this ' for an escape"] : [];
   const original = parse(source);
-  const rules = new Intl.PluralRules(language);
+  const rules = new Intl.PluralRules(language.replaceAll('_', '-'));
   const allowed = rules.resolvedOptions().pluralCategories;
   // The "many" of French and Spanish is for whole millions, where "other" will do.
   const required = new Set(Array.from({ length: 1_000 }, (_, number) => rules.select(number)));
@@ -90,7 +98,10 @@ export function messageProblems(language, source, message) {
 
 /** Compares a catalogue with the English one. @param {string} language @param {Catalogue} sources */
 export function catalogueProblems(language, sources, catalogue = read(language)) {
-  return Object.keys({ ...sources, ...catalogue }).flatMap(key => {
+  const keys = SHIPPED.includes(language)
+    ? Object.keys({ ...sources, ...catalogue })
+    : Object.keys(catalogue).filter(key => catalogue[key] && sources[key]);
+  return keys.flatMap(key => {
     const problems = !sources[key]
       ? ['obsolete']
       : catalogue[key]

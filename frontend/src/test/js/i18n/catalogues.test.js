@@ -33,3 +33,9 @@ test('the checks find each kind of mistake', () => {
   assert.deepEqual(catalogueProblems('de', { a: 'a' }, { b: 'b' }), ['missing: a', 'obsolete: b']);
   assert.deepEqual(useProblems({ key: '{a}', values: [], place: 'x.js:1' }), ['x.js:1: pass a value for "a"']);
 });
+
+test('a language that is not shipped may be partial, but not wrong', () => {
+  const sources = { a: '{a}', b: 'b', c: 'c' };
+  assert.deepEqual(catalogueProblems('pt_BR', sources, { a: '{a}', b: '', old: 'x' }), []);
+  assert.deepEqual(catalogueProblems('pt_BR', sources, { a: 'a' }), ['expected [{a}], found []: a']);
+});

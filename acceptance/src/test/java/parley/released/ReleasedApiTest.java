@@ -25,9 +25,7 @@ public class ReleasedApiTest {
           REFUSING_ROUTE,
 
           // The router accepts a final slash without a route. ReleasedInterfaces calls this path.
-          "GET /api/v1/instance/",
-          // It regenerated a source file that only 0.1 has.
-          "make classes");
+          "GET /api/v1/instance/");
 
   @TestFactory
   List<DynamicTest> nothingIsMissing() throws Exception {

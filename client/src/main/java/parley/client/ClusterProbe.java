@@ -8,6 +8,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,9 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import parley.common.StatusWords;
 import parley.proto.v1.Cluster;
+import parley.proto.v1.Community;
 import parley.proto.v1.GetClusterRequest;
+import parley.proto.v1.GetCommunityRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.ParleyGrpc.ParleyFutureStub;
+import parley.proto.v1.Standing;
 import parley.proto.v1.UpdateUserRequest;
 
 /**
@@ -35,6 +39,8 @@ public final class ClusterProbe implements AutoCloseable {
    * command. The cluster then answers that the user does not exist.
    */
   private static final String NOBODY = "(check)";
+
+  private static final String SILENT = "its frontend: ";
 
   private final Map<ServerAddress, ManagedChannel> frontends = new LinkedHashMap<>();
   private final Trust trust;
@@ -111,6 +117,43 @@ public final class ClusterProbe implements AutoCloseable {
             .toList());
   }
 
+  /**
+   * Returns whether the community is closed or restricts joining, and has no administrator. False
+   * if no frontend tells the caller in time.
+   *
+   * @param status a result of this probe, which tells the frontends that can answer
+   */
+  public boolean lacksAdministrator(
+      ClusterStatus status, Duration within, Function<ServerAddress, String> authorization) {
+    if (status.primary().isEmpty() || status.isForStrangers()) {
+      return false;
+    }
+    List<ServerAddress> asked =
+        status.hosts().stream()
+            .filter(host -> !host.problem().startsWith(SILENT))
+            .map(ClusterStatus.Host::frontend)
+            .toList();
+    return ask(
+            asked,
+            within,
+            authorization,
+            stub -> stub.getCommunity(GetCommunityRequest.getDefaultInstance()))
+        .values()
+        .stream()
+        .filter(answer -> answer.status().isOk())
+        .map(Answer::message)
+        .anyMatch(ClusterProbe::showsNoAdministrator);
+  }
+
+  private static boolean showsNoAdministrator(Community community) {
+    // A closed community shows its administrators only to members.
+    return community.getAdministratorsCount() == 0
+        && (community.getReaders() == Community.Who.MEMBERS
+            ? community.getStanding() == Standing.MEMBER
+                || community.getStanding() == Standing.ADMINISTRATOR
+            : community.getJoiners() != Community.Who.EVERYBODY);
+  }
+
   private static ClusterStatus.Backups backups(Cluster.Host host) {
     Cluster.Backups backups = host.getBackups();
     return new ClusterStatus.Backups(
@@ -142,9 +185,18 @@ public final class ClusterProbe implements AutoCloseable {
       Duration within,
       Function<ServerAddress, String> authorization,
       Function<ParleyFutureStub, ListenableFuture<T>> question) {
+    return ask(frontends.keySet(), within, authorization, question);
+  }
+
+  private <T> Map<ServerAddress, Answer<T>> ask(
+      Collection<ServerAddress> asked,
+      Duration within,
+      Function<ServerAddress, String> authorization,
+      Function<ParleyFutureStub, ListenableFuture<T>> question) {
     Map<ServerAddress, CompletableFuture<Answer<T>>> calls = new LinkedHashMap<>();
-    frontends.forEach(
-        (address, channel) -> {
+    asked.forEach(
+        address -> {
+          ManagedChannel channel = frontends.get(address);
           // Connect now, not after gRPC's growing pauses.
           channel.resetConnectBackoff();
           CompletableFuture<Answer<T>> answer = new CompletableFuture<>();
@@ -216,7 +268,7 @@ public final class ClusterProbe implements AutoCloseable {
   /** Asks other hosts about a silent host. They know it by the address in {@code zoo.cfg}. */
   private static ClusterStatus.Host ofOthers(
       ServerAddress frontend, String silence, List<Cluster> views) {
-    String problem = "its frontend: " + silence;
+    String problem = SILENT + silence;
     ClusterStatus.Host best = new ClusterStatus.Host(frontend, 0, problem, "", 0, Optional.empty());
     for (Cluster view : views) {
       for (Cluster.Host host : view.getHostsList()) {

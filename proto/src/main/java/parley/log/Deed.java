@@ -34,7 +34,9 @@ public record Deed(String by, int rule, long timeMs) {
 
   /** Returns whether only administrators and hosts can send this command. */
   public static boolean isNeededFor(Command command) {
-    return isPossibleFor(command) && !command.allows(Sender.ACTING_USER) && !command.allows(Sender.AUTHENTICATED_USER);
+    return isPossibleFor(command)
+        && !command.allows(Sender.ACTING_USER)
+        && !command.allows(Sender.AUTHENTICATED_USER);
   }
 
   /** Returns whether administrators may send this command for any user. */

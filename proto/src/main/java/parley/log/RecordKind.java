@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /**
  * The kinds of records that users and groups keep in the log. A new kind is one line here, and
- * needs a log format that no release has, because older replicas refuse to read it. Its number is stored, so it is never changed or reused. The limits may
- * change between releases.
+ * needs a log format that no release has, because older replicas refuse to read it. Its number is
+ * stored, so it is never changed or reused. The limits may change between releases.
  *
  * <p>Every replica keeps all records in memory, so mass data belongs in the posting index. A value
  * is UTF-8 text or an encoded message, because a value of only zeros counts as erased.
@@ -70,7 +70,9 @@ public enum RecordKind {
 
   /** Returns the kind that a command writes, if a log of this format cannot have it yet. */
   public static Optional<RecordKind> missingFor(Command command, int logFormat) {
-    return command instanceof Command.RecordWrite write ? of(write.kind()).filter(kind -> !kind.existsIn(logFormat)) : Optional.empty();
+    return command instanceof Command.RecordWrite write
+        ? of(write.kind()).filter(kind -> !kind.existsIn(logFormat))
+        : Optional.empty();
   }
 
   /** Returns the first log format whose hosts all know this kind. */
@@ -78,7 +80,10 @@ public enum RecordKind {
     return format;
   }
 
-  /** Returns whether a log of this format has the kind. If not, frontends read no such records and refuse to write them. */
+  /**
+   * Returns whether a log of this format has the kind. If not, frontends read no such records and
+   * refuse to write them.
+   */
   public boolean existsIn(int logFormat) {
     return logFormat >= format;
   }

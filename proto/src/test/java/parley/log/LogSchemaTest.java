@@ -52,7 +52,12 @@ class LogSchemaTest {
     for (FieldDescriptor command : COMMANDS) {
       assertThat(command.getMessageType().getOptions().getExtension(LogOptions.sentBy))
           .as("option (sent_by) of %s", command.getMessageType().getName())
-          .containsAnyOf(Mark.Sender.REPLICA, Mark.Sender.FRONTEND, Mark.Sender.ACTING_USER, Mark.Sender.AUTHENTICATED_USER, Mark.Sender.ADMINISTRATOR);
+          .containsAnyOf(
+              Mark.Sender.REPLICA,
+              Mark.Sender.FRONTEND,
+              Mark.Sender.ACTING_USER,
+              Mark.Sender.AUTHENTICATED_USER,
+              Mark.Sender.ADMINISTRATOR);
     }
   }
 
@@ -60,8 +65,20 @@ class LogSchemaTest {
   void noRecordKindIsAddedToAReleasedFormat() {
     for (RecordKind kind : RecordKind.values()) {
       boolean isReleased = kind.number() <= RecordKind.SIGN_ON_CHECK.number();
-      assertThat(kind.format()).as("the format of %s", kind)
-          .isBetween(isReleased ? EntryCodec.RECORD_FORMAT : EntryCodec.MODERATION_FORMAT + 1, EntryCodec.FORMAT);
+      assertThat(kind.format())
+          .as("the format of %s", kind)
+          .isBetween(
+              isReleased ? EntryCodec.RECORD_FORMAT : EntryCodec.MODERATION_FORMAT + 1,
+              EntryCodec.FORMAT);
+    }
+  }
+
+  @Test
+  void aRecordCanBeWrittenFromTheFormatOfItsKindOn() {
+    for (RecordKind kind : RecordKind.values()) {
+      Command write = kind.drop("ann", 0, Command.RecordWrite.ANY);
+      assertThat(RecordKind.missingFor(write, kind.format() - 1)).contains(kind);
+      assertThat(RecordKind.missingFor(write, kind.format())).isEmpty();
     }
   }
 

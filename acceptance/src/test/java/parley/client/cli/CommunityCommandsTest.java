@@ -268,6 +268,29 @@ class CommunityCommandsTest extends ClusterCommandTest {
   }
 
   @Test
+  void joiningAgainSaysThatTheMemberIsSignedIn() {
+    store.setCommunity(true, Joiners.INVITED);
+    List<String> links = lines("invite --links 2" + onHost);
+    String join = "account dora --invitation ";
+    assertThat(pipe(PASSWORD, join + links.get(0)).out()).startsWith("created the account");
+    pipe(PASSWORD, join + links.get(0)).assertSays(1, "dora is already signed in here");
+    assertThat(pipe(PASSWORD, join + links.get(1)).out()).isEqualTo("signed in as dora\n");
+    assertThat(pipe(PASSWORD, "account ben --invitation " + links.get(1)).out())
+        .isEqualTo("signed in as ben\n");
+  }
+
+  @Test
+  void statusSaysThatAClosedCommunityHasNoAdministrator() {
+    assertThat(run("status" + onHost).out()).doesNotContain("administrator");
+    store.setCommunity(true, Joiners.INVITED);
+    assertThat(run("status" + onHost).out())
+        .contains("no administrator", "parley member NAME --administrator");
+    store.setStanding("anna", Standing.ADMINISTRATOR);
+    assertThat(run("status" + onHost).out()).doesNotContain("administrator");
+    assertThat(run("status").out()).doesNotContain("administrator");
+  }
+
+  @Test
   void aLinkWorksInCapitalsAndWithPunctuationButNotCutShort() {
     store.setCommunity(true, Joiners.INVITED);
     String link = lines("invite" + onHost).get(0);

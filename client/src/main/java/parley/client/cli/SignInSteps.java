@@ -74,9 +74,13 @@ final class SignInSteps {
   String withLink(String link)
       throws IOException, InterruptedException, ParleyException, UserError {
     try (ParleyClient client = callers.cluster().connect()) {
-      Offer offer =
-          ParleyClient.await(client.community().offer(link))
-              .orElseThrow(() -> new UserError(InvitationCode.explainRefusal(link)));
+      Optional<Offer> found = ParleyClient.await(client.community().offer(link));
+      if (found.isEmpty()) {
+        throw new UserError(
+            (hasStanding() ? name + " is already signed in here; " : "")
+                + InvitationCode.explainRefusal(link));
+      }
+      Offer offer = found.get();
       if (offer.forUser().isEmpty()) {
         return signUp(client, link);
       }
@@ -154,10 +158,27 @@ final class SignInSteps {
 
   private String signUp(ParleyClient client, String link)
       throws IOException, InterruptedException, ParleyException, UserError {
+    boolean wasSignedIn = hasStanding();
     String password = askNew();
     keep(() -> client.community().signUp(applicant, password, link, device()));
     hasCreated = true;
-    return "created the account " + name + ", and signed in";
+    // A repeated sign-up with the right password succeeds, too.
+    return wasSignedIn || hasOtherSignIns()
+        ? "signed in as " + name
+        : "created the account " + name + ", and signed in";
+  }
+
+  /** Tells whether this machine has a valid token of the user. */
+  private boolean hasStanding() throws IOException, InterruptedException, ParleyException {
+    try (ParleyClient client = callers.cluster().connectAs(name)) {
+      return Callers.overview(client).flatMap(Overview::standing).isPresent();
+    }
+  }
+
+  private boolean hasOtherSignIns() throws IOException, InterruptedException, ParleyException {
+    try (ParleyClient client = callers.cluster().connectAs(name)) {
+      return !isWaiting(client) && ParleyClient.await(client.accounts().signIns(name)).size() > 1;
+    }
   }
 
   private String howToJoin(Joiners joiners) {

@@ -89,6 +89,10 @@ record HostMetrics(
         certificate
             .map(shown -> shown.expiresMs() / MS_PER_SECOND)
             .orElse(Double.POSITIVE_INFINITY));
+    metrics.gauge(
+        "certificate_warning_seconds",
+        "How long before its expiry the certificate is overdue for renewal; 0 without one.",
+        certificate.map(PublicCertificate::warningPeriodMs).orElse(0L) / MS_PER_SECOND);
     if (!view.own().processes().isEmpty()) {
       metrics.gauge(
           "storage_damaged", "1 while the host's data needs repair.", view.own().damaged() ? 1 : 0);

@@ -4,13 +4,13 @@ import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.FluentIterable;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.LocalDateTime;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -43,8 +43,6 @@ import parley.proto.v1.ListRelationshipsRequest;
 import parley.proto.v1.ListTalksRequest;
 import parley.proto.v1.ListTalksResponse;
 import parley.proto.v1.ListUserListsRequest;
-import parley.proto.v1.ListUsersRequest;
-import parley.proto.v1.ListUsersResponse;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
@@ -183,20 +181,18 @@ public final class MemberArchive {
         ListBlockedResponse::getUsersList);
   }
 
-  /** A note can be about anyone, and no call lists the notes. */
   private void writeNotes(ArchiveWriter zip) throws IOException {
     zip.begin("notes.csv");
     zip.csvRow("Account address", "Note");
-    var users =
-        all(
-            ParleyGrpc.getListUsersMethod(),
-            ListUsersRequest.getDefaultInstance(),
-            ListUsersResponse::getUsersList);
-    Set<Long> written = new HashSet<>();
-    for (Contact contact : contacts(users.append(blocked()))) {
-      if (!contact.relationship.getNote().isEmpty() && written.add(contact.user.getId())) {
-        zip.csvRow(address(contact.user), contact.relationship.getNote().strip());
-      }
+    var request =
+        ListRelationshipsRequest.newBuilder().setUser(member).setIncludeNoted(true).build();
+    var notes =
+        Maps.uniqueIndex(
+            source.call(ParleyGrpc.getListRelationshipsMethod(), request).getRelationshipsList(),
+            Relationship::getId);
+    var noted = BatchGetUsersRequest.newBuilder().addAllIds(notes.keySet()).build();
+    for (User user : source.call(ParleyGrpc.getBatchGetUsersMethod(), noted).getUsersList()) {
+      zip.csvRow(address(user), notes.get(user.getId()).getNote().strip());
     }
   }
 

@@ -14,7 +14,12 @@ import parley.log.RecordKind;
  * @param rule the reason for deeds, see {@link Deed}
  */
 record CommandSender(
-    AccessControl access, IntSupplier logFormat, Principal principal, String host, int rule, Destination to)
+    AccessControl access,
+    IntSupplier logFormat,
+    Principal principal,
+    String host,
+    int rule,
+    Destination to)
     implements CommandLane.Sender {
 
   /**

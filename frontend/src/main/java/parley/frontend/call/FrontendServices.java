@@ -167,7 +167,10 @@ public record FrontendServices(
   /** Creates a lane with an operator's rights, whose deeds name {@link Deed#SIGN_ON}. */
   public CommandLane signOnCommands(GroupRef group, OutcomeListener listener) {
     Destination to = new Destination(group, !group.isNone());
-    return lane("", new CommandSender(access, logFormat, Principal.OPERATOR, Deed.SIGN_ON, 0, to), listener);
+    return lane(
+        "",
+        new CommandSender(access, logFormat, Principal.OPERATOR, Deed.SIGN_ON, 0, to),
+        listener);
   }
 
   private CommandLane lane(String host, CommandSender sender, OutcomeListener listener) {

@@ -166,6 +166,14 @@ public final class PublicCertificate {
     return shown().map(now -> now.getNotAfter().getTime()).orElse(0L);
   }
 
+  /**
+   * Returns how long before its expiry the certificate causes a warning, in milliseconds; 0 if
+   * there is none.
+   */
+  public long warningPeriodMs() {
+    return shown().map(PublicCertificate::warnMs).orElse(0L);
+  }
+
   static long lifeMs(X509Certificate certificate) {
     return certificate.getNotAfter().getTime() - certificate.getNotBefore().getTime();
   }

@@ -124,11 +124,14 @@ final class InstanceEndpoints {
     Community community = request.community();
     String contact = community.getContact();
     String text =
-        about(request, community)
+        community.getAbout()
             + (contact.isEmpty()
                 ? ""
                 : "\n\n" + Text.of("Contact: {contact}", contact).in(request.language()));
-    String html = Html.of(text, request.http().origin(), name -> Optional.empty());
+    String html =
+        text.isBlank()
+            ? ""
+            : Html.of(text.strip(), request.http().origin(), name -> Optional.empty());
     return Response.json(object("updated_at", null, "content", html));
   }
 

@@ -148,6 +148,9 @@ final class MissingFeatures {
     OPPOSITES.forEach((path, answer) -> routes.add("POST " + path, answer));
     routes.addImmediate(
         "GET /api/v1/instance/translation_languages", request -> Response.json(Json.object()));
+    routes.addImmediate(
+        "GET /api/v1/notifications/requests/merged",
+        request -> Response.json(Json.object("merged", true)));
     List.of("GET ", "PATCH ", "PUT ")
         .forEach(method -> routes.add(method + POLICY, MissingFeatures::notificationPolicy));
   }

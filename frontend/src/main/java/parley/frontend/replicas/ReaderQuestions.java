@@ -626,12 +626,16 @@ public final class ReaderQuestions {
   private void askRecords(
       RecordsRequest.Builder which, ReplicaCallback<?> callback, Consumer<RecordsReply> then) {
     // An older replica refuses the whole request if it does not know one of the kinds.
-    List<Integer> kinds = which.getKindsList().stream().filter(kind -> replicas.know(RecordKind.of(kind).orElseThrow())).toList();
+    List<Integer> kinds =
+        which.getKindsList().stream()
+            .filter(kind -> replicas.know(RecordKind.of(kind).orElseThrow()))
+            .toList();
     if (kinds.isEmpty()) {
       then.accept(RecordsReply.getDefaultInstance());
       return;
     }
-    RecordsRequest request = which.clearKinds().addAllKinds(kinds).setCaller(reader.caller()).build();
+    RecordsRequest request =
+        which.clearKinds().addAllKinds(kinds).setCaller(reader.caller()).build();
     replicas.<RecordsRequest, RecordsReply>ask(
         replicas.reads,
         reader,

@@ -63,15 +63,16 @@ public final class TimelineTail {
     this.decoder = decoder;
     this.timeline = timeline;
     // The first record of a kind can arrive before a replica reports the new format.
-    timeline.onNotices(new NoticeListener() {
-@Override
-public void onRemoved(String author, long post) {}
+    timeline.onNotices(
+        new NoticeListener() {
+          @Override
+          public void onRemoved(String author, long post) {}
 
-      @Override
-      public void onRecordChanged(String owner, RecordKind kind, long key) {
-        replicas.onLogFormat(kind.format());
-      }
-    });
+          @Override
+          public void onRecordChanged(String owner, RecordKind kind, long key) {
+            replicas.onLogFormat(kind.format());
+          }
+        });
   }
 
   /** Starts as soon as a replica is up to date. */

@@ -299,6 +299,14 @@ class PublicCertificateTest {
   }
 
   @Test
+  void metricHasAQuarterOfTheLifetimeAsItsThreshold() throws Exception {
+    assertThat(askByHttp(files.certificate(), "/metrics").lines())
+        .filteredOn(line -> line.startsWith("parley_certificate_warning_seconds "))
+        .map(line -> Double.parseDouble(line.substring(line.indexOf(' '))))
+        .containsExactly(TimeUnit.DAYS.toSeconds(DAYS) / 4.0);
+  }
+
+  @Test
   void metricSaysWhenTheCertificateExpires() throws Exception {
     String told =
         askByHttp(files.certificate(), "/metrics")

@@ -94,6 +94,16 @@ class ClosedCommunityTest extends MastodonTest {
   }
 
   @Test
+  void aNewCommunityHasNoDescriptionAndNoRequestsToMerge() throws Exception {
+    try (FakeCluster fresh = new FakeCluster()) {
+      Browser app = fresh.browser(1);
+      assertThat(fields(app.get("/api/v1/instance/extended_description"), "content")).isEmpty();
+      assertThat(fields(app.get("/api/v1/notifications/requests/merged"), "merged"))
+          .isEqualTo("true");
+    }
+  }
+
+  @Test
   void appsWorkAsBeforeUntilAllHostsKnowCommunities() throws Exception {
     try (FakeCluster upgrading = new FakeCluster()) {
       upgrading.store().setFormat(EntryCodec.COMMUNITY_FORMAT - 1);

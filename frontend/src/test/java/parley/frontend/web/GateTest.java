@@ -288,6 +288,7 @@ class GateTest {
       200 200 200 200 200 GET /api/v1/instance/languages
       200 200 200 200 200 GET /api/v1/instance/translation_languages
       200 200 200 200 200 GET /api/v1/notifications/requests
+      200 200 200 200 200 GET /api/v1/notifications/requests/merged
       200 200 200 200 200 GET /api/v1/suggestions
       200 200 200 200 200 GET /api/v1/trends
       200 401 403 200 200 GET /api/v1/lists

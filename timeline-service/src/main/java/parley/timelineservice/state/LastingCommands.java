@@ -35,7 +35,40 @@ public final class LastingCommands {
         yield isKept(index, vote) && hasPost(vote.index(), vote.author());
       }
       case FOLLOW -> isKept(index, command) && stillFollows(index, (Command.Follow) command);
-      case REGISTER, CREATE_USER, UNFOLLOW, REMOVE_POST, REMOVE_USER, SET_PROFILE, SET_PASSWORD, ADD_TOKEN, REMOVE_TOKEN, MARK_READ, RAISE_FORMAT, MUTE, ADD_PICTURE, REMOVE_PICTURE, SET_COMMUNITY, SET_STANDING, ADD_LINKS, REMOVE_LINKS, CLOSE_REPORT, REMOVE_MESSAGE, LEAVE_TALK, SET_PUSH, MARK_PUSHED, SET_PUSH_KEY, EDIT_POST, SET_JOIN_REASON, USE_LINK, PUT, DROP, CREATE_GROUP, SET_GROUP, SET_MEMBERSHIP, COMMAND_NOT_SET -> isKept(index, command);
+      case REGISTER,
+          CREATE_USER,
+          UNFOLLOW,
+          REMOVE_POST,
+          REMOVE_USER,
+          SET_PROFILE,
+          SET_PASSWORD,
+          ADD_TOKEN,
+          REMOVE_TOKEN,
+          MARK_READ,
+          RAISE_FORMAT,
+          MUTE,
+          ADD_PICTURE,
+          REMOVE_PICTURE,
+          SET_COMMUNITY,
+          SET_STANDING,
+          ADD_LINKS,
+          REMOVE_LINKS,
+          CLOSE_REPORT,
+          REMOVE_MESSAGE,
+          LEAVE_TALK,
+          SET_PUSH,
+          MARK_PUSHED,
+          SET_PUSH_KEY,
+          EDIT_POST,
+          SET_JOIN_REASON,
+          USE_LINK,
+          PUT,
+          DROP,
+          CREATE_GROUP,
+          SET_GROUP,
+          SET_MEMBERSHIP,
+          COMMAND_NOT_SET ->
+          isKept(index, command);
     };
   }
 
@@ -59,7 +92,8 @@ public final class LastingCommands {
   }
 
   private boolean stillFollows(long index, Command.Follow follow) {
-    return isUser(follow.followee()) && graph.followsSince(graph.id(follow.follower()), graph.id(follow.followee())) == index;
+    return isUser(follow.followee())
+        && graph.followsSince(graph.id(follow.follower()), graph.id(follow.followee())) == index;
   }
 
   private boolean isUser(String name) {

@@ -8,8 +8,9 @@ import parley.log.Standing;
 import parley.proto.store.Mark.Sender;
 
 /**
- * Decides whether the sender of an entry may send it, by the option {@code sent_by} in {@code log.proto}. Frontends only say who has sent it. So from
- * the index of a suspension on, no command of that user takes effect, whatever a frontend believes.
+ * Decides whether the sender of an entry may send it, by the option {@code sent_by} in {@code
+ * log.proto}. Frontends only say who has sent it. So from the index of a suspension on, no command
+ * of that user takes effect, whatever a frontend believes.
  */
 final class Permissions {
   private final SocialGraph graph;
@@ -55,7 +56,9 @@ final class Permissions {
   private static boolean fits(Standing standing, Command command, int format) {
     return switch (standing) {
       case MEMBER, ADMINISTRATOR -> true;
-      case SUSPENDED -> command.allows(Sender.SUSPENDED_USER) && (format >= EntryCodec.SAFEGUARD_FORMAT || !(command instanceof Command.Unfollow));
+      case SUSPENDED ->
+          command.allows(Sender.SUSPENDED_USER)
+              && (format >= EntryCodec.SAFEGUARD_FORMAT || !(command instanceof Command.Unfollow));
       case WAITING -> command.allows(Sender.WAITING_USER);
     };
   }
@@ -68,9 +71,7 @@ final class Permissions {
     }
     // GroupOutcomes checks that the sender is a manager.
     boolean isForManagers =
-        !entry.group().isNone()
-            && (entry.isAnnouncement()
-                || command.allows(Sender.MANAGER));
+        !entry.group().isNone() && (entry.isAnnouncement() || command.allows(Sender.MANAGER));
     return Deed.isHost(by)
         || isAdministrator(by) && !needsHost(command)
         || isForManagers && community.standing(by).isMember();

@@ -176,7 +176,14 @@ public final class TimelineFunctions {
     Command command = entry.command();
     return command instanceof Command.Post post && entry.group().isNone()
         ? new Object[] {
-          index, slot, kind(post), post.author(), null, post.text(), time(post), came(post.timeMs())
+          index,
+          slot,
+          kind(post),
+          post.author(),
+          other(entry),
+          post.text(),
+          time(post),
+          came(post.timeMs())
         }
         : new Object[] {index, slot, kind(command), name(entry), other(entry), null, null, null};
   }

@@ -52,9 +52,9 @@ public class ReleasedDataTest {
 
   /** Returns what the release showed in SQL, but for one cell on which releases disagree. */
   public static List<String> expectedSql(Release release) throws IOException {
-    // For a reply, 0.2 shows the answered author in the column "other", and 0.3 shows null.
+    // For a reply, "other" is the answered author, as in 0.2. 0.3 and 0.4 wrongly show null.
     return release.lines("sql.txt").stream()
-        .map(row -> row.replace("|post|bob|ann|", "|post|bob|null|"))
+        .map(row -> row.replace("|post|bob|null|@ann why?", "|post|bob|ann|@ann why?"))
         .toList();
   }
 

@@ -2,11 +2,14 @@ package parley.client.cli.status;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import parley.client.ClusterProbe;
 import parley.client.ClusterStatus;
@@ -47,6 +50,9 @@ import picocli.CommandLine.Option;
 public final class StatusCommand implements Callable<Integer> {
 
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J\u001b[3J";
+
+  /** A host that is cut off from the primary must not delay the table for longer. */
+  private static final Duration COMMUNITY_TIMEOUT = Duration.ofSeconds(2);
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
   @Mixin private TargetOption target;
@@ -111,18 +117,36 @@ public final class StatusCommand implements Callable<Integer> {
     for (OperatorKey key : target.keys(names)) {
       keys.put(key.frontend(), ClientOptions.DEFAULT.withOperatorKey(key.key()).authorization());
     }
-    ClusterStatus status =
-        probe.status(timeout, frontend -> keys.getOrDefault(frontend.toString(), ""));
+    ClusterStatus status = askAs(probe, frontend -> keys.getOrDefault(frontend.toString(), ""));
     // A frontend needs a primary to check a token, and people ask most when there is none.
     if (status.isForStrangers() && status.primary().isPresent()) {
       for (String token : TokenFile.ofThisUser().findAll(names)) {
         String authorization = ClientOptions.DEFAULT.withToken(token).authorization();
-        ClusterStatus whole = probe.status(timeout, frontend -> authorization);
+        ClusterStatus whole = askAs(probe, frontend -> authorization);
         if (!whole.isForStrangers() && whole.primary().isPresent()) {
           return whole;
         }
       }
     }
     return status;
+  }
+
+  private ClusterStatus askAs(ClusterProbe probe, Function<ServerAddress, String> authorization) {
+    ClusterStatus status = probe.status(timeout, authorization);
+    if (!probe.lacksAdministrator(
+        status, Collections.min(List.of(timeout, COMMUNITY_TIMEOUT)), authorization)) {
+      return status;
+    }
+    List<String> notices = new ArrayList<>(status.notices());
+    notices.add(
+        "The community has no administrator. On a host, run: parley member NAME --administrator");
+    return new ClusterStatus(
+        status.hosts(),
+        status.users(),
+        status.posts(),
+        status.lastChange(),
+        status.copies(),
+        status.backups(),
+        notices);
   }
 }

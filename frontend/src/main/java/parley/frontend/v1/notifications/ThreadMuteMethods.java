@@ -21,13 +21,13 @@ public record ThreadMuteMethods(TalkReader talks) {
   public static final List<Rpc<ThreadMuteMethods>> CALLS =
       List.of(
           Rpc.of(
-                  ParleyGrpc.getMuteThreadMethod(),
-                  "PUT /v1/users/{user}/muted-threads/{index}",
-                  ThreadMuteMethods::mute),
+              ParleyGrpc.getMuteThreadMethod(),
+              "PUT /v1/users/{user}/muted-threads/{index}",
+              ThreadMuteMethods::mute),
           Rpc.of(
-                  ParleyGrpc.getUnmuteThreadMethod(),
-                  "DELETE /v1/users/{user}/muted-threads/{index}",
-                  ThreadMuteMethods::unmute));
+              ParleyGrpc.getUnmuteThreadMethod(),
+              "DELETE /v1/users/{user}/muted-threads/{index}",
+              ThreadMuteMethods::unmute));
 
   private static final OwnRecords.Type<Empty> MUTES =
       new OwnRecords.Type<>(RecordKind.MUTED_THREAD, Empty.parser(), "muted threads");

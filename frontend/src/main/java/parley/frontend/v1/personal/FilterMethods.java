@@ -34,17 +34,17 @@ public record FilterMethods(RandomGenerator random) {
               "GET /v1/users/{user}/filters",
               FilterMethods::list),
           Rpc.of(
-                  ParleyGrpc.getCreateFilterMethod(),
-                  "POST /v1/users/{user}/filters",
-                  FilterMethods::create),
+              ParleyGrpc.getCreateFilterMethod(),
+              "POST /v1/users/{user}/filters",
+              FilterMethods::create),
           Rpc.of(
-                  ParleyGrpc.getUpdateFilterMethod(),
-                  "PATCH /v1/users/{user}/filters/{id}",
-                  FilterMethods::update),
+              ParleyGrpc.getUpdateFilterMethod(),
+              "PATCH /v1/users/{user}/filters/{id}",
+              FilterMethods::update),
           Rpc.of(
-                  ParleyGrpc.getDeleteFilterMethod(),
-                  "DELETE /v1/users/{user}/filters/{id}",
-                  FilterMethods::delete));
+              ParleyGrpc.getDeleteFilterMethod(),
+              "DELETE /v1/users/{user}/filters/{id}",
+              FilterMethods::delete));
 
   static final OwnRecords.Type<Filter> FILTERS =
       new OwnRecords.Type<>(RecordKind.FILTER, Filter.parser(), "filters");

@@ -25,9 +25,9 @@ public record PreferenceMethods() {
               "GET /v1/users/{user}/preferences",
               PreferenceMethods::get),
           Rpc.of(
-                  ParleyGrpc.getUpdatePreferencesMethod(),
-                  "PATCH /v1/users/{user}/preferences",
-                  PreferenceMethods::update));
+              ParleyGrpc.getUpdatePreferencesMethod(),
+              "PATCH /v1/users/{user}/preferences",
+              PreferenceMethods::update));
 
   static final OwnRecords.Type<Preferences> PREFERENCES =
       new OwnRecords.Type<>(RecordKind.PREFERENCES, Preferences.parser(), "preferences");

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import parley.frontend.call.InputRules;
 import parley.frontend.delivery.Followees;
@@ -38,9 +39,9 @@ public record RelationshipMethods() {
               "GET /v1/users/{user}/relationships",
               RelationshipMethods::list),
           Rpc.of(
-                  ParleyGrpc.getUpdateRelationshipMethod(),
-                  "PATCH /v1/users/{user}/relationships/{other}",
-                  RelationshipMethods::update));
+              ParleyGrpc.getUpdateRelationshipMethod(),
+              "PATCH /v1/users/{user}/relationships/{other}",
+              RelationshipMethods::update));
 
   private static final OwnRecords.Type<StringValue> NOTES =
       new OwnRecords.Type<>(RecordKind.NOTE, StringValue.parser(), "notes");
@@ -53,6 +54,11 @@ public record RelationshipMethods() {
     NamedUser user = call.user("user", request.getUser());
     InputRules.checkCount("ids", request.getIdsCount(), IDS_MAX, "users", "for one call");
     List<Long> keys = request.getIdsList().stream().map(id -> id - 1).toList();
+    if (request.getIncludeNoted()) {
+      Set<Long> noted = new TreeSet<>(NOTES.open(call, user).all().keySet());
+      keys.forEach(noted::remove);
+      keys = Stream.concat(keys.stream(), noted.stream()).toList();
+    }
     return ListRelationshipsResponse.newBuilder()
         .addAllRelationships(read(call, user, keys))
         .build();

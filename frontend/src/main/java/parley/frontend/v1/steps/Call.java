@@ -300,12 +300,13 @@ public final class Call implements PendingCall {
         then ->
             send.accept(
                 (command, outcome, index) -> {
-Optional<RecordKind> missing = RecordKind.missingFor(command, services.logFormat().getAsInt());
-if (missing.isPresent()) {
-unary.fail(FrontendServices.notYet(missing.get().format()));
-return;
-}
-all.add(new CommandResult(caller(), command, outcome, index));
+                  Optional<RecordKind> missing =
+                      RecordKind.missingFor(command, services.logFormat().getAsInt());
+                  if (missing.isPresent()) {
+                    unary.fail(FrontendServices.notYet(missing.get().format()));
+                    return;
+                  }
+                  all.add(new CommandResult(caller(), command, outcome, index));
                   if (all.size() == count) {
                     then.accept(all);
                   }

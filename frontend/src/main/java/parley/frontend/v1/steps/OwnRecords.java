@@ -20,7 +20,8 @@ import parley.log.RecordKind;
 import parley.proto.v1.ErrorReason;
 
 /**
- * Reads and changes one owner's records of one kind, in a blocking handler. Until the log has the kind's format, reads are empty and writes fail with {@code UPGRADE_PENDING}.
+ * Reads and changes one owner's records of one kind, in a blocking handler. Until the log has the
+ * kind's format, reads are empty and writes fail with {@code UPGRADE_PENDING}.
  *
  * @param <T> the message in each value. Its field numbers are stored, so they never change
  */

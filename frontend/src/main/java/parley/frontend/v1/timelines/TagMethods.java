@@ -29,9 +29,9 @@ public record TagMethods() {
               TagMethods::list),
           Rpc.of(ParleyGrpc.getGetTagMethod(), "GET /v1/users/{user}/tags/{tag}", TagMethods::get),
           Rpc.of(
-                  ParleyGrpc.getFollowTagMethod(),
-                  "PUT /v1/users/{user}/tags/{tag}",
-                  TagMethods::follow),
+              ParleyGrpc.getFollowTagMethod(),
+              "PUT /v1/users/{user}/tags/{tag}",
+              TagMethods::follow),
           Rpc.of(
               ParleyGrpc.getUnfollowTagMethod(),
               "DELETE /v1/users/{user}/tags/{tag}",

@@ -45,17 +45,17 @@ public record UserListMethods() {
               "GET /v1/users/{user}/lists/{id}",
               UserListMethods::get),
           Rpc.of(
-                  ParleyGrpc.getCreateUserListMethod(),
-                  "POST /v1/users/{user}/lists",
-                  UserListMethods::create),
+              ParleyGrpc.getCreateUserListMethod(),
+              "POST /v1/users/{user}/lists",
+              UserListMethods::create),
           Rpc.of(
-                  ParleyGrpc.getUpdateUserListMethod(),
-                  "PATCH /v1/users/{user}/lists/{id}",
-                  UserListMethods::update),
+              ParleyGrpc.getUpdateUserListMethod(),
+              "PATCH /v1/users/{user}/lists/{id}",
+              UserListMethods::update),
           Rpc.of(
-                  ParleyGrpc.getDeleteUserListMethod(),
-                  "DELETE /v1/users/{user}/lists/{id}",
-                  UserListMethods::delete));
+              ParleyGrpc.getDeleteUserListMethod(),
+              "DELETE /v1/users/{user}/lists/{id}",
+              UserListMethods::delete));
 
   private static final OwnRecords.Type<StoredList> LISTS =
       new OwnRecords.Type<>(RecordKind.LIST, StoredList.parser(), "lists");

@@ -175,4 +175,24 @@ class PersonalRecordsTest {
       assertThat(older.store().calls("Records")).isZero();
     }
   }
+
+  @Test
+  void notedUsersFollowTheRequestedOnes() {
+    try (FakeCluster own = new FakeCluster()) {
+      ParleyClient client = own.parleyClient(1, "Bearer " + own.store().signUp("bob"));
+      own.store().createUsers("second", "third", "fourth");
+      client.call(
+          ParleyGrpc.getUpdateRelationshipMethod(), "user: 'bob' other: 'second' note: 'a'");
+      client.call(
+          ParleyGrpc.getUpdateRelationshipMethod(), "user: 'bob' other: 'fourth' note: 'b'");
+      assertThat(
+              client
+                  .call(
+                      ParleyGrpc.getListRelationshipsMethod(),
+                      "user: 'bob' ids: 4 include_noted: true")
+                  .getRelationshipsList())
+          .map(found -> found.getId() + found.getNote())
+          .containsExactly("4b", "2a");
+    }
+  }
 }
