@@ -3,6 +3,7 @@ package parley.timelineservice.state;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.GroupRole;
+import parley.log.Lifetime;
 
 /**
  * Decides which commands of the timeline still count for readers. Later commands remove or end
@@ -22,7 +23,7 @@ public final class LastingCommands {
    * post and the author. A follow must still last. A report lasts until it is closed.
    */
   public boolean has(long index, Command command) {
-    return switch (command.commandCase()) {
+    return switch (Lifetime.of(command)) {
       case REPORT -> !removals.hasText(index);
       case POST -> command instanceof Command.Post && isKept(index, command);
       case MESSAGE -> !((Command.TalkMessage) command).removed() && isKept(index, command);
@@ -35,40 +36,7 @@ public final class LastingCommands {
         yield isKept(index, vote) && hasPost(vote.index(), vote.author());
       }
       case FOLLOW -> isKept(index, command) && stillFollows(index, (Command.Follow) command);
-      case REGISTER,
-          CREATE_USER,
-          UNFOLLOW,
-          REMOVE_POST,
-          REMOVE_USER,
-          SET_PROFILE,
-          SET_PASSWORD,
-          ADD_TOKEN,
-          REMOVE_TOKEN,
-          MARK_READ,
-          RAISE_FORMAT,
-          MUTE,
-          ADD_PICTURE,
-          REMOVE_PICTURE,
-          SET_COMMUNITY,
-          SET_STANDING,
-          ADD_LINKS,
-          REMOVE_LINKS,
-          CLOSE_REPORT,
-          REMOVE_MESSAGE,
-          LEAVE_TALK,
-          SET_PUSH,
-          MARK_PUSHED,
-          SET_PUSH_KEY,
-          EDIT_POST,
-          SET_JOIN_REASON,
-          USE_LINK,
-          PUT,
-          DROP,
-          CREATE_GROUP,
-          SET_GROUP,
-          SET_MEMBERSHIP,
-          COMMAND_NOT_SET ->
-          isKept(index, command);
+      case UNTIL_REMOVED -> isKept(index, command);
     };
   }
 

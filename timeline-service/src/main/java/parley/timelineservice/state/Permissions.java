@@ -4,8 +4,8 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.SentBy;
 import parley.log.Standing;
-import parley.proto.store.Mark.Sender;
 
 /**
  * Decides whether the sender of an entry may send it, by the option {@code sent_by} in {@code
@@ -31,11 +31,11 @@ final class Permissions {
   private boolean allowUser(Entry entry, int format) {
     Command command = entry.command();
     // The outcome of a SetPassword checks its link.
-    if (command.allows(Sender.FRONTEND)
+    if (SentBy.FRONTEND.maySend(command)
         || command instanceof Command.SetPassword set && set.hasLink()) {
       return true;
     }
-    if (!command.allows(Sender.ACTING_USER) && !command.allows(Sender.AUTHENTICATED_USER)) {
+    if (!SentBy.ACTING_USER.maySend(command) && !SentBy.AUTHENTICATED_USER.maySend(command)) {
       return false;
     }
     String user = command.user();
@@ -44,7 +44,7 @@ final class Permissions {
         !entry.authenticated()
             && !command.revealsTalk()
             && entry.group().isNone()
-            && command.allows(Sender.ACTING_USER)
+            && SentBy.ACTING_USER.maySend(command)
             && !community.isClosed()
             && !graph.account(graph.id(user)).isProtected();
     return (entry.authenticated() || isAnybodys) && fits(community.standing(user), command, format);
@@ -57,9 +57,9 @@ final class Permissions {
     return switch (standing) {
       case MEMBER, ADMINISTRATOR -> true;
       case SUSPENDED ->
-          command.allows(Sender.SUSPENDED_USER)
+          SentBy.SUSPENDED_USER.maySend(command)
               && (format >= EntryCodec.SAFEGUARD_FORMAT || !(command instanceof Command.Unfollow));
-      case WAITING -> command.allows(Sender.WAITING_USER);
+      case WAITING -> SentBy.WAITING_USER.maySend(command);
     };
   }
 
@@ -71,7 +71,7 @@ final class Permissions {
     }
     // GroupOutcomes checks that the sender is a manager.
     boolean isForManagers =
-        !entry.group().isNone() && (entry.isAnnouncement() || command.allows(Sender.MANAGER));
+        !entry.group().isNone() && (entry.isAnnouncement() || SentBy.MANAGER.maySend(command));
     return Deed.isHost(by)
         || isAdministrator(by) && !needsHost(command)
         || isForManagers && community.standing(by).isMember();

@@ -38,6 +38,7 @@ final class TerminalLines implements LineSource {
   private String begun = "";
   // The reader of the line that is being typed. Posts are shown above that line.
   private volatile LineReader current;
+  private volatile boolean closed;
 
   private TerminalLines(Terminal terminal, Completer completer) {
     this.terminal = terminal;
@@ -140,7 +141,14 @@ final class TerminalLines implements LineSource {
 
   @Override
   public void show(String line) {
-    current.printAbove(line);
+    try {
+      current.printAbove(line);
+    } catch (IllegalStateException e) {
+      // A post or notice can arrive while the user leaves, and JLine refuses a closed terminal.
+      if (!closed) {
+        throw e;
+      }
+    }
   }
 
   @Override
@@ -160,6 +168,10 @@ final class TerminalLines implements LineSource {
 
   @Override
   public void close() throws IOException {
+    if (closed) {
+      return;
+    }
+    closed = true;
     try {
       terminal.setAttributes(before);
     } finally {

@@ -35,6 +35,7 @@ class TerminalLinesTest {
   private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
   private Terminal terminal;
   private TerminalLines lines;
+  private boolean wasRestored;
 
   @BeforeEach
   void open() throws IOException {
@@ -44,7 +45,13 @@ class TerminalLinesTest {
             "xterm",
             new PipedInputStream(keyboard, PASTED_MAX),
             screen,
-            StandardCharsets.UTF_8);
+            StandardCharsets.UTF_8) {
+          @Override
+          protected void doClose() throws IOException {
+            wasRestored = attributes.getLocalFlag(Attributes.LocalFlag.ICANON);
+            super.doClose();
+          }
+        };
     lines = TerminalLines.on(terminal, NullCompleter.INSTANCE);
   }
 
@@ -117,7 +124,8 @@ class TerminalLinesTest {
     assertThat(line.get(20, TimeUnit.SECONDS)).isEqualTo("text!");
     assertThat(handlesLinesItself()).isFalse();
     lines.close();
-    assertThat(handlesLinesItself()).isTrue();
+    lines.show("a late post");
+    assertThat(wasRestored).isTrue();
   }
 
   private boolean handlesLinesItself() {

@@ -1,0 +1,65 @@
+package parley.log;
+
+/** How long a command counts for readers. */
+public enum Lifetime {
+  /** Until the command or its user is removed. */
+  UNTIL_REMOVED,
+  /** Until it is closed, even if its users are removed. */
+  REPORT,
+  /** Also ends when its text is erased. */
+  POST,
+  /** Also ends when its text is erased. */
+  MESSAGE,
+  /** Also ends with its post or that post's author. */
+  REACT,
+  /** Also ends with its poll or that poll's author. */
+  VOTE,
+  /** Also ends with an unfollow, or with the followee. */
+  FOLLOW;
+
+  /** Classifies a command. A new command compiles only once it is listed here. */
+  public static Lifetime of(Command command) {
+    return switch (command.commandCase()) {
+      case REPORT -> REPORT;
+      case POST -> POST;
+      case MESSAGE -> MESSAGE;
+      case REACT -> REACT;
+      case VOTE -> VOTE;
+      case FOLLOW -> FOLLOW;
+      case REGISTER,
+          CREATE_USER,
+          UNFOLLOW,
+          REMOVE_POST,
+          REMOVE_USER,
+          SET_PROFILE,
+          SET_PASSWORD,
+          ADD_TOKEN,
+          REMOVE_TOKEN,
+          MARK_READ,
+          RAISE_FORMAT,
+          MUTE,
+          ADD_PICTURE,
+          REMOVE_PICTURE,
+          SET_COMMUNITY,
+          SET_STANDING,
+          ADD_LINKS,
+          REMOVE_LINKS,
+          CLOSE_REPORT,
+          REMOVE_MESSAGE,
+          LEAVE_TALK,
+          SET_PUSH,
+          MARK_PUSHED,
+          SET_PUSH_KEY,
+          EDIT_POST,
+          SET_JOIN_REASON,
+          USE_LINK,
+          PUT,
+          DROP,
+          CREATE_GROUP,
+          SET_GROUP,
+          SET_MEMBERSHIP,
+          COMMAND_NOT_SET ->
+          UNTIL_REMOVED;
+    };
+  }
+}

@@ -1,0 +1,58 @@
+package parley.log;
+
+import java.util.List;
+
+/** Complements {@link PostingKeys#noticed} with the commands that change or end notifications. */
+public final class NoticeChanges {
+  private NoticeChanges() {}
+
+  /** Returns the users whose notifications change, although the command is no notification. */
+  public static List<String> users(Command command) {
+    return switch (command.commandCase()) {
+      case REACT ->
+          command instanceof Command.React react && react.isEnd()
+              ? List.of(react.author())
+              : List.of();
+      // The follower loses the notifications of a post alert.
+      case UNFOLLOW -> command.users();
+      // A removal also ends the author's notifications about likes and boosts of the post.
+      case REMOVE_POST, MARK_READ -> List.of(command.user());
+      case EDIT_POST -> More.decode(((Command.EditPost) command).more()).mentions();
+      case MUTE -> command instanceof Command.Block ? command.users() : List.of(command.user());
+      case REGISTER,
+          CREATE_USER,
+          FOLLOW,
+          POST,
+          REMOVE_USER,
+          SET_PROFILE,
+          SET_PASSWORD,
+          ADD_TOKEN,
+          REMOVE_TOKEN,
+          RAISE_FORMAT,
+          ADD_PICTURE,
+          REMOVE_PICTURE,
+          SET_COMMUNITY,
+          SET_STANDING,
+          ADD_LINKS,
+          REMOVE_LINKS,
+          REPORT,
+          CLOSE_REPORT,
+          MESSAGE,
+          REMOVE_MESSAGE,
+          LEAVE_TALK,
+          SET_PUSH,
+          MARK_PUSHED,
+          SET_PUSH_KEY,
+          SET_JOIN_REASON,
+          USE_LINK,
+          PUT,
+          DROP,
+          CREATE_GROUP,
+          SET_GROUP,
+          SET_MEMBERSHIP,
+          VOTE,
+          COMMAND_NOT_SET ->
+          List.of();
+    };
+  }
+}
