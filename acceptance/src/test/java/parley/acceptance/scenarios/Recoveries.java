@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,10 +19,10 @@ import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.Fault;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.StoredPost;
+import parley.acceptance.fake.DamagedTables;
 import parley.client.v1.Outbox;
 import parley.client.v1.ParleyClient;
 import parley.common.config.HostFolder;
-import parley.timelineservice.store.tables.DatabaseFile;
 
 /** What operators can do when a majority cannot help any more, as design/operations.md has it. */
 interface Recoveries extends Scenario {
@@ -116,9 +115,7 @@ interface Recoveries extends Scenario {
     double repairs = Monitoring.value(hosts(), 2, "parley_storage_repairs_total");
     hosts().stop(2).orThrow();
     Path timeline = HostFolder.of(hosts().data(2), 2).timeline();
-    Connection connection = new DatabaseFile(timeline).open();
-    assertThat(connection.createStatement().executeUpdate(change)).isPositive();
-    DatabaseFile.shutDown(connection);
+    assertThat(DamagedTables.change(timeline, change)).isPositive();
 
     hosts().start(2).orThrow();
 
