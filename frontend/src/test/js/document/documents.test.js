@@ -56,6 +56,33 @@ test('files that hosts would refuse are not uploaded, and a fifth is not added',
   await browser.assertSilent();
 });
 
+test('an unsupported document gets the advice to export a PDF', async () => {
+  const { DocumentUploads, isDocument } = await open('document/uploads.js');
+  for (const name of ['a.pages', 'a.doc', 'a.xls', 'a.ppsx']) {
+    const uploads = new DocumentUploads(() => {});
+    uploads.add([{ name, size: 1 }].filter(isDocument));
+    assert.match(uploads.element.textContent, /Export this file as a PDF/);
+  }
+});
+
+test('a calendar with an untrimmed name is uploaded, and the limit of a proxy is explained', async () => {
+  const { browser, tab, DocumentUploads } = await open('document/uploads.js');
+  tab.window.XMLHttpRequest = class {
+    upload = {};
+    status = 413;
+    open() {}
+    setRequestHeader() {}
+    send() {
+      this.onloadend();
+    }
+  };
+  const uploads = new DocumentUploads(() => {});
+  uploads.add([new File(['BEGIN:VCALENDAR'], 'dates.ics \u200e')]);
+  await browser.take().answer({});
+  assert.match(uploads.element.textContent, /too large for the server’s proxy.*raise the limit/);
+  assert.doesNotMatch(uploads.element.textContent, /Try again/);
+});
+
 test('an old draft reports its expired document instead of dropping it', async () => {
   const { browser, DocumentUploads } = await open('document/uploads.js');
   const uploads = new DocumentUploads(() => {});

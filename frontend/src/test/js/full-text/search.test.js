@@ -30,6 +30,8 @@ for (const [text, query, ...marked] of [
   ['カ ｶﾞ 東京へ', 'ガ 東京', 'ｶﾞ', '東京'],
   ['rabbit white \n rabbit', '“white rabbit”', 'white \n rabbit'],
   ['a new #vidéo here', '"new #video"', 'new ', '#vidéo'],
+  ['مدرسة مستشفى ٥ ९', 'مدرسه مستشفي 5 ۹', 'مدرسة', 'مستشفى', '٥', '९'],
+  ['in:all -is:reply has:poll language:en in:bed', 'in:all -is:reply has:poll language:en in:bed', 'in:bed'],
   ['teapot', 'teap apot', 'teapot'],
   ['<b>tea</b>', '<b>', '<b>'],
   ['from:bob is:reply after:2026-02-30', 'from:bob "is:reply" after:2026-02-30', 'is:reply', 'after:2026-02-30'],
@@ -48,6 +50,13 @@ test('a warning is marked, and still hides a matching picture description', asyn
   await find({ text: 'Look', warning: 'Cats', pictures });
   assert.deepEqual(texts(element, 'mark'), ['Cat', 'cat']);
   assert.deepEqual(texts(element, '[hidden] .described'), ['In a picture description: A cat']);
+});
+
+test('file names and poll options are marked', async () => {
+  const { element, find } = await search('zoo');
+  const poll = { options: [{ text: 'Zoo' }, { text: 'Park' }], endTime: '2020-01-01T00:00:00Z' };
+  await find({ text: 'Look', poll, documents: [{ name: 'Zoo.pdf', sizeBytes: 1 }] });
+  assert.deepEqual(texts(element, 'mark'), ['Zoo', 'Zoo']);
 });
 
 test('an edited post is marked again', async () => {

@@ -20,6 +20,7 @@ for (const [form, content] of Object.entries({
   'as exported': LISTS,
   'with a BOM and CRLF': `\ufeff${LISTS.replaceAll('\n', '\r\n')}`,
   'with a line break in a title': '"Chöre,\r\n\r\n3b","bob@old.test\n"\r\nTee,eve@old.test',
+  'with the address first': 'bob@old.test,"Chöre, 3b"\neve@old.test,Tee',
   'with CR': LISTS.replaceAll('\n', '\r'),
   'in UTF-16 with tabs': utf16('\ufeffChöre, 3b\tbob@old.test\r\nTee\teve@old.test'),
   'in big-endian UTF-16': utf16(`\ufeff${LISTS}`).swap16(),
@@ -58,6 +59,42 @@ test('never guesses whether plain addresses are follows or blocks', async () => 
   assert.equal(guessKind('list.csv', await read('bob@x')), undefined);
   assert.equal(guessKind('blocked_accounts (1).csv', await read('bob@x')), 'blocks');
   assert.equal(guessKind('follows.csv', await read('Account address,Hide notifications\nbob@x,true')), 'mutes');
+});
+
+test('offers each address of a line under its own key', async () => {
+  for (const file of [
+    'mia@a.example, paul@a.example, ben@a.example\neve@x',
+    'mia; paul; ben\neve',
+    '@mia,@paul,@ben\n@eve',
+  ]) {
+    assert.deepEqual(columns(await rows(file, 'follows'), 'key', 'name'), ['1 mia', '1-1 paul', '1-2 ben', '2 eve']);
+    assert.equal(guessKind('a.csv', await read(file)), undefined);
+  }
+  assert.deepEqual(columns(await rows('Tee,mia@x,ben@x', 'lists'), 'list', 'name'), ['Tee mia', 'Tee ben']);
+  await assert.rejects(rows('a@x,'.repeat(10_001), 'follows'), /10,000 rows/);
+});
+
+test('a part of a word in the name of a file is no hint', async () => {
+  for (const name of ['lists Blockflöte.csv', 'lists-commuters.csv', 'lists block party.csv', 'Blockflöte.csv']) {
+    assert.equal(guessKind(name, await read(LISTS)), 'lists');
+  }
+  assert.equal(guessKind('commuters.csv', await read('bob@x')), undefined);
+  assert.equal(guessKind('blocked.csv', await read('bob@x,Spam')), 'blocks');
+});
+
+test('takes neither the names of people nor options for titles', async () => {
+  for (const file of ['Name,E-Mail\nMia Berg,mia@x', 'E-posta;Ad\nmia@x;Mia', 'bob@x,true,false']) {
+    assert.equal(guessKind('class.csv', await read(file)), undefined);
+  }
+});
+
+test('chooses the fallback encoding by the language of the reader', async () => {
+  const tab = new Browser().open();
+  tab.window.TextDecoder = TextDecoder;
+  tab.window.navigator.language = 'tr-TR';
+  const turkish = await tab.load('my-data/csv.js');
+  const [{ cells }] = await turkish.readCsv(new Blob([Buffer.from('S\xfdn\xfdf;bob@x', 'latin1')]));
+  assert.equal(cells[0], 'Sınıf');
 });
 
 test('refuses empty, binary and oversized files with the cause', async () => {

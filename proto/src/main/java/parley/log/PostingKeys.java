@@ -14,7 +14,7 @@ public final class PostingKeys {
    * Raise this when the keys of stored entries change. Replicas then build their posting index
    * again.
    */
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
 
   private static final long[] NONE = {};
   private static final int NOBODY = -1;
@@ -207,7 +207,7 @@ public final class PostingKeys {
 
   private static long[] ofPost(Command.Post post, GroupRef group, ToIntFunction<String> ids) {
     long[] posts = ofAuthor(ids.applyAsInt(post.author()), group);
-    List<String> tags = group.isNone() ? TextLinks.tags(post.text()) : List.of();
+    List<String> tags = TextLinks.tags(post.text());
     if (post.more().isEmpty() && tags.isEmpty()) {
       return posts;
     }
@@ -221,7 +221,9 @@ public final class PostingKeys {
       keys.add(PostingKind.DELETED_REPLIES.key(post.parent()));
     }
     noticesOf(post, group, ids).forEach(keys);
-    if (!more.unlisted()) {
+    if (!group.isNone()) {
+      tags.forEach(tag -> keys.add(PostingKind.groupTag(PostingKind.tag(tag), group)));
+    } else if (!more.unlisted()) {
       tags.forEach(tag -> keys.add(PostingKind.tag(tag)));
     }
     picturesOf(post).forEach(keys);

@@ -88,7 +88,9 @@ public enum PostingKind {
   /** The vote of one user in one poll. The id is {@link #mine}. */
   MY_VOTES,
   /** The corrections of the announcement at an index. See {@link Entry#isCorrection}. */
-  CORRECTIONS;
+  CORRECTIONS,
+  /** The posts of one group with a hashtag. See {@link #groupTag}. */
+  GROUP_TAG;
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;
@@ -119,6 +121,13 @@ public enum PostingKind {
   }
 
   /**
+   * Returns the counterpart of a {@link #tag} key in a group. Another pair may have the same key.
+   */
+  public static long groupTag(long tagKey, GroupRef group) {
+    return GROUP_TAG.mine(group.id(), tagKey);
+  }
+
+  /**
    * Returns the key of the uploads, posts and profiles with a file. Another file may have the same
    * key.
    */
@@ -143,7 +152,7 @@ public enum PostingKind {
 
   /** Tells whether an edit can bring a post into a list, or take it out. */
   public static boolean followsText(long key) {
-    return TAG.has(key) || NOTICES.has(key) || PICTURE.has(key);
+    return TAG.has(key) || GROUP_TAG.has(key) || NOTICES.has(key) || PICTURE.has(key);
   }
 
   /** Returns the key of the edits of a list that {@link #followsText}. */

@@ -3,11 +3,14 @@ package parley.log;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,15 +32,37 @@ public final class SearchQuery {
   private static final Pattern DATE =
       Pattern.compile("(BEFORE|AFTER|DURING):(\\d{4}-\\d\\d-\\d\\d)");
   private static final Pattern FROM = Pattern.compile("FROM:(@?[^@,]+)(@.*|,)?");
+  private static final Pattern LANGUAGE = Pattern.compile("LANGUAGE:([A-Z]{2,3})([-_][A-Z0-9]+)*");
+
+  /** A search always covers all that the reader may find. */
+  private static final Set<String> IGNORED = Set.of("IN:ALL", "IN:LIBRARY", "IN:PUBLIC");
+
+  private static final Map<String, BiPredicate<Command.Post, More>> PROPERTIES =
+      Map.of(
+          "HAS:MEDIA", (post, more) -> !more.pictures().isEmpty(),
+          "HAS:IMAGE", (post, more) -> !more.pictures().isEmpty(),
+          "HAS:POLL", (post, more) -> more.poll().isPresent(),
+          "HAS:LINK", SearchQuery::hasLink,
+          "HAS:EMBED", SearchQuery::hasLink,
+          "HAS:VIDEO", (post, more) -> false,
+          "HAS:AUDIO", (post, more) -> false,
+          "HAS:QUOTE", (post, more) -> false,
+          "IS:REPLY", (post, more) -> more.isReply(),
+          "IS:SENSITIVE",
+              (post, more) -> more.message().getSensitive() || !more.warning().isEmpty());
+
   private static final Pattern SPACE_IN_NAME =
       Pattern.compile("(?<=[\\p{sc=Han}\\p{sc=Hira}\\p{sc=Kana}\\p{sc=Hang}ー])[ ・]");
 
   private final Set<String> terms = new LinkedHashSet<>();
   private final Set<String> from = new LinkedHashSet<>();
+  private final Set<String> notFrom = new LinkedHashSet<>();
+
+  /** By operator, so that a repeated one costs nothing. */
+  private final Map<String, BiPredicate<Command.Post, More>> conditions = new LinkedHashMap<>();
+
   private long sinceMs = Long.MIN_VALUE;
   private long untilMs = Long.MAX_VALUE;
-  private boolean needsMedia;
-  private boolean needsReply;
 
   /** Present if folding leaves nothing of the query, which must not then match every post. */
   private final Optional<WordMatcher> unfolded;
@@ -62,8 +87,8 @@ public final class SearchQuery {
   /**
    * Parses a query.
    *
-   * @param withOperators whether {@code from:}, {@code before:}, {@code after:}, {@code during:},
-   *     {@code has:media} and {@code is:reply} are operators. A malformed one is an ordinary term
+   * @param withOperators whether Mastodon's operators, such as {@code from:ann} and {@code
+   *     -is:reply}, apply. A malformed one is an ordinary term
    */
   public static SearchQuery parse(String text, boolean withOperators) {
     return new SearchQuery(text, withOperators);
@@ -95,19 +120,39 @@ public final class SearchQuery {
     return start == end ? word : word.substring(start, end);
   }
 
-  private boolean addOperator(String word) {
+  private boolean addOperator(String signed) {
+    boolean isNegated = signed.startsWith("-");
+    String word = isNegated || signed.startsWith("+") ? signed.substring(1) : signed;
+    String key = isNegated ? signed : word;
     Matcher author = FROM.matcher(word);
+    Matcher language = LANGUAGE.matcher(word);
     Matcher date = DATE.matcher(word);
-    if (word.equals("HAS:MEDIA")) {
-      needsMedia = true;
-    } else if (word.equals("IS:REPLY")) {
-      needsReply = true;
+    if (PROPERTIES.containsKey(word)) {
+      conditions.put(key, isNegated ? PROPERTIES.get(word).negate() : PROPERTIES.get(word));
+    } else if (language.matches()) {
+      String code = language.group(1);
+      conditions.put(key, (post, more) -> fitsLanguage(more, code, isNegated));
     } else if (author.matches()) {
-      from.add(author.group(1));
+      (isNegated ? notFrom : from).add(author.group(1));
+    } else if (date.matches()) {
+      return addDate((isNegated ? "-" : "") + date.group(1), date.group(2));
     } else {
-      return date.matches() && addDate(date.group(1), date.group(2));
+      return IGNORED.contains(word);
     }
     return true;
+  }
+
+  /** Apps show documents as links. */
+  private static boolean hasLink(Command.Post post, More more) {
+    return !more.documents().isEmpty()
+        || TextLinks.in(post.text(), name -> Optional.empty()).stream()
+            .anyMatch(link -> !link.isTag());
+  }
+
+  /** A post that names no language may be in any. */
+  private static boolean fitsLanguage(More more, String code, boolean isNegated) {
+    String language = more.message().getLanguage().split("-", 2)[0];
+    return language.isEmpty() || language.equalsIgnoreCase(code) != isNegated;
   }
 
   private boolean addDate(String operator, String date) {
@@ -120,6 +165,12 @@ public final class SearchQuery {
     switch (operator) {
       case "BEFORE" -> untilMs = Math.min(untilMs, startMs - 1);
       case "AFTER" -> sinceMs = Math.max(sinceMs, startMs + DAY_MS);
+      case "-BEFORE" -> sinceMs = Math.max(sinceMs, startMs);
+      case "-AFTER" -> untilMs = Math.min(untilMs, startMs + DAY_MS - 1);
+      case "-DURING" ->
+          conditions.put(
+              operator + date,
+              (post, more) -> post.timeMs() < startMs || post.timeMs() >= startMs + DAY_MS);
       default -> {
         sinceMs = Math.max(sinceMs, startMs);
         untilMs = Math.min(untilMs, startMs + DAY_MS - 1);
@@ -139,7 +190,16 @@ public final class SearchQuery {
    * @param me the user for {@code from:me}; {@code from:@me} names a user called "me"
    */
   public List<String> authors(String me) {
-    return from.stream().map(name -> name.equals("ME") ? me : name.replace("@", "")).toList();
+    return from.stream().map(name -> userName(name, me)).toList();
+  }
+
+  /** Returns whether {@code -from:} names an author. See {@link #authors} for {@code me}. */
+  public boolean excludes(String author, String me) {
+    return notFrom.stream().anyMatch(name -> userName(name, me).equalsIgnoreCase(author));
+  }
+
+  private static String userName(String written, String me) {
+    return written.equals("ME") ? me : written.replace("@", "");
   }
 
   /** Returns the earliest matching time, in milliseconds since 1970. */
@@ -154,22 +214,30 @@ public final class SearchQuery {
 
   /** Returns whether only posts with pictures match. */
   public boolean needsMedia() {
-    return needsMedia;
+    return conditions.containsKey("HAS:MEDIA") || conditions.containsKey("HAS:IMAGE");
   }
 
   /** Returns whether only replies match. */
   public boolean needsReply() {
-    return needsReply;
+    return conditions.containsKey("IS:REPLY");
   }
 
-  /** Returns whether a post meets all conditions except {@link #authors}. */
+  /** Returns whether a post meets all conditions except {@link #authors} and {@link #excludes}. */
   public boolean matches(Command.Post post) {
     More more = More.decode(post.more());
     return post.timeMs() >= sinceMs
         && post.timeMs() <= untilMs
-        && (!needsMedia || !more.pictures().isEmpty())
-        && (!needsReply || more.isReply())
+        && meetsConditions(post, more)
         && matches(texts(post.text(), more));
+  }
+
+  private boolean meetsConditions(Command.Post post, More more) {
+    for (BiPredicate<Command.Post, More> condition : conditions.values()) {
+      if (!condition.test(post, more)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns whether each term occurs in one of the texts. */
@@ -186,13 +254,17 @@ public final class SearchQuery {
     return true;
   }
 
-  /** Returns the searchable texts of a post: its text, content warning and picture descriptions. */
+  /**
+   * Returns the searchable texts of a post: its text, content warning, picture descriptions, file
+   * names and poll options.
+   */
   public static List<String> texts(String text, More more) {
     List<String> texts = new ArrayList<>(List.of(text));
     if (!more.warning().isEmpty()) {
       texts.add(more.warning());
     }
-    more.pictures().forEach(picture -> texts.add(picture.about()));
+    more.files().forEach(file -> texts.add(file.about()));
+    more.poll().ifPresent(poll -> texts.addAll(poll.options()));
     return texts;
   }
 

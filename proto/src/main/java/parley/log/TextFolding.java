@@ -14,7 +14,7 @@ import java.util.Set;
  */
 public final class TextFolding {
   /** Raise this with any change of {@link #fold}, so that hosts rebuild their search indexes. */
-  public static final int VERSION = 1;
+  public static final int VERSION = 2;
 
   /** In other scripts, such as Thai, Devanagari and kana, a mark makes a different letter. */
   private static final Set<UnicodeScript> WITH_OPTIONAL_MARKS =
@@ -32,10 +32,25 @@ public final class TextFolding {
   private TextFolding() {}
 
   /**
-   * Returns a text in capitals, without accents and invisible characters, with ASCII quotes and
-   * hyphens, and with one space for each run of white space.
+   * Returns a text in capitals, without accents and invisible characters, with ASCII digits, quotes
+   * and hyphens, and with one space for each run of white space. Arabic letters that people type
+   * for each other become equal.
    */
   public static String fold(String text) {
+    return foldForFilter(text, false)
+        .replace('\u0629', '\u0647') // teh marbuta and heh
+        .replace('\u0649', '\u064A') // alef maksura and yeh
+        .replace('\u06CC', '\u064A') // Persian and Arabic yeh
+        .replace('\u06A9', '\u0643'); // Persian and Arabic kaf
+  }
+
+  /**
+   * Folds like {@link #fold(String)}, but keeps those Arabic letters apart. Otherwise a filter for
+   * the name Ali would hide each post with the word for "on".
+   *
+   * @param keepsAccents whether Latin and Cyrillic letters keep their accents and strokes
+   */
+  public static String foldForFilter(String text, boolean keepsAccents) {
     // People type an acute accent for an apostrophe, and NFKC would turn it into a space.
     String plain = isAscii(text) ? text : WordMatcher.plain(text.replace('´', '\''));
     StringBuilder folded = new StringBuilder(plain.length());
@@ -45,7 +60,7 @@ public final class TextFolding {
       if (c > ' ' && c < 0x80) {
         folded.append((char) (c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c));
       } else if (!Character.isWhitespace(c)) {
-        folded.append(fold(c));
+        folded.append(keepsAccents && mayBeAccented(c) ? Character.toString(c) : foldCharacter(c));
       } else if (folded.isEmpty() || folded.charAt(folded.length() - 1) != ' ') {
         folded.append(' ');
       }
@@ -53,7 +68,18 @@ public final class TextFolding {
     return folded.toString();
   }
 
-  private static String fold(int c) {
+  private static boolean mayBeAccented(int c) {
+    return switch (UnicodeScript.of(c)) {
+      case LATIN, CYRILLIC -> "ÆŒẞ".indexOf(c) < 0;
+      default ->
+          Character.UnicodeBlock.COMBINING_DIACRITICAL_MARKS.equals(Character.UnicodeBlock.of(c));
+    };
+  }
+
+  private static String foldCharacter(int c) {
+    if (Character.isDigit(c)) {
+      return Integer.toString(Character.digit(c, 10));
+    }
     if (isIgnored(c)) {
       return "";
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SearchQueryTest {
@@ -17,6 +18,11 @@ class SearchQueryTest {
   @ValueSource(
       strings = {
         "cafe|Café",
+        "مدرسه|مدرسة",
+        "مستشفي|مستشفى",
+        "كتاب|کتاب",
+        "5|٥",
+        "۵|५",
         "café|cafe",
         "lodzi|Łodzi",
         "елка|Ёлка",
@@ -61,6 +67,7 @@ class SearchQueryTest {
         "कु|क",
         "하|한",
         "c++|c",
+        "in:berlin|rabbit",
         "?|rabbit",
         "\"\"|rabbit",
         "\u200B|rabbit",
@@ -116,5 +123,40 @@ class SearchQueryTest {
         assertThat(finds(words, whole)).as("%s in %s", words, whole).isTrue();
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "has:poll, true",
+    "has:link, true",
+    "is:reply, false",
+    "is:sensitive, false",
+    "has:media, false",
+    "has:video, false",
+    "language:en, true",
+    "language:de, false",
+    "before:1970-01-01, false",
+    "after:1969-12-31, true",
+    "during:1970-01-01, true"
+  })
+  void negationSelectsTheOtherPosts(String operator, boolean matches) {
+    More english = new More(More.NONE.message().toBuilder().setLanguage("en-GB").build());
+    Command.Post post =
+        new Command.Post("ann", "Concert https://example.org", 0, 0, false)
+            .with(english.withPoll(new Poll(List.of("Yes", "No"), false, false, 1)));
+
+    for (String sign : List.of("", "+", "-")) {
+      SearchQuery query = SearchQuery.parse("concert in:all -in:library " + sign + operator, true);
+      assertThat(query.terms()).containsExactly("CONCERT");
+      assertThat(query.matches(post)).as(sign).isEqualTo(matches != sign.equals("-"));
+    }
+  }
+
+  @Test
+  void postWithoutALanguageFitsAny() {
+    assertThat(
+            SearchQuery.parse("language:en -language:de", true)
+                .matches(new Command.Post("ann", "Concert", 0, 0, false)))
+        .isTrue();
   }
 }

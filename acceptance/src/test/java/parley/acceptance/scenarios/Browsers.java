@@ -693,6 +693,10 @@ window.fetch = async (address, options) => {
             List.of(
                 "(“white  rabbit”), ...tea? ¿qué ! \"open",
                 "? \" \"",
+                "a in:all in:library -in:public in:berlin language:pt-BR language:german"
+                    + " --is:reply",
+                "a has:image has:poll has:link has:embed has:video has:audio has:quote has:cats",
+                "a -is:reply +is:sensitive -from:me -during:2026-02-28 -tea",
                 "from:@ann@host from: has:media is:reply! after:2026-02-28 before:2026-02-30"));
     IntStream.concat(IntStream.range(' ', 0x3100), IntStream.range(0xFB00, 0xFFF0))
         .filter(Character::isDefined)

@@ -267,6 +267,14 @@ record AppRequest(
     return Long.parseLong(value);
   }
 
+  /** Does the same for a number that may be negative. */
+  long signedNumber(String name, long otherwise) {
+    String value = value(name).strip();
+    return value.startsWith("-") && NUMBER.matcher(value.substring(1)).matches()
+        ? Long.parseLong(value)
+        : number(name, otherwise);
+  }
+
   /** Returns whether the app wants something that is off by default. */
   boolean flag(String name) {
     return flag(name, false);

@@ -45,11 +45,7 @@ final class FilterEndpoints {
   static void addTo(Routes routes) {
     add(routes, "POST", "v2/filters", r -> FilterEntities.filter(create(r, change(r))));
     add(routes, "GET", "v2/filters/{id}", r -> FilterEntities.filter(filter(r)));
-    add(
-        routes,
-        "PUT PATCH",
-        "v2/filters/{id}",
-        r -> FilterEntities.filter(update(r, r.id(), change(r))));
+    add(routes, "PUT PATCH", "v2/filters/{id}", FilterEndpoints::updateFilter);
     add(routes, "DELETE", "v2/filters/{id}", r -> delete(r, r.id()));
     add(
         routes,
@@ -90,6 +86,16 @@ final class FilterEndpoints {
     return Response.json(
         Json.array(
             parts(all(request), Filter::getKeywordsList).map(FilterEndpoints::phrase).toList()));
+  }
+
+  private static JsonObject updateFilter(AppRequest request) {
+    FilterChange.Builder change = change(request);
+    // Apps see BLUR as "warn", and send that back with any other change.
+    if (change.getAction() == Filter.Action.WARN
+        && filter(request).getAction() == Filter.Action.BLUR) {
+      change.clearAction();
+    }
+    return FilterEntities.filter(update(request, request.id(), change));
   }
 
   private static JsonObject addKeyword(AppRequest request) {
@@ -153,7 +159,11 @@ final class FilterEndpoints {
     boolean movesContexts =
         change.getContextsCount() > 0
             && !Set.copyOf(change.getContextsList()).equals(Set.copyOf(old.getContextsList()));
-    boolean movesExpiry = change.getSeconds() > 0 || (change.hasSeconds() && old.hasExpireTime());
+    if (old.getKeywordsCount() > 1 && old.hasExpireTime() && change.getSeconds() < 0) {
+      // The app only sends back the remaining time of an expired filter.
+      change.clearSeconds();
+    }
+    boolean movesExpiry = change.getSeconds() != 0 || (change.hasSeconds() && old.hasExpireTime());
     if (old.getKeywordsCount() == 1) {
       request.field("phrase").ifPresent(change::setTitle);
     } else if (movesContexts || movesExpiry || change.getActionValue() != 0) {
@@ -208,7 +218,7 @@ final class FilterEndpoints {
       throw AppErrors.impossible(Text.of("Choose at least one place where the filter applies."));
     }
     return request.names("expires_in")
-        ? change.setSeconds(request.number("expires_in", 0))
+        ? change.setSeconds(request.signedNumber("expires_in", 0))
         : change;
   }
 

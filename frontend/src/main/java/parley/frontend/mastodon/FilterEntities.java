@@ -22,7 +22,8 @@ final class FilterEntities {
         "expires_at",
         filter.hasExpireTime() ? Json.time(filter.getExpireTime()) : null,
         "filter_action",
-        name(filter.getAction()),
+        // Mastodon 4.2 has no "blur", and some apps reject a page with an unknown action.
+        filter.getAction() == Filter.Action.HIDE ? "hide" : "warn",
         "keywords",
         Lists.transform(filter.getKeywordsList(), FilterEntities::keyword),
         "statuses",

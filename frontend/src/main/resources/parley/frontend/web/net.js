@@ -290,6 +290,12 @@ export async function upload(address, file, { progress, signal }) {
     if (request.status === 401 && (await hasEnded(used))) {
       tell('unproven');
     }
+    // Hosts refuse a large file with a reason. A bare 413 comes from a proxy.
+    if (request.status === 413 && !request.response?.reason) {
+      throw new Refused(413, {
+        error: t('This file is too large for the server’s proxy. Choose a smaller one, or ask the operator to raise the limit.'),
+      });
+    }
     throw new Refused(request.status, request.response ?? undefined);
   }
   signal.throwIfAborted();

@@ -84,7 +84,7 @@ class FiltersTest extends MastodonTest {
             .getAsJsonObject();
     assertThat(fieldsOfEach(changed.get("keywords"), "keyword")).containsExactly("wolf", "fox");
     assertThat(fields(changed, "title", "filter_action", "expires_at"))
-        .isEqualTo("Pets blur " + fields(made, "expires_at"));
+        .isEqualTo("Pets warn " + fields(made, "expires_at"));
     assertThat(changed.get("context")).hasToString("[\"home\",\"thread\"]");
     assertThat(sendJson("PUT" + path, "{\"expires_in\": null}").get("expires_at").isJsonNull())
         .isTrue();
@@ -195,5 +195,36 @@ class FiltersTest extends MastodonTest {
       next(bobs, "filters_changed");
       assertThat(matches(JsonParser.parseString(next(bobs, "update")))).isEmpty();
     }
+  }
+
+  @Test
+  void appsSeeBlurAsWarnAndDoNotOverwriteIt() throws Exception {
+    String path = filter("cat");
+    post(alice, "A cat");
+    json(bob, "PUT" + path, "filter_action", "blur");
+    json(bob, "PUT" + path, "title", "Cats", "filter_action", "warn");
+
+    assertThat(fields(first(bob, "GET" + FILTERS), "filter_action")).isEqualTo("warn");
+    assertThat(
+            fieldsOfEach(
+                first(bob, HOME).getAsJsonObject().get("filtered"), "filter.filter_action"))
+        .containsExactly("warn");
+    assertThat(as(bob, "GET /v1/users/bob/filters").body()).contains("BLUR");
+  }
+
+  @Test
+  void aChangeWithANegativeDurationIsSavedAndTheFilterIsExpired() throws Exception {
+    String path = filter("cat");
+    post(alice, "A cat");
+    String second = fields(json(bob, "POST" + path + "/keywords", "keyword", "dog"), "id");
+
+    assertThat(fields(json(bob, "PUT" + path, "title", "Pets", "expires_in", "-3600"), "title"))
+        .isEqualTo("Pets");
+    assertThat(
+            fields(
+                json(bob, "PUT /api/v1/filters/" + second, "phrase", "fox", "expires_in", "-3600"),
+                "phrase"))
+        .isEqualTo("fox");
+    assertThat(matches(first(bob, HOME))).isEmpty();
   }
 }

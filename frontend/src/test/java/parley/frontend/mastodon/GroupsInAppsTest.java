@@ -188,11 +188,8 @@ class GroupsInAppsTest extends MastodonTest {
       assertThat(ids("", account + list)).isEmpty();
     }
     for (String list :
-        List.of(
-            "timelines/public",
-            "timelines/tag/zoo",
-            "accounts/1/statuses",
-            "accounts/1/statuses?tagged=zoo")) {
+        List.of("timelines/public", "accounts/1/statuses", "accounts/1/statuses?tagged=zoo")) {
+
       assertThat(ids(bob, "GET /api/v1/" + list)).as(list).isEmpty();
     }
   }
@@ -444,5 +441,47 @@ class GroupsInAppsTest extends MastodonTest {
       assertThat(fields(json(alice, POST + "/" + id + "/unpin"), "pinned")).isEqualTo("false");
     }
     assertThat(fieldsOfEach(json(alice, HOME), "pinned")).containsExactly("false", "true", "false");
+  }
+
+  @Test
+  void tagTimelineHasThePostsOfTheReadersCurrentGroups() throws Exception {
+    String tag = "GET /api/v1/timelines/tag/zoo";
+    String first = post(alice, "@class5b The #Zoo trip");
+    String forAll = post(alice, "A new #zoo");
+    String edited = post(alice, "@class5b Boots");
+    post(alice, "@chess No game at the #zoo");
+    json(alice, "PUT /api/v1/statuses/" + edited, "status", "@class5b Boots for the #zoo");
+
+    assertThat(pages(bob, tag + "?limit=1")).containsExactly(edited, forAll, first);
+    assertThat(ids(carol, tag)).containsExactly(forAll);
+    assertThat(ids("", tag)).containsExactly(forAll);
+
+    json(alice, "PUT /api/v1/statuses/" + first, "status", "@class5b No trip");
+    assertThat(ids(bob, tag)).containsExactly(edited, forAll);
+    json(bob, "POST /api/v1/accounts/%s/unfollow".formatted(closed));
+    assertThat(ids(bob, tag)).containsExactly(forAll);
+  }
+
+  @Test
+  void searchAppliesNegatedAuthorsAndFindsOptionsForMembersOnly() throws Exception {
+    String poll =
+        fields(
+            json(
+                alice,
+                POST,
+                "status",
+                "@class5b Where?",
+                "poll[options][]",
+                "Planetarium",
+                "poll[options][]",
+                "Zoo",
+                "poll[expires_in]",
+                "600"),
+            "id");
+    post(bob, "@class5b The planetarium");
+    String search = "GET /api/v2/search?" + form("q", "planetarium -from:me in:library");
+
+    assertThat(each(json(bob, search), "statuses", "id")).containsExactly(poll);
+    assertThat(each(json(carol, search), "statuses", "id")).isEmpty();
   }
 }

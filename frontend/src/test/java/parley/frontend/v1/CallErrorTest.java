@@ -203,7 +203,7 @@ class CallErrorTest {
       CreateFilter       | change.title         | user: 'ann' request_id: 'id' change { title: 'x{101}' }
       CreateFilter       | change.contexts      | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME contexts: 0 }
       CreateFilter       | change.action        | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME action: 9 }
-      CreateFilter       | change.seconds       | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME seconds: -1 }
+      CreateFilter       | change.seconds       | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME seconds: -9000000000 }
       CreateFilter       | change.keywords      | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME (keywords { text: 'a' } ){401} }
       CreateFilter       | change.keywords.id   | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME keywords { id: -1 } }
       CreateFilter       | change.keywords.text | user: 'ann' request_id: 'id' change { title: 'a' contexts: HOME keywords { text: ' ' } }
@@ -231,7 +231,7 @@ class CallErrorTest {
       UpdateFilter       | change.title         | user: 'ann' id: 1 change { title: 'x{101}' }
       UpdateFilter       | change.contexts      | user: 'ann' id: 1 change { title: 'a' contexts: HOME contexts: 0 }
       UpdateFilter       | change.action        | user: 'ann' id: 1 change { title: 'a' contexts: HOME action: 9 }
-      UpdateFilter       | change.seconds       | user: 'ann' id: 1 change { title: 'a' contexts: HOME seconds: -1 }
+      UpdateFilter       | change.seconds       | user: 'ann' id: 1 change { title: 'a' contexts: HOME seconds: -9000000000 }
       UpdateFilter       | change.keywords      | user: 'ann' id: 1 change { title: 'a' contexts: HOME (keywords { text: 'a' } ){401} }
       UpdateFilter       | change.keywords.id   | user: 'ann' id: 1 change { title: 'a' contexts: HOME keywords { id: -1 } }
       UpdateFilter       | change.keywords.text | user: 'ann' id: 1 change { title: 'a' contexts: HOME keywords { text: ' ' } }

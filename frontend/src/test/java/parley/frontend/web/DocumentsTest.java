@@ -219,7 +219,8 @@ class DocumentsTest {
     long before = store.index();
     assertThat(
             List.of(
-                upload("a.pdf", "<html>" + PDF),
+                upload("a.pdf", "x".repeat(1_020) + PDF),
+                upload("a.ics", PDF),
                 upload("a.pdf", "<svg onload='alert(1)'/>"),
                 upload("a.pdf", ZIP),
                 upload("a.docx", PDF),
@@ -427,5 +428,31 @@ class DocumentsTest {
   void uploadsWaitForTheUpgradeOfAllHosts() throws Exception {
     store.setFormat(EntryCodec.POLL_FORMAT - 1);
     assertThat(fields(upload("a.pdf", PDF), "reason")).isEqualTo("UPGRADE_PENDING");
+  }
+
+  @Test
+  void pdfsWithAPreambleAndCalendarsComeBackUnchanged() throws Exception {
+    for (String preamble :
+        List.of(
+            "Content-Type: application/pdf\r\n\r\n", "\033%-12345X@PJL\n", "\0".repeat(1_019))) {
+      assertThat(download("bob", post(document("a.pdf", preamble + PDF)), 0).body())
+          .isEqualTo(preamble + PDF);
+    }
+    ok(upload("a.pdf", "\uFEFF\uFEFF" + PDF));
+    String calendar = "BEGIN:VCALENDAR\r\nEND:VCALENDAR\r\n";
+    assertThat(download("bob", post(document("dates.ics", calendar)), 0).body())
+        .isEqualTo(calendar);
+  }
+
+  @Test
+  void aNameIsTrimmedInUploadsAndPostsAndCanBeSearched() throws Exception {
+    String name = "Timetable.pdf \u200E\u00A0";
+    JsonObject document = document(name, PDF);
+    assertThat(fields(document, "name")).isEqualTo("Timetable.pdf");
+    document.addProperty("name", name);
+    post(document);
+
+    assertThat(send("bob", "GET /v1/posts:search?query=timetable", "").body())
+        .contains("\"Timetable.pdf\"");
   }
 }

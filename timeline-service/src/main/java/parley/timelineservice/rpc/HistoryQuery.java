@@ -65,8 +65,8 @@ final class HistoryQuery {
   }
 
   HistoryReply.Builder answer() {
-    String me = request.getViewer().isEmpty() ? request.getCaller() : request.getViewer();
-    List<String> from = search.map(query -> query.authors(me)).orElse(List.of());
+
+    List<String> from = search.map(query -> query.authors(me())).orElse(List.of());
     if (request.hasGroup()
         && (!visibility.role(request.getGroup()).isMember()
             || graph.groups().find(request.getGroup()).isEmpty())) {
@@ -82,6 +82,10 @@ final class HistoryQuery {
       return HistoryReply.newBuilder().setUnknownUser(true);
     }
     return posts(Optional.of(authors())).setHasPassword(graph.account(user).isProtected());
+  }
+
+  private String me() {
+    return request.getViewer().isEmpty() ? request.getCaller() : request.getViewer();
   }
 
   private boolean isByAnybody() {
@@ -208,7 +212,10 @@ final class HistoryQuery {
   private Optional<Predicate<IndexedPost>> filter(Optional<SocialGraph.Followees> authors) {
     List<Predicate<IndexedPost>> filters = new ArrayList<>();
     filters.add(visibility::mayRead);
-    search.ifPresent(query -> filters.add(post -> query.matches(post.post())));
+    search.ifPresent(
+        query ->
+            filters.add(
+                post -> query.matches(post.post()) && !query.excludes(post.post().author(), me())));
     if (search.isPresent() && authors.isPresent() && !request.getWithBoosts()) {
       // Groups and recent edits bring candidates of any author.
       filters.add(

@@ -75,6 +75,11 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
           .mapToLong(own -> PostingKind.ANNOUNCEMENTS.key(own.group().id()))
           .toArray();
     }
+    if (PostingKind.TAG.has(key)) {
+      return visibility.groupsOf(visibility.callerId()).stream()
+          .mapToLong(own -> PostingKind.groupTag(key, own.group()))
+          .toArray();
+    }
     int user = (int) key;
     for (PostingKind kind : PERSONAL) {
       if (key == kind.key(user)) {
@@ -97,6 +102,10 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
     }
     // Only storage needs this list, which mixes the edits of all groups.
     if (PostingKind.EDITED.has(key)) {
+      return false;
+    }
+    // The key does not reveal its group. Members read the list through the public tag.
+    if (PostingKind.GROUP_TAG.has(key)) {
       return false;
     }
     if (PostingKind.hasVotes(key)) {

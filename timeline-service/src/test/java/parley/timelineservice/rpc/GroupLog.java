@@ -192,6 +192,7 @@ public final class GroupLog {
             Stream.of(PostingKind.values()).map(kind -> kind.key(id)),
             Stream.of(
                 PostingKind.tag("trip"),
+                PostingKind.groupTag(PostingKind.tag("trip"), CLASS),
                 PostingKind.optionVotes(id, 1),
                 PostingKind.DEEDS.key(PostingKind.EVERYBODY),
                 PostingKind.ANNOUNCEMENTS.key(PostingKind.EVERYBODY)))

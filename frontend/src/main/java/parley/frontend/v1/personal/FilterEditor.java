@@ -82,12 +82,12 @@ record FilterEditor(FilterChange change, int otherChars, long nowMs, RandomGener
 
   private void editExpiry(Filter.Builder filter) {
     long seconds = change.getSeconds();
-    if (seconds < 0 || seconds > SECONDS_MAX) {
+    if (seconds < -SECONDS_MAX || seconds > SECONDS_MAX) {
       throw new InvalidInput(
           "change.seconds",
           "the seconds are %d; use 0 for a filter that never expires, or up to %d"
               .formatted(seconds, SECONDS_MAX));
-    } else if (seconds > 0) {
+    } else if (seconds != 0) {
       filter.setExpireTime(Timestamps.fromMillis(nowMs + TimeUnit.SECONDS.toMillis(seconds)));
     } else if (change.hasSeconds()) {
       filter.clearExpireTime();

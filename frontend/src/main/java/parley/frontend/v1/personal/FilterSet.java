@@ -52,7 +52,7 @@ final class FilterSet {
   /** Returns the length of a filter's keywords after folding, which can lengthen a text. */
   static int chars(Filter filter) {
     return filter.getKeywordsList().stream()
-        .mapToInt(keyword -> TextFolding.fold(keyword.getText()).length())
+        .mapToInt(keyword -> TextFolding.foldForFilter(keyword.getText(), true).length())
         .sum();
   }
 
@@ -72,6 +72,7 @@ final class FilterSet {
     }
     List<String> texts = new ArrayList<>(List.of(post.getWarning(), post.getText()));
     post.getPicturesList().forEach(picture -> texts.add(picture.getDescription()));
+    post.getDocumentsList().forEach(document -> texts.add(document.getName()));
     post.getPoll().getOptionsList().forEach(option -> texts.add(option.getText()));
     Map<Integer, FilterMatch.Builder> matches = new TreeMap<>();
     for (Filter.Keyword keyword : matcher.find(texts)) {

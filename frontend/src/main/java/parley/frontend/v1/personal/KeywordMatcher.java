@@ -6,16 +6,20 @@ import java.lang.Character.UnicodeScript;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Long2LongHashMap;
 import parley.log.TextFolding;
+import parley.log.TextLinks;
 import parley.proto.v1.Filter;
 
 /**
  * Finds many keywords in one pass over a text (Aho-Corasick). The time is linear in the text,
- * whichever keywords a user chooses, so it may run on the loop. Immutable.
+ * whichever keywords a user chooses, so it may run on the loop. A keyword with accents needs the
+ * same accents; one without matches any. Immutable.
  */
 final class KeywordMatcher {
   private static final int ROOT = 0;
@@ -25,6 +29,9 @@ final class KeywordMatcher {
    * no tab.
    */
   private static final char BOUNDARY = '\t';
+
+  /** Precedes each hashtag, so that a keyword for one does not match a URL's fragment. */
+  private static final char TAG_START = '\uFFFF';
 
   /** Spaces do not delimit words in these scripts. Korean attaches its particles. */
   private static final Set<UnicodeScript> UNSPACED =
@@ -70,8 +77,8 @@ final class KeywordMatcher {
   List<Filter.Keyword> find(List<String> texts) {
     List<Filter.Keyword> found = new ArrayList<>();
     BitSet seen = new BitSet();
-    for (String text : texts) {
-      String marked = withBoundaries(text);
+    for (String folded : spellings(texts)) {
+      String marked = withBoundaries(folded);
       for (int i = 0, state = ROOT; i < marked.length(); i++) {
         state = next(state, marked.charAt(i));
         for (int end = state; end != ROOT && !seen.get(end); end = suffixes.getInt(end)) {
@@ -112,12 +119,39 @@ final class KeywordMatcher {
   }
 
   private static String pattern(Filter.Keyword keyword) {
-    String marked = withBoundaries(keyword.getText());
+    String marked =
+        withBoundaries(TextFolding.foldForFilter(withTagStarts(keyword.getText()), true));
     return keyword.getWholeWord() ? marked : marked.strip();
   }
 
-  private static String withBoundaries(String text) {
-    String folded = TextFolding.fold(text).strip();
+  /** Folds each text with and without its accents. */
+  private static Set<String> spellings(List<String> texts) {
+    Set<String> spellings = new LinkedHashSet<>();
+    for (String text : texts) {
+      String marked = withTagStarts(text);
+      spellings.add(TextFolding.foldForFilter(marked, false));
+      spellings.add(TextFolding.foldForFilter(marked, true));
+    }
+    return spellings;
+  }
+
+  private static String withTagStarts(String text) {
+    if (text.indexOf('#') < 0 && text.indexOf('＃') < 0) {
+      return text;
+    }
+    StringBuilder marked = new StringBuilder();
+    int copied = 0;
+    for (TextLinks.Link link : TextLinks.in(text, name -> Optional.empty())) {
+      if (link.isTag()) {
+        marked.append(text, copied, link.start()).append(TAG_START);
+        copied = link.start();
+      }
+    }
+    return marked.append(text, copied, text.length()).toString();
+  }
+
+  private static String withBoundaries(String spelling) {
+    String folded = spelling.strip();
     StringBuilder marked = new StringBuilder();
     boolean inWord = false;
     for (int i = 0; i < folded.length(); i = folded.offsetByCodePoints(i, 1)) {

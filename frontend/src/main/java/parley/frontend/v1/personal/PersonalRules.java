@@ -123,6 +123,7 @@ public final class PersonalRules {
             .setText(message.getText())
             .setWarning(message.getWarning())
             .addAllPictures(message.getPicturesList())
+            .addAllDocuments(message.getDocumentsList())
             .build();
     return message.toBuilder()
         .addAllFiltered(match(content))

@@ -38,7 +38,7 @@ final class DocumentUpload extends FileUpload<AddDocumentRequest, Document> {
   @Override
   protected void onFirst(AddDocumentRequest message) {
     checkOpening(message.hasOpening(), message.getOpening().getUser());
-    name = message.getOpening().getName();
+    name = DocumentType.trimName(message.getOpening().getName());
     type = DocumentType.ofName("opening.name", name);
     checkSize("opening.size_bytes", message.getOpening().getSizeBytes());
     start(EntryCodec.POLL_FORMAT);

@@ -25,7 +25,7 @@ public final class Documents {
     InputRules.checkCount("documents", wanted.size(), Picture.EACH_MAX, "documents", "for a post");
     for (NewDocument document : wanted) {
       InputRules.checkIndex(ID, document.getId());
-      DocumentType.ofName(NAME, document.getName());
+      DocumentType.ofName(NAME, DocumentType.trimName(document.getName()));
     }
   }
 
@@ -41,7 +41,7 @@ public final class Documents {
     return Streams.zip(
             UploadedPictures.find(call, user, ids, true, id -> missing(user, id)).stream(),
             wanted.stream(),
-            (upload, document) -> named(user, upload, document.getName()))
+            (upload, document) -> named(user, upload, DocumentType.trimName(document.getName())))
         .toList();
   }
 

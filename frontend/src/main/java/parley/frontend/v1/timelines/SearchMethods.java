@@ -9,6 +9,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PostQuery;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostPage;
@@ -94,14 +95,16 @@ public record SearchMethods(FrontendServices services, Pages pages) {
             call.fail(FrontendServices.notYet(EntryCodec.CONVERSATION_FORMAT));
             return;
           }
-          List<String> from = wish.from(viewer.mayActAs() ? viewer.name() : call.reader().caller());
+          String me = viewer.mayActAs() ? viewer.name() : call.reader().caller();
+          Reader reader = wish.from(me).isEmpty() ? viewer.reader(call) : call.reader();
           pages.read(
               call,
               viewer,
               new PostingPage.Selection(
                   wish.tags().stream().map(PostingKind::tag).toList(),
-                  wish.author().isEmpty() && from.isEmpty() ? viewer.reader(call) : call.reader(),
-                  posting -> wish.accepts(posting, from),
+                  // A profile never shows the posts of groups.
+                  wish.author().isEmpty() ? reader : call.reader().withoutGroups(),
+                  posting -> wish.accepts(posting, me),
                   size,
                   PageSize.BYTES_MAX),
               stretch,
@@ -158,12 +161,14 @@ public record SearchMethods(FrontendServices services, Pages pages) {
       return query.map(words -> words.authors(me)).orElse(List.of());
     }
 
-    boolean accepts(PostingPage.Posting posting, List<String> from) {
+    boolean accepts(PostingPage.Posting posting, String me) {
       return posting.command() instanceof Command.Post post
           && posting.post().filter(this::hasTags).isPresent()
           && (author.isEmpty() || author.equals(post.author()))
-          && from.stream().allMatch(post.author()::equalsIgnoreCase)
-          && query.map(words -> words.matches(post)).orElse(true);
+          && from(me).stream().allMatch(post.author()::equalsIgnoreCase)
+          && query
+              .map(words -> words.matches(post) && !words.excludes(post.author(), me))
+              .orElse(true);
     }
 
     private boolean hasTags(Post post) {

@@ -18,19 +18,26 @@ import { documentLabel, formatSize } from './list.js';
  */
 
 const DOCUMENTS_MAX = 4;
-const EXTENSIONS = ['.pdf', '.docx', '.xlsx', '.pptx', '.odt', '.ods', '.odp'];
+const EXTENSIONS = ['.pdf', '.docx', '.xlsx', '.pptx', '.odt', '.ods', '.odp', '.ics'];
+const UNSUPPORTED = ['.doc', '.xls', '.ppt', '.pps', '.ppsx', '.pages', '.numbers', '.key', '.rtf', '.txt', '.csv'];
 
-/** @param {File} file */
-export const isDocument = file => EXTENSIONS.some(extension => file.name.toLowerCase().endsWith(extension));
+/** Hosts trim the name in the same way. @param {File} file @param {string[]} extensions */
+function hasExtension(file, extensions) {
+  const name = file.name.replace(/[\s\p{Cf}]+$/u, '').toLowerCase();
+  return extensions.some(extension => name.endsWith(extension));
+}
+
+/** Includes unsupported documents, so that they get the advice for documents and not for pictures. @param {File} file */
+export const isDocument = file => hasExtension(file, [...EXTENSIONS, ...UNSUPPORTED]);
 
 /** Returns why a host would refuse a file, as far as that is known without an upload. @param {File} file */
 function problemOf(file) {
   if (!token()) {
     return t('Only accounts with a password can add documents.');
   }
-  if (!isDocument(file)) {
+  if (!hasExtension(file, EXTENSIONS)) {
     const extensions = new Intl.ListFormat(locale, { type: 'disjunction' }).format(EXTENSIONS);
-    return t('Choose a file whose name ends in {extensions}.', { extensions });
+    return t('Export this file as a PDF, or choose a file whose name ends in {extensions}.', { extensions });
   }
   return file.size > FILE_BYTES_MAX
     ? t('This file is too large. The limit is {size}.', { size: formatSize(FILE_BYTES_MAX) })
@@ -148,7 +155,7 @@ export class DocumentUploads {
       return;
     }
     item.problem.append(outdated ? t('You can add documents once all hosts are upgraded.') : message);
-    if (status !== 400 && status !== 403) {
+    if (status !== 400 && status !== 403 && status !== 413) {
       const onclick = () => {
         item.remove.focus();
         this.#upload(item, file);

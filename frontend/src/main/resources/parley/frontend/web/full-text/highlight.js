@@ -50,8 +50,8 @@ function mark(element, terms) {
 }
 
 /**
- * Marks the terms in a post's text and content warning. Shows each matching picture description below the pictures, so
- * a warning hides it with them.
+ * Marks the terms in a post's text, content warning, file names and poll options. Shows each matching picture
+ * description below the pictures, so a warning hides it with them.
  *
  * @param {Element} content
  * @param {{warning?: string, pictures?: {description?: string}[]}} post
@@ -69,7 +69,8 @@ export function highlight(content, { warning, pictures = [] }, terms) {
       ),
     );
   content.querySelector('.pictures')?.after(...notes);
-  for (const element of content.querySelectorAll(`.text, .described span${warning ? ', .warning p' : ''}`)) {
+  const searched = '.text, .described span, .document bdi, .poll-option bdi';
+  for (const element of content.querySelectorAll(`${searched}${warning ? ', .warning p' : ''}`)) {
     mark(element, terms);
   }
 }

@@ -13,6 +13,9 @@ const REPLACEMENTS = new Map(
     ['Œ', 'OE'],
     ['ẞ', 'SS'],
     ['\u0671', '\u0627'],
+    ['\u0629', '\u0647'],
+    ['\u0649\u06CC', '\u064A'],
+    ['\u06A9', '\u0643'],
     ['‘’‚‛ʼʻ′‹›\u05F3', "'"],
     ['“”„‟«»\u05F4', '"'],
     ['‐‒–—―−\u05BE', '-'],
@@ -23,6 +26,24 @@ const TOKEN = /\(?"([^"]+)"[.,;:!?)]*|[^ ]+/g;
 const OPENING = /^(\.\.\.)?["'([{¿¡「『【《]*/;
 const CLOSING = /["')\]}.,;:!?。、」』】》।\u060C\u061B\u061F]+$/;
 
+const OPERATORS = [
+  /^HAS:(MEDIA|IMAGE|POLL|LINK|EMBED|VIDEO|AUDIO|QUOTE)$/,
+  /^IS:(REPLY|SENSITIVE)$/,
+  /^IN:(ALL|LIBRARY|PUBLIC)$/,
+  /^LANGUAGE:[A-Z]{2,3}([-_][A-Z0-9]+)*$/,
+  /^FROM:@?[^@,]+(@.*|,)?$/,
+];
+
+/** Unicode encodes the digits of each script in a run from 0 to 9. @param {string} digit */
+function asciiDigit(digit) {
+  const code = digit.codePointAt(0) ?? 0;
+  let zero = code;
+  while (/\p{Nd}/u.test(String.fromCodePoint(zero - 1))) {
+    zero--;
+  }
+  return String((code - zero) % 10);
+}
+
 /** Returns a text in capitals, without accents and invisible characters. @param {string} text */
 export function fold(text) {
   return text
@@ -30,6 +51,7 @@ export function fold(text) {
     .normalize('NFKC')
     .toUpperCase()
     .replace(IGNORED, '')
+    .replace(/\p{Nd}/gu, asciiDigit)
     .replace(LETTER, letter => [...letter.normalize('NFD')][0])
     .replace(/\P{ASCII}/gu, character => REPLACEMENTS.get(character) ?? character)
     .replace(/\s+/g, ' ');
@@ -39,7 +61,7 @@ export function fold(text) {
 function isOperator(word) {
   const day = word.match(/^(?:BEFORE|AFTER|DURING):(\d{4}-\d\d-\d\d)$/)?.[1];
   // Browsers turn 30 February into a day of March.
-  return day ? Boolean(new Date(day).toJSON()?.startsWith(day)) : /^(HAS:MEDIA$|IS:REPLY$|FROM:@?[^@])/.test(word);
+  return day ? Boolean(new Date(day).toJSON()?.startsWith(day)) : OPERATORS.some(pattern => pattern.test(word));
 }
 
 /**
@@ -53,7 +75,7 @@ export function parseQuery(text) {
   for (const [word, phrase] of fold(text).matchAll(TOKEN)) {
     if (phrase?.trim()) {
       terms.add(phrase.trim());
-    } else if (isOperator(word)) {
+    } else if (isOperator(word.replace(/^[+-]/, ''))) {
       hasOperators = true;
     } else {
       terms.add(word.replace(OPENING, '').replace(CLOSING, '') || word);

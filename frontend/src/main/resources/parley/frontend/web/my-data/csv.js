@@ -1,11 +1,12 @@
 /** Reads Mastodon's CSV files, also after a spreadsheet or an editor has saved them. */
-import { t } from '../i18n/translate.js';
+import { language, t } from '../i18n/translate.js';
 
 /**
  * @typedef {'follows' | 'lists' | 'mutes' | 'blocks'} Kind
  * @typedef {{line: number, cells: string[]}} CsvRecord
  * @typedef {object} Row
  * @property {number} line the number that a spreadsheet shows for the row, from 1
+ * @property {string} key unique in the file, also where a line has several addresses
  * @property {string} address as in the file
  * @property {string} [name] absent unless the address is valid
  * @property {string} [domain]
@@ -23,14 +24,27 @@ const ADDRESS = /^(?:acct:|mailto:|@)?(?<name>[\w.-]+)(?:@(?<domain>[\p{L}\d.:_[
 const PROFILE_URL = /^https?:\/\/(?<domain>[^/\s]+)\/(?:@|users\/)(?<name>[\w.-]+)\/?$/;
 /** Spreadsheets translate "true" when they save. */
 const TRUE = /^(true|t|yes|y|1|wahr|vrai|verdadero|doğru|صواب)$/i;
+const BOOLEAN = /^(true|false|yes|no|0|1|wahr|falsch|vrai|faux|verdadero|falso|doğru|yanl[ıi]ş|صواب|خطأ)$/i;
 /** The apostrophe with which the archive keeps a cell from becoming a formula. */
 const FORMULA_GUARD = /^'(?='*[=+@-])/;
 /** @type {[Kind, RegExp][]} */
 const HINTS = [
-  ['mutes', /hide notifications|mute/i],
-  ['blocks', /block/i],
-  ['follows', /show boosts|notify on new posts|follow(s|ing)/i],
+  ['mutes', / (hide notifications|mute(s|d|list)?) /],
+  ['blocks', / block(s|ed|ing|list)? /],
+  ['follows', / (show boosts|notify on new posts|follow(s|ings?)) /],
 ];
+/** The encodings in which Excel saves CSV files, where that is not Windows-1252. */
+const CODE_PAGES = new Map(
+  Object.entries({
+    'windows-1250': 'cs hr hu pl ro sk sl',
+    'windows-1251': 'be bg ru uk',
+    'windows-1253': 'el',
+    'windows-1254': 'az tr',
+    'windows-1255': 'he',
+    'windows-1256': 'ar fa ur',
+    'windows-1257': 'et lt lv',
+  }).flatMap(([encoding, languages]) => languages.split(' ').map(code => [code, encoding])),
+);
 
 /** @param {Uint8Array} bytes */
 function decode(bytes) {
@@ -43,7 +57,8 @@ function decode(bytes) {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    return new TextDecoder('windows-1252').decode(bytes);
+    const encoding = CODE_PAGES.get(language) ?? CODE_PAGES.get(navigator.language.split('-')[0]);
+    return new TextDecoder(encoding ?? 'windows-1252').decode(bytes);
   }
 }
 
@@ -69,6 +84,18 @@ const parseAddress = cell => (cell.match(ADDRESS) ?? cell.match(PROFILE_URL))?.g
 const isFullAddress = cell => /[@/]/.test(cell) && Boolean(parseAddress(cell));
 
 /** @param {string} cell */
+const hasDomain = cell => Boolean(parseAddress(cell)?.domain);
+
+/** @param {string} [cell] */
+const isTitle = (cell = '') => cell !== '' && !isFullAddress(cell) && !BOOLEAN.test(cell);
+
+/** Returns the words of a text in lower case, each between spaces. @param {string} [text] */
+const wordsOf = (text = '') => ` ${text.toLowerCase().replace(/[^\p{L}\p{M}]+/gu, ' ')} `;
+
+const tooManyRows = () =>
+  new Error(t('This file has more than {limit} rows. Split it into smaller files.', { limit: ROWS_MAX }));
+
+/** @param {string} cell */
 const columnName = cell => cell.toLowerCase().replace(/[\s_]+/g, ' ');
 
 /** @param {CsvRecord} record */
@@ -80,7 +107,7 @@ function parse(text) {
     /^([\s",;|]*|"?sep=.*)$/.test(content) ? [] : { line: i + 1, content },
   );
   if (lines.length > ROWS_MAX + 1) {
-    throw new Error(t('This file has more than {limit} rows. Split it into smaller files.', { limit: ROWS_MAX }));
+    throw tooManyRows();
   }
   /** @param {CsvRecord[]} records */
   const score = records =>
@@ -96,9 +123,14 @@ function columns(records, kind) {
   if (header) {
     return ['account address', 'list name', 'notify on new posts'].map(name => header.indexOf(name));
   }
-  const found = records.map(({ cells }) => cells.findLastIndex(isFullAddress)).find(column => column >= 0);
-  const address = found ?? (kind === 'lists' ? 1 : 0);
-  return [address, address - 1, address + 2];
+  /** @param {(cell: string) => boolean} test */
+  const find = test => records.map(({ cells }) => cells.findLastIndex(test)).find(column => column >= 0);
+  const address = find(hasDomain) ?? find(isFullAddress) ?? (kind === 'lists' ? 1 : 0);
+  const beside = address === 0 ? 1 : address - 1;
+  const title = [beside, address + 1, 0].find(
+    column => column !== address && records.some(({ cells }) => cells[address] && isTitle(cells[column])),
+  );
+  return [address, title ?? beside, address + 2];
 }
 
 /**
@@ -126,6 +158,7 @@ export async function readCsv(file) {
 
 /**
  * Returns nothing for plain addresses in a renamed file, which could be friends as well as blocked people.
+ * Likewise for a table with an unknown header, whose other column may hold the names of people.
  *
  * @param {string} fileName
  * @param {CsvRecord[]} records
@@ -134,23 +167,40 @@ export async function readCsv(file) {
 export function guessKind(fileName, records) {
   const [, list] = columns(records);
   /** @param {string} [text] */
-  const hinted = (text = '') => HINTS.find(([, hint]) => hint.test(text))?.[0];
-  const hasTitles = records.some(({ cells }) => cells[list]);
-  return hinted(records.find(isHeader)?.cells.join()) ?? hinted(fileName) ?? (hasTitles ? 'lists' : undefined);
+  const hinted = text => HINTS.find(([, hint]) => hint.test(wordsOf(text)))?.[0];
+  const header = records.find(isHeader);
+  const first = records.find(({ cells }) => isTitle(cells[list]) && cells.filter(Boolean).length > 1);
+  const hasTitles = first && (header || first.cells.some(isFullAddress));
+  const byName = hasTitles && wordsOf(fileName).startsWith(' lists ') ? 'lists' : hinted(fileName);
+  return hinted(header?.cells.join()) ?? byName ?? (hasTitles ? 'lists' : undefined);
 }
 
 /** @param {CsvRecord[]} records @param {Kind} kind @returns {Row[]} */
 export function rowsOf(records, kind) {
   const [address, list, notify] = columns(records, kind);
   const header = records.findIndex(isHeader);
+  const hasOnlyNames = !records.some(({ cells }) => cells.some(cell => isFullAddress(cell) || BOOLEAN.test(cell)));
+  /** @param {string} cell @param {number} column */
+  const isFurtherAddress = (cell, column) =>
+    !records[header]?.cells[column] &&
+    (kind !== 'lists' || column !== list) &&
+    (hasOnlyNames || /^[^\s@]*@\S*$/.test(cell) || isFullAddress(cell));
   // A title above the header is no row.
-  return records
+  const rows = records
     .filter((record, i) => (i < header ? record.cells.some(isFullAddress) : !isHeader(record)))
-    .map(({ line, cells }) => ({
-      line,
-      address: cells[address] || cells.join(' ').trim(),
-      ...parseAddress(cells[address] ?? ''),
-      list: kind === 'lists' ? (cells[list] ?? '') : '',
-      notify: kind === 'follows' && TRUE.test(cells[notify] ?? ''),
-    }));
+    .flatMap(({ line, cells }) => {
+      const addresses = cells.filter((cell, i) => cell && (i === address || isFurtherAddress(cell, i)));
+      return (addresses.length ? addresses : ['']).map((cell, i) => ({
+        line,
+        key: i ? `${line}-${i}` : `${line}`,
+        address: cell || cells.join(' ').trim(),
+        ...parseAddress(cell),
+        list: kind === 'lists' ? (cells[list] ?? '') : '',
+        notify: kind === 'follows' && TRUE.test(cells[notify] ?? ''),
+      }));
+    });
+  if (rows.length > ROWS_MAX) {
+    throw tooManyRows();
+  }
+  return rows;
 }

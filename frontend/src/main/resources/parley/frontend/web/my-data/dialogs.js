@@ -19,13 +19,13 @@ const QUESTIONS = {
 };
 
 /** @param {Match} match */
-function matchChoice({ line, address, list, user }) {
+function matchChoice({ key, address, list, user }) {
   meet([user]);
   const source = list
     ? rich('In the file: {address}, on the list “{list}”', { address, list })
     : rich('In the file: {address}', { address });
   return choice(
-    { type: 'checkbox', name: `row${line}`, checked: true },
+    { type: 'checkbox', name: `row${key}`, checked: true },
     avatar(user.name),
     h('span', {}, nameParts(user.name), h('small', {}, source)),
   );
@@ -77,8 +77,8 @@ export async function reviewAndImport(rows, kind) {
   const progress = h('progress', { class: 'import-progress', hidden: true, 'aria-label': t('Importing…') });
   /** @param {Record<string, string>} values */
   async function run(values) {
-    const chosen = matches.filter(({ line }) => values[`row${line}`]);
-    const others = matches.filter(({ line }) => !values[`row${line}`]);
+    const chosen = matches.filter(({ key }) => values[`row${key}`]);
+    const others = matches.filter(({ key }) => !values[`row${key}`]);
     Object.assign(progress, { hidden: false, max: chosen.length });
     const failed = await importRows(chosen, kind, done => {
       progress.value = done;

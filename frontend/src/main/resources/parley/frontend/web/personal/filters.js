@@ -55,7 +55,7 @@ function fields(filter) {
     field(
       t('Words and phrases'),
       h('textarea', { name: 'keywords', rows: '3', dir: 'auto' }, words),
-      t('Write one on each line. Capitals and accents don’t matter.'),
+      t('Write one on each line. Capitals don’t matter, but accents that you type do.'),
     ),
     choice({ type: 'checkbox', name: 'wholeWord', checked: hasWholeWords(filter) }, t('Match whole words only')),
     h(

@@ -96,8 +96,12 @@ class GroupPostsTest {
             Stream.of(
                 mia.call(getListPostsMethod(), "author: 'tina'").getPostsList(),
                 mia.call(getListPublicTimelineMethod(), "").getPostsList(),
-                mia.call(getSearchPostsMethod(), "tag: 'trip'").getPostsList()))
+                mia.call(getSearchPostsMethod(), "tag: 'trip' author: 'tina'").getPostsList(),
+                withoutHeader("mia").call(getSearchPostsMethod(), "tag: 'trip'").getPostsList()))
         .allSatisfy(posts -> assertThat(posts).map(Post::getGroup).containsExactly(""));
+    assertThat(mia.call(getSearchPostsMethod(), "tag: 'trip'").getPostsList())
+        .map(Post::getText)
+        .containsExactly("public homework #trip", "zoo #Trip");
   }
 
   @Test

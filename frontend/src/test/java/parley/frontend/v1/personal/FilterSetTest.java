@@ -23,6 +23,17 @@ class FilterSetTest {
     "cat, false, bobcats, true",
     "cat, true, my_cat, false",
     "cafe, true, Café, true",
+    "Bär, true, bar zahlen, false",
+    "schön, false, schon da, false",
+    "Bär, true, Ein BA\u0308R, true",
+    "søn, true, son, false",
+    "мой, true, мои, false",
+    "علي, true, على, false",
+    "5, true, ٥, true",
+    "'#example', true, https://a.example/#example, false",
+    "'#example', false, https://a.example/b?c=#example, false",
+    "'#example', true, https://a.example/ #Example, true",
+    "a.example/#top, true, https://a.example/#top, true",
     "straße, true, STRASSE, true",
     "tea, true, green #tea, true",
     "'#tea', true, green tea, false",
@@ -35,7 +46,7 @@ class FilterSetTest {
     "कम, true, कमी, false",
     "a.c, false, abc, false"
   })
-  void keywordsIgnoreCaseAndAccentsAndRespectWords(
+  void keywordsIgnoreCaseAndRespectTypedAccentsAndWords(
       String word, boolean whole, String text, boolean matches) {
     assertThat(new KeywordMatcher(List.of(keyword(1, word, whole))).find(List.of(text)))
         .hasSize(matches ? 1 : 0);
@@ -95,6 +106,15 @@ class FilterSetTest {
                 .build());
     assertThat(filters.match(post, 1_000)).isEmpty();
     assertThat(filters.match(Post.newBuilder().setIndex(8).setText("bird").build(), 0)).isEmpty();
+  }
+
+  @Test
+  void filterMatchesFileNames() {
+    Filter filter = Filter.newBuilder().addKeywords(keyword(1, "timetable", true)).build();
+    Post.Builder post = Post.newBuilder();
+    post.addDocumentsBuilder().setName("Timetable autumn.pdf");
+
+    assertThat(new FilterSet(List.of(filter)).match(post.build(), 0)).hasSize(1);
   }
 
   private static String text(Random random, int lettersMax) {

@@ -20,7 +20,12 @@ final class PostingMerge implements PostingPart.Cursor {
    * Their lengths count, and the posts of a removed user must still be found to be erased.
    */
   private static final Set<PostingKind> FORGETFUL =
-      EnumSet.of(PostingKind.REPLIES, PostingKind.NOTICES, PostingKind.TAG, PostingKind.EDITS);
+      EnumSet.of(
+          PostingKind.REPLIES,
+          PostingKind.NOTICES,
+          PostingKind.TAG,
+          PostingKind.GROUP_TAG,
+          PostingKind.EDITS);
 
   /** The cursors that have postings left, in the order of the timeline. */
   private final List<PostingPart.Cursor> cursors = new ArrayList<>();

@@ -36,7 +36,7 @@ import parley.timelineservice.state.TimelineReads;
  */
 final class PostSchema {
   /** Folding also depends on the Unicode tables of the JVM. */
-  static final String VERSION = "1/" + TextFolding.VERSION + "/" + Runtime.version().feature();
+  static final String VERSION = "2/" + TextFolding.VERSION + "/" + Runtime.version().feature();
 
   static final String INDEX = "index";
 

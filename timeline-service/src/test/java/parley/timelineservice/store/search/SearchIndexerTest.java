@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Picture;
+import parley.log.Poll;
 import parley.log.SearchQuery;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.store.TestReplica;
@@ -50,6 +51,7 @@ class SearchIndexerTest {
           "😀",
           "#tea",
           "is:reply",
+          "-is:reply -has:media rabbit",
           "has:media the",
           "during:1970-01-02",
           "nothing");
@@ -379,5 +381,21 @@ class SearchIndexerTest {
     indexer.step();
 
     assertThat(indexer.status().notice()).contains("cannot be purged in ten minutes");
+  }
+
+  @Test
+  void indexesFileNamesAndPollOptions() {
+    More more =
+        More.NONE
+            .withPoll(new Poll(List.of("Planetarium", "مدرسة"), false, false, 1))
+            .withDocuments(
+                List.of(
+                    Picture.ofDocument(
+                        ByteString.copyFrom(new byte[32]), "Timetable autumn.pdf", 100)));
+    long post = replica.commit(new Command.Post("ann", "Look", 0, 0, false).with(more)).lastIndex();
+    postMany(3);
+    pass(20);
+
+    List.of("timetable", "planetarium", "مدرسه").forEach(word -> assertIndexed(word, post));
   }
 }
