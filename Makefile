@@ -51,9 +51,16 @@ system: $(TESTED) ## Run the tests with real sockets, processes and time: whole 
 	@scripts/install_tools.sh system
 	$(VERIFY) -Dtest.tags=system
 
-operations: $(TESTED) ## Test the procedures of design/operations.md on real hosts, third-party apps, fresh seeds and the laboratory itself
+operations: $(TESTED) target/keycloak ## Test the procedures of design/operations.md on real hosts, third-party apps, Keycloak, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations
 	$(VERIFY) -Dtest.tags=operations
+
+KEYCLOAK := 26.5.6
+target/keycloak:
+	@scripts/install_tools.sh
+	$(MVN) -q -N dependency:unpack -Dartifact=org.keycloak:keycloak-quarkus-dist:$(KEYCLOAK):tar.gz \
+	  -DoutputDirectory=target -Dmdep.overWriteReleases
+	mv target/keycloak-$(KEYCLOAK) $@
 
 evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,reading,streams (the default) for design/evaluation.md in under an hour; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading with another build
 	@$(if $(findstring reading,$(or $(EXPERIMENTS),reading)),scripts/install_tools.sh evaluation)

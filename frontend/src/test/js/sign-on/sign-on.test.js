@@ -33,6 +33,22 @@ test('the button appears when the settings arrive, and sign-on returns to its vi
   assert.deepEqual(visited, [`${HOSTS[0]}/search?q=zoo`]);
 });
 
+test('after a sign-out, the provider must ask who signs in, and its logout is offered', async () => {
+  const { browser, tab } = open();
+  const { signOnButton } = await tab.load('sign-on/views.js');
+  const links = element => Array.from(element.querySelectorAll('a'), link => link.getAttribute('href'));
+  const before = signOnButton('/');
+  await browser.advance(0);
+  await browser.take().answer({ signOnProvider: 'id.example.org' });
+  assert.deepEqual(links(before), ['/oidc/start']);
+
+  (await tab.load('session.js')).setSession();
+  const after = signOnButton('/');
+  await browser.advance(0);
+  await browser.take().answer({ signOnProvider: 'id.example.org' });
+  assert.deepEqual(links(after), ['/oidc/start?prompt=login', '/oidc/sign-out']);
+});
+
 test('a community without a provider has no button', async () => {
   const { browser, tab } = open();
   const element = (await tab.load('sign-on/views.js')).signOnButton('/');

@@ -169,7 +169,7 @@ class ArchitectureTest {
           .that()
           .haveNameNotMatching(
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
-                  + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps"
+                  + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps|MemberMethods"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods"
                   + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()

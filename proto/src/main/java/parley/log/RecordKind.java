@@ -39,7 +39,13 @@ public enum RecordKind {
    * Each write under key 0 asks the primary's frontend to check the owner at the sign-on provider.
    * The value has the ids of the newest logout tokens, separated by spaces.
    */
-  SIGN_ON_CHECK(12, 1, 1_024, Readers.HOSTS, EntryCodec.SIGN_ON_FORMAT);
+  SIGN_ON_CHECK(12, 1, 1_024, Readers.HOSTS, EntryCodec.SIGN_ON_FORMAT),
+  /** Pauses the owner's invitations until the provider confirms them. Key 0, without a value. */
+  SIGN_ON_HOLD(13, 1, 0, Readers.HOSTS, EntryCodec.STRICT_FORMAT),
+  /** A group that the owner managed until a claim went missing, by its id. It has no value. */
+  FORMER_MANAGER(14, 2_000, 0, Readers.HOSTS, EntryCodec.STRICT_FORMAT),
+  /** A sign-in waits for the primary to check the owner and delete this. Key 0, without a value. */
+  AWAITED_CHECK(15, 1, 0, Readers.HOSTS, EntryCodec.STRICT_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {

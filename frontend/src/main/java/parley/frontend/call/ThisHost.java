@@ -1,6 +1,7 @@
 package parley.frontend.call;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * The facts about this host that its settings decide, as plain values.
@@ -9,5 +10,7 @@ import java.util.List;
  *     https://talk.example.org}; empty if there is no page
  * @param warnings what this host lacks to keep a closed community secret, in sentences for people
  * @param signOnProvider the name of the single sign-on provider; empty if there is none
+ * @param signOnGroups the groups of {@code oidc.groups}, in lower case
  */
-public record ThisHost(int id, String page, List<String> warnings, String signOnProvider) {}
+public record ThisHost(
+    int id, String page, List<String> warnings, String signOnProvider, Set<String> signOnGroups) {}

@@ -23,7 +23,8 @@ public final class AppAuthorization {
           "scope",
           "state",
           "code_challenge",
-          "code_challenge_method");
+          "code_challenge_method",
+          "force_login");
 
   private final Map<String, String> parameters;
   private final App app;
@@ -64,6 +65,11 @@ public final class AppAuthorization {
   /** Returns the name that the app has chosen, which nobody has checked. */
   public String appName() {
     return app.name();
+  }
+
+  /** Returns whether the app wants the user to choose an account, even if one is signed in. */
+  public boolean forcesLogin() {
+    return !parameters.get("force_login").matches("(?i)|0|f|false|off");
   }
 
   /** Returns the address at which single sign-on begins for this request. */

@@ -103,6 +103,10 @@ final class ErrorTexts {
       case INSECURE_CONNECTION ->
           Text.of(
               "This connection isn’t encrypted, so it accepts no passwords. Ask an administrator.");
+      case GROUP_USES_SIGN_ON ->
+          Text.of(
+              "Single sign-on decides who is in {group}. Ask an administrator to change it there.",
+              value.apply("group"));
       case ACCOUNT_USES_SIGN_ON ->
           Text.of(
               "This account uses single sign-on, so it has no password. Ask an administrator if you"

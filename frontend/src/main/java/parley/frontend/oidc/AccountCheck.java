@@ -1,5 +1,6 @@
 package parley.frontend.oidc;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.RecordKind;
 
 /**
  * Asks the provider whether one person still has access, and ends it if not. Blocks as {@link
@@ -21,6 +25,8 @@ record AccountCheck(
   static final long REGULAR = Long.MAX_VALUE;
 
   private static final Logger LOG = LoggerFactory.getLogger(AccountCheck.class);
+  private static final int POLL_MS = 100;
+  private static final int POLLS_MAX = 50;
   private static final long UNCHECKED_AGE_MS_MAX = TimeUnit.HOURS.toMillis(24);
 
   /**
@@ -40,7 +46,26 @@ record AccountCheck(
     } else if (!host.onLoop(isPrimary)) {
       return host.nowMs();
     }
-    return stored.isPresent() ? refresh(account, stored.get()) : endOldAccess(user, account);
+    if (stored.isEmpty()) {
+      return endOldAccess(user, account);
+    }
+    List<UserRecord> requests =
+        onlyPrimaryRefreshes() ? host.records(user, RecordKind.AWAITED_CHECK) : List.of();
+    try {
+      long againMs = refresh(account, stored.get());
+      requests.forEach(one -> host.submit(RecordKind.AWAITED_CHECK.drop(user, 0, one.index())));
+      return againMs;
+    } catch (ProviderException e) {
+      if (e.kind() != ProviderException.Kind.NO_OFFLINE_ACCESS) {
+        throw e;
+      }
+      return endOldAccess(user, account);
+    }
+  }
+
+  /** If two hosts used a token that works only once, the second would sign the person out. */
+  private boolean onlyPrimaryRefreshes() {
+    return provider.settings().refreshRotates() && host.knows(EntryCodec.STRICT_FORMAT);
   }
 
   private long refresh(PrivateAccount account, RefreshTokens.Stored stored)
@@ -52,30 +77,93 @@ record AccountCheck(
       if (e.kind() != ProviderException.Kind.INVALID_GRANT) {
         throw e;
       }
-      return maybeSignOut(
-              stored.user(), List.of(stored.token()), "the provider refuses the refresh token")
+      return maybeSignOut(stored.user(), List.of(stored.token()), Optional.empty())
           ? REGULAR
           : host.nowMs();
     }
     refreshTokens.rotate(stored, tokens.refreshToken());
     Person person = provider.describe(tokens, account.identity());
-    if (!person.isMember(provider.settings())
-        && !maybeSignOut(
-            stored.user(),
-            List.of(stored.token(), tokens.refreshToken()),
-            "the claims do not match oidc.members")) {
-      return host.nowMs();
+    if (!person.isMember(provider.settings())) {
+      return maybeSignOut(
+              stored.user(), List.of(stored.token(), tokens.refreshToken()), Optional.of(person))
+          ? REGULAR
+          : host.nowMs();
     }
     entitlements.apply(stored.user(), person);
     return REGULAR;
+  }
+
+  /** Ends the access of a person whose claims have failed {@code oidc.members} at a sign-in. */
+  void refuse(Person person) {
+    LOG.info("Single sign-on has refused a sign-in: {}", provider.problems().mismatch(person));
+    host.sync();
+    host.linkedUser(person.identity())
+        .ifPresent(
+            user -> {
+              Optional<RefreshTokens.Stored> stored = refreshTokens.read(user);
+              endAccess(user, host.account(user));
+              entitlements.apply(user, person);
+              stored.ifPresent(refreshTokens::drop);
+              endLateTokens(user);
+            });
+  }
+
+  /**
+   * Stores the refresh token of a sign-in. First ends the older sign-ins if the provider refuses
+   * theirs, because the new token would keep them alive.
+   *
+   * @return whether the token was stored. Without a verdict, the old one stays for the next check
+   */
+  boolean replaceToken(String user, String token) {
+    host.sync();
+    boolean needsCheck =
+        !token.isEmpty()
+            && !host.account(user).tokens().isEmpty()
+            && refreshTokens.read(user).filter(old -> !old.token().equals(token)).isPresent();
+    return (!needsCheck || onlyPrimaryRefreshes() && checkAtPrimary(user) || checkHere(user))
+        && refreshTokens.store(user, token);
+  }
+
+  /** Returns whether the primary has got a verdict within five seconds. */
+  private boolean checkAtPrimary(String user) {
+    host.submit(RecordKind.AWAITED_CHECK.put(user, 0, ByteString.EMPTY, Command.RecordWrite.ANY));
+    for (int poll = 0; poll < POLLS_MAX; poll++) {
+      host.pause(POLL_MS);
+      host.sync();
+      if (host.records(user, RecordKind.AWAITED_CHECK).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Uses the stored token up, and returns whether the provider has given a verdict. */
+  private boolean checkHere(String user) {
+    PrivateAccount account = host.account(user);
+    Optional<RefreshTokens.Stored> old = refreshTokens.read(user);
+    try {
+      if (old.isPresent()) {
+        provider.refresh(old.get().token());
+      }
+    } catch (ProviderException e) {
+      if (e.kind() != ProviderException.Kind.INVALID_GRANT
+          && e.kind() != ProviderException.Kind.NO_OFFLINE_ACCESS) {
+        LOG.warn("Single sign-on can't check the older sign-ins of '{}': {}", user, e.getMessage());
+        return false;
+      }
+      endAccess(user, account);
+      LOG.info("Single sign-on has ended the older sign-ins of '{}': {}", user, e.getMessage());
+    }
+    return true;
   }
 
   /**
    * Ends a leaver's access, unless the account was unlinked or has signed in again meanwhile.
    *
    * @param judged the refresh tokens to which the provider's verdict applies
+   * @param person empty if the provider has refused the refresh token
    */
-  private boolean maybeSignOut(String user, List<String> judged, String reason) {
+  private boolean maybeSignOut(String user, List<String> judged, Optional<Person> person) {
     host.sync();
     // A sign-in stores its refresh token first. So if the record is unchanged after this read, none
     // of these tokens is from a newer sign-in.
@@ -85,16 +173,24 @@ record AccountCheck(
     if (stored.isEmpty()) {
       return false;
     }
+    endAccess(user, account);
+    person.ifPresentOrElse(known -> entitlements.apply(user, known), () -> entitlements.hold(user));
+    // This follows the removals, so that the next check finishes the work after a crash.
+    refreshTokens.drop(stored.get());
+    endLateTokens(user);
+    LOG.info(
+        "Single sign-on has signed out '{}': {}",
+        user,
+        person.map(provider.problems()::mismatch).orElse("the provider refuses the refresh token"));
+    return true;
+  }
+
+  private void endAccess(String user, PrivateAccount account) {
     host.removeTokens(user, account.tokens().stream());
     host.sync();
     host.community()
         .passwordLinksOf(user)
         .forEach(link -> host.submit(new Command.RemoveLinks(link.index())));
-    // This follows the removals, so that the next check finishes the work after a crash.
-    refreshTokens.drop(stored.get());
-    endLateTokens(user);
-    LOG.info("Single sign-on has signed out '{}': {}", user, reason);
-    return true;
   }
 
   /**

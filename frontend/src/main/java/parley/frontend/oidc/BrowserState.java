@@ -32,6 +32,9 @@ import parley.proto.signon.Ticket;
 record BrowserState(OidcSettings settings) {
   static final Duration LIFETIME = Duration.ofMinutes(10);
 
+  /** The longest that browsers keep a cookie. */
+  private static final Duration USED_LIFETIME = Duration.ofDays(400);
+
   /** Browsers drop larger cookies. */
   static final int COOKIE_BYTES_MAX = 4_096;
 
@@ -39,7 +42,8 @@ record BrowserState(OidcSettings settings) {
 
   /** Returns the value of a {@code Set-Cookie} header. */
   String cookie(Request request, Attempt attempt) {
-    return cookie(request, seal("cookie", attempt), LIFETIME);
+    return cookie(
+        request, seal("cookie", attempt), attempt.getForcesLogin() ? USED_LIFETIME : LIFETIME);
   }
 
   private static String cookie(Request request, String value, Duration lifetime) {
@@ -48,8 +52,18 @@ record BrowserState(OidcSettings settings) {
             prefix(request), value, lifetime.toSeconds(), isHttps(request) ? "; Secure" : "");
   }
 
-  static String expiredCookie(Request request) {
-    return cookie(request, "", Duration.ZERO);
+  /** Ends the attempt, and marks the browser for {@link #wasUsed}. */
+  static String usedCookie(Request request) {
+    return cookie(request, "used", USED_LIFETIME);
+  }
+
+  /**
+   * Returns whether somebody has signed in with this browser, and may have left a session at the
+   * provider.
+   */
+  boolean wasUsed(Request request) {
+    return cookieValue(request).isPresent()
+        && attempt(request).map(Attempt::getForcesLogin).orElse(true);
   }
 
   /** No other site, not even a subdomain, can set a {@code __Host-} cookie. */
@@ -63,12 +77,16 @@ record BrowserState(OidcSettings settings) {
 
   /** Reads the cookie, which may have expired; empty if it is missing or altered. */
   Optional<Attempt> attempt(Request request) {
+    return cookieValue(request).flatMap(value -> open("cookie", value, Attempt.parser()));
+  }
+
+  private static Optional<String> cookieValue(Request request) {
     String prefix = prefix(request);
     return Stream.of(request.header("cookie").orElse("").split("[;,]"))
         .map(String::strip)
         .filter(cookie -> cookie.startsWith(prefix))
         .findFirst()
-        .flatMap(cookie -> open("cookie", cookie.substring(prefix.length()), Attempt.parser()));
+        .map(cookie -> cookie.substring(prefix.length()));
   }
 
   String ticket(Attempt attempt, Provider.Tokens tokens) {

@@ -5,32 +5,46 @@ import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.OidcSettings;
 import parley.common.config.OidcSettings.ClaimRule;
+import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Outcome;
+import parley.log.RecordKind;
 import parley.log.Standing;
 
-/** Applies {@code oidc.administrators} and {@code oidc.groups} to linked accounts. Thread-safe. */
+/**
+ * Applies the provider's verdicts and claims to the standing, invitations and groups of linked
+ * accounts. Thread-safe.
+ *
+ * <p>A refusal or a missing claim may be a mistake at the provider, so what it takes away is
+ * recoverable.
+ */
 final class Entitlements {
   private static final Logger LOG = LoggerFactory.getLogger(Entitlements.class);
   private static final int GROUPS_AT_ONCE = 1_000;
 
   private final HostSteps host;
   private final OidcSettings settings;
+  private final ProviderProblems problems;
 
   /** The groups of the setting that were missing or untrusted when last read. */
   private volatile Set<String> unusable = Set.of();
 
-  Entitlements(HostSteps host, OidcSettings settings) {
+  Entitlements(HostSteps host, OidcSettings settings, ProviderProblems problems) {
+    this.problems = problems;
     this.host = host;
     this.settings = settings;
   }
@@ -40,38 +54,98 @@ final class Entitlements {
    * a user who is suspended, or is not linked to this person. Blocks as {@link HostSteps} do.
    */
   void apply(String user, Person person) {
-    if (settings.administrators().isEmpty() && settings.groups().isEmpty()) {
-      return;
-    }
+
     host.sync();
     PrivateAccount account = host.account(user);
     if (!account.identity().equals(person.identity()) || !account.standing().isMember()) {
       return;
     }
-    settings
-        .administrators()
-        .map(rule -> grants(rule, person) ? Standing.ADMINISTRATOR : Standing.MEMBER)
-        .filter(standing -> standing != account.standing())
-        .ifPresent(standing -> host.submit(new Command.SetStanding(user, standing)));
+    applyStanding(user, account.standing(), person);
+    Set<Long> managed =
+        settings.groups().isEmpty() ? Set.of() : marks(user, RecordKind.FORMER_MANAGER);
     for (List<String> names : Lists.partition(readUsableGroups(), GROUPS_AT_ONCE)) {
-      host.groupsAs(user, names).forEach(group -> applyGroup(user, person, group));
+      for (GroupView group : host.groupsAs(user, names)) {
+        applyGroup(user, person, group, managed.contains((long) group.ref().id()));
+      }
     }
+  }
+
+  /** Pauses the standing and invitations of a person whom the provider refuses. Blocks. */
+  void hold(String user) {
+    if (mark(user, RecordKind.SIGN_ON_HOLD, 0)
+        && settings.administrators().isPresent()
+        && host.account(user).standing() == Standing.ADMINISTRATOR) {
+      host.submit(new Command.SetStanding(user, Standing.MEMBER));
+    }
+  }
+
+  private void applyStanding(String user, Standing before, Person person) {
+    Optional<ClaimRule> rule = settings.administrators();
+    Standing after =
+        rule.map(it -> grants(it, person) ? Standing.ADMINISTRATOR : Standing.MEMBER)
+            .orElse(before);
+    boolean wasOnHold = !marks(user, RecordKind.SIGN_ON_HOLD).isEmpty();
+    boolean isUnconfirmed =
+        rule.filter(it -> !person.has(it.claim())).isPresent()
+            && (before == Standing.ADMINISTRATOR || wasOnHold && !invitationsBy(user).isEmpty());
+    boolean holds = !person.isMember(settings) || isUnconfirmed;
+    if (holds && !wasOnHold) {
+      mark(user, RecordKind.SIGN_ON_HOLD, 0);
+      (person.isMember(settings) ? rule : settings.members())
+          .ifPresent(cause -> problems.noteLoss(person, cause.claim()));
+    }
+    if (after != before) {
+      host.submit(new Command.SetStanding(user, after));
+    }
+    if (wasOnHold && !holds) {
+      if (after != Standing.ADMINISTRATOR) {
+        invitationsBy(user).forEach(one -> host.submit(new Command.RemoveLinks(one.index())));
+      }
+      host.submit(RecordKind.SIGN_ON_HOLD.drop(user, 0, Command.RecordWrite.ANY));
+    }
+  }
+
+  private List<CommunityView.Invitation> invitationsBy(String user) {
+    return host.community().invitations().stream().filter(one -> one.by().equals(user)).toList();
+  }
+
+  /** Returns the keys of a user's records of a kind. */
+  private Set<Long> marks(String user, RecordKind kind) {
+    return host.knows(EntryCodec.STRICT_FORMAT)
+        ? host.records(user, kind).stream().map(UserRecord::key).collect(Collectors.toSet())
+        : Set.of();
+  }
+
+  /** Stores a record without a value. Returns false during an upgrade. */
+  private boolean mark(String user, RecordKind kind, long key) {
+    return host.knows(EntryCodec.STRICT_FORMAT)
+        && host.submit(kind.put(user, key, ByteString.EMPTY, Command.RecordWrite.ANY))
+            == Outcome.DONE;
   }
 
   private boolean grants(ClaimRule rule, Person person) {
     return person.isMember(settings) && person.matches(rule);
   }
 
-  private void applyGroup(String user, Person person, GroupView group) {
-    boolean belongs = grants(settings.groups().get(key(group)), person);
+  private void applyGroup(String user, Person person, GroupView group, boolean wasManager) {
+    ClaimRule rule = settings.groups().get(key(group));
+    boolean belongs = grants(rule, person);
+    boolean isFinal = person.isMember(settings) && person.has(rule.claim());
     if (belongs && !group.isMember()) {
-      setRole(user, group.ref(), GroupRole.MEMBER);
-    } else if (!belongs
-        && group.isMember()
-        && host.member(group.ref(), user)
-            .filter(member -> member.addedBy().equals(Deed.SIGN_ON))
-            .isPresent()) {
-      setRole(user, group.ref(), GroupRole.NONE);
+      setRole(user, group.ref(), wasManager ? GroupRole.MANAGER : GroupRole.MEMBER);
+    } else if (!belongs && group.isMember()) {
+      Optional<GroupView.Member> added =
+          host.member(group.ref(), user).filter(member -> member.addedBy().equals(Deed.SIGN_ON));
+      if (added.isPresent()) {
+        if (!isFinal && !wasManager && added.get().role() == GroupRole.MANAGER) {
+          mark(user, RecordKind.FORMER_MANAGER, group.ref().id());
+        }
+        problems.noteLoss(person, rule.claim());
+        setRole(user, group.ref(), GroupRole.NONE);
+      }
+    }
+    if (wasManager && isFinal) {
+      host.submit(RecordKind.FORMER_MANAGER.drop(user, group.ref().id(), Command.RecordWrite.ANY));
     }
   }
 

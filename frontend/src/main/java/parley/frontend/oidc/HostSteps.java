@@ -17,6 +17,7 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.ReaderQuestions;
 import parley.frontend.replicas.ReplicaCallback;
@@ -83,6 +84,42 @@ record HostSteps(FrontendLoop loop, FrontendServices services) {
 
   List<UserRecord> records(String user, RecordKind kind) {
     return ask(List.of(), then -> asHost().records(user, List.of(kind), List.of(), asOf(), then));
+  }
+
+  /**
+   * Runs an action on the loop if a user has a record of a kind. Call it on the loop; it does not
+   * block.
+   */
+  void ifHasRecord(String user, RecordKind kind, Runnable action) {
+    services
+        .access()
+        .whenCurrent(
+            () -> true,
+            () ->
+                asHost()
+                    .records(
+                        user,
+                        List.of(kind),
+                        List.of(),
+                        asOf(),
+                        new ReplicaCallback<>(
+                            () -> true,
+                            found -> found.stream().findAny().ifPresent(any -> action.run()),
+                            () -> {})));
+  }
+
+  void pause(int ms) {
+    await(done -> loop.after(ms, () -> done.complete(true)));
+  }
+
+  boolean knows(int format) {
+    return onLoop(() -> services.knows(format));
+  }
+
+  /** Finds the user with a name, in any case. */
+  Optional<PublicProfile> named(String name) {
+    List<PublicProfile> found = ask(List.of(), then -> asHost().named(List.of(name), asOf(), then));
+    return found.stream().findFirst();
   }
 
   CommunityView community() {

@@ -1,5 +1,6 @@
 package parley.frontend.oidc;
 
+import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
@@ -12,7 +13,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.delivery.NoticeListener;
+import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.Replicas;
+import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
 
@@ -114,14 +117,21 @@ final class LeaverChecks implements NoticeListener {
         });
   }
 
-  /** Lists the accounts of some phases that have a way in: a token, or a password link. Blocks. */
+  /**
+   * Lists the accounts of some phases that have a token, a link or an administrator's standing.
+   * Blocks.
+   */
   private List<String> accountsOf(long lastPhase, long count) {
     host.sync();
+    CommunityView community = host.community();
     Stream<String> withLinks =
-        host.community().invitations().stream()
-            .filter(link -> !link.forUser().isEmpty())
-            .flatMap(link -> Stream.of(link.forUser(), link.by()));
-    return Stream.concat(host.signedOnUsers(ByteString.EMPTY).stream(), withLinks)
+        community.invitations().stream()
+            .flatMap(link -> Stream.of(link.forUser(), link.by()))
+            .filter(user -> !user.isEmpty() && !Deed.isHost(user));
+    return Streams.concat(
+            host.signedOnUsers(ByteString.EMPTY).stream(),
+            withLinks,
+            community.administrators().stream())
         .filter(user -> Math.floorMod(lastPhase - user.hashCode(), phases) < count)
         .toList();
   }
@@ -170,6 +180,15 @@ final class LeaverChecks implements NoticeListener {
     if (kind == RecordKind.SIGN_ON_CHECK) {
       queue.addFirst(owner);
       startChecks();
+    } else if (kind == RecordKind.AWAITED_CHECK && isPrimary()) {
+      // The record's deletion arrives here too.
+      host.ifHasRecord(
+          owner,
+          kind,
+          () -> {
+            queue.addFirst(owner);
+            startChecks();
+          });
     }
   }
 

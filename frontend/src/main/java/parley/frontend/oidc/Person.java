@@ -1,11 +1,14 @@
 package parley.frontend.oidc;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
 import com.google.protobuf.ByteString;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.UserHandle;
@@ -23,11 +26,27 @@ record Person(Identity identity, ByteString session, Map<String, Object> claims)
   /** At four bytes each, these fit into a profile. */
   private static final int DISPLAY_NAME_CHARS_MAX = 50;
 
+  /** The Latin letters that Unicode does not decompose into an ASCII letter and accents. */
+  private static final Map<String, String> SPELLINGS =
+      Splitter.on(' ')
+          .withKeyValueSeparator('=')
+          .split(
+              "ß=ss ẞ=SS ı=i ł=l Ł=L ø=o Ø=O æ=ae Æ=Ae œ=oe Œ=Oe đ=d Đ=D ð=d Ð=D"
+                  + " þ=th Þ=Th ħ=h Ħ=H ŋ=n Ŋ=N ŧ=t Ŧ=T ə=e Ə=E");
+
+  private static final Pattern NOT_IN_NAMES = Pattern.compile("[^\\w.-]");
+
   /** A missing claim matches nothing. */
   boolean matches(ClaimRule rule) {
-    return find(rule.claim()).stream()
+    return values(rule.claim()).stream().anyMatch(rule.values()::contains);
+  }
+
+  List<String> values(String claim) {
+    return find(claim).stream()
         .<Object>flatMap(value -> value instanceof List<?> list ? list.stream() : Stream.of(value))
-        .anyMatch(value -> value != null && rule.values().contains(value.toString()));
+        .filter(Objects::nonNull)
+        .map(Object::toString)
+        .toList();
   }
 
   boolean isMember(OidcSettings settings) {
@@ -42,7 +61,9 @@ record Person(Identity identity, ByteString session, Map<String, Object> claims)
   String suggestedName(int lengthMax) {
     String wanted = UserHandle.name(text("preferred_username").or(() -> text("email")).orElse(""));
     return Ascii.truncate(
-        Normalizer.normalize(wanted, Normalizer.Form.NFD).replaceAll("[^\\w.-]", ""),
+        NOT_IN_NAMES
+            .matcher(Normalizer.normalize(wanted, Normalizer.Form.NFKD))
+            .replaceAll(letter -> SPELLINGS.getOrDefault(letter.group(), "")),
         lengthMax,
         "");
   }

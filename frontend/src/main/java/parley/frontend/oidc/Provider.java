@@ -29,6 +29,7 @@ import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.oauth2.sdk.token.BearerAccessToken;
 import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.LogoutRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.Prompt;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
@@ -41,6 +42,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import parley.common.config.OidcSettings;
@@ -122,8 +124,24 @@ final class Provider {
     }
   }
 
-  /** Returns the address at which a person signs in. */
-  URI authorizationUri(URI callback, State state, Nonce nonce, CodeVerifier verifier)
+  /** Returns the address at which a person signs out of the provider, if it has one. */
+  Optional<URI> endSessionUri() throws ProviderException {
+    return Optional.ofNullable(discovery.metadata().getEndSessionEndpointURI())
+        .filter(settings::allows)
+        .map(
+            endpoint ->
+                new LogoutRequest(
+                        endpoint, null, null, new ClientID(settings.clientId()), null, null, null)
+                    .toURI());
+  }
+
+  /**
+   * Returns the address at which a person signs in.
+   *
+   * @param forcesLogin whether the provider must not reuse the browser's session
+   */
+  URI authorizationUri(
+      URI callback, State state, Nonce nonce, CodeVerifier verifier, boolean forcesLogin)
       throws ProviderException {
     OIDCProviderMetadata metadata = discovery.metadata();
     Scope scope = new Scope("openid", "profile");
@@ -143,11 +161,16 @@ final class Provider {
     if (settings.isGoogle()) {
       request.customParameter("access_type", "offline");
     }
+    Prompt prompt = new Prompt();
+    if (forcesLogin) {
+      // Google does not offer login, and Keycloak ignores select_account.
+      prompt.add(settings.isGoogle() ? Prompt.Type.SELECT_ACCOUNT : Prompt.Type.LOGIN);
+    }
     // Offline access needs consent. Entra ID would refuse people who may not consent themselves.
     if (!ENTRA_ID.matcher(settings.providerName()).matches()) {
-      request.prompt(Prompt.Type.CONSENT);
+      prompt.add(Prompt.Type.CONSENT);
     }
-    return request.build().toURI();
+    return request.prompt(prompt.isEmpty() ? null : prompt).build().toURI();
   }
 
   /** Exchanges a code, which must not be blank. Continue with {@link #identify}. */
@@ -274,13 +297,12 @@ final class Provider {
     int status = response.getStatusCode();
     try {
       if (!response.indicatesSuccess()) {
-        String error = ErrorObject.parse(response).getCode();
-        boolean isRefused =
-            OAuth2Error.INVALID_GRANT_CODE.equals(error) && status / 100 == 4 && status != 429;
+        String error = errorCode(response);
+        problems.checkScopeError(error);
         throw new ProviderException(
-            isRefused ? Kind.INVALID_GRANT : Kind.OUTAGE,
+            status / 100 == 4 && status != 429 ? verdict(error) : Kind.OUTAGE,
             "the token endpoint answers with status %d %s"
-                .formatted(status, problems.quote(Strings.nullToEmpty(error)))
+                .formatted(status, problems.quote(error))
                 .strip());
       }
       AccessTokenResponse issued = AccessTokenResponse.parse(response);
@@ -295,6 +317,23 @@ final class Provider {
     }
   }
 
+  private static String errorCode(HTTPResponse response) {
+    return Strings.nullToEmpty(ErrorObject.parse(response).getCode());
+  }
+
+  private static Kind verdict(String error) {
+    return switch (error) {
+      case "invalid_grant", "admin_policy_enforced" -> Kind.INVALID_GRANT;
+      case "interaction_required",
+          "consent_required",
+          "login_required",
+          "not_allowed",
+          "invalid_scope" ->
+          Kind.NO_OFFLINE_ACCESS;
+      default -> Kind.OUTAGE;
+    };
+  }
+
   private HTTPResponse send(AuthorizationGrant grant) throws ProviderException {
     OIDCProviderMetadata metadata = discovery.metadata();
     try {
@@ -303,10 +342,9 @@ final class Provider {
               .build()
               .toHTTPRequest()
               .send(sender);
-      String error = ErrorObject.parse(response).getCode();
+      String error = errorCode(response);
       // Keycloak answers a wrong secret with status 401 and unauthorized_client.
-      if (response.getStatusCode() == HTTPResponse.SC_UNAUTHORIZED
-              && !OAuth2Error.INVALID_GRANT_CODE.equals(error)
+      if (response.getStatusCode() == HTTPResponse.SC_UNAUTHORIZED && verdict(error) == Kind.OUTAGE
           || OAuth2Error.INVALID_CLIENT_CODE.equals(error)) {
         throw new ProviderException(
             Kind.INVALID_CLIENT,

@@ -5,8 +5,10 @@ final class ProviderException extends Exception {
   private static final long serialVersionUID = 1;
 
   enum Kind {
-    /** The provider has refused a code or a refresh token. Only this may sign a person out. */
+    /** The provider has refused a code or a refresh token. */
     INVALID_GRANT,
+    /** The provider wants a new sign-in, or denies offline access. The person may still belong. */
+    NO_OFFLINE_ACCESS,
     /** An ID token, a logout token or UserInfo has failed validation. */
     INVALID_TOKEN,
     /** The provider has refused the client's id or secret. */

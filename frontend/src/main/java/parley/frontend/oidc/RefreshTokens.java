@@ -2,6 +2,9 @@ package parley.frontend.oidc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.nimbusds.jwt.SignedJWT;
+import java.text.ParseException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import parley.common.config.OidcSettings;
@@ -64,9 +67,32 @@ record RefreshTokens(HostSteps host, OidcSettings settings, ProviderProblems pro
    */
   void rotate(Stored used, String token) {
     boolean isNew = !token.isEmpty() && !token.equals(used.token);
-    if (isNew && (settings.refreshRotates() || host.nowMs() - used.storedMs >= REUSE_MS)) {
+    if (isNew && (settings.refreshRotates() || isAging(used, token))) {
       // After a timeout, the next check could read the used token, which the provider refuses.
       host.submitUntilAnswered(write(used.user, token, used.index));
+    }
+  }
+
+  /**
+   * Returns whether a reusable token may end soon. A JWT, such as Keycloak's, shows its key and its
+   * end.
+   */
+  private boolean isAging(Stored used, String successor) {
+    long nowMs = host.nowMs();
+    long ageMs = nowMs - used.storedMs;
+    if (ageMs >= REUSE_MS) {
+      return true;
+    }
+    try {
+      SignedJWT old = SignedJWT.parse(used.token);
+      var end = old.getJWTClaimsSet().getExpirationTime();
+      // A failover can skip one check.
+      long marginMs = Math.max(ageMs, TimeUnit.SECONDS.toMillis(3L * settings.checkSeconds()));
+      return end != null && end.toInstant().toEpochMilli() - nowMs <= marginMs
+          || !Objects.equals(
+              old.getHeader().getKeyID(), SignedJWT.parse(successor).getHeader().getKeyID());
+    } catch (ParseException opaque) {
+      return false;
     }
   }
 

@@ -1,5 +1,6 @@
 package parley.frontend.oidc;
 
+import com.google.common.base.Ascii;
 import com.google.protobuf.ByteString;
 import com.nimbusds.oauth2.sdk.id.State;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
@@ -8,9 +9,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.mastodon.AppAuthorization;
@@ -42,6 +44,7 @@ import parley.proto.v1.ParleyGrpc;
  */
 final class SignInFlow {
   private static final Logger LOG = LoggerFactory.getLogger(SignInFlow.class);
+  private static final int NAME_SUFFIX_MAX = 20;
   private static final String WEB_DEVICE = "Web browser (single sign-on)";
 
   /** What all requests share. */
@@ -49,8 +52,9 @@ final class SignInFlow {
       Provider provider,
       RefreshTokens refreshTokens,
       Entitlements entitlements,
-      WebSettings web,
-      LongSupplier clusterMs) {}
+      AccountCheck check,
+      HostSteps host,
+      WebSettings web) {}
 
   interface Step {
     Response answer(SignInFlow flow) throws ProviderException;
@@ -90,6 +94,7 @@ final class SignInFlow {
           .failure(
               switch (e.kind()) {
                 case INVALID_GRANT -> Failure.EXPIRED;
+                case NO_OFFLINE_ACCESS -> Failure.NO_OFFLINE_ACCESS;
                 case INVALID_TOKEN -> Failure.INVALID;
                 case INVALID_CLIENT, OUTAGE -> Failure.UNAVAILABLE;
               });
@@ -106,6 +111,10 @@ final class SignInFlow {
     } catch (URISyntaxException e) {
       return pages().failure(Failure.BAD_ADDRESS);
     }
+    boolean forcesLogin =
+        value("prompt").equals("login")
+            || browser.wasUsed(request)
+            || app.filter(AppAuthorization::forcesLogin).isPresent();
     State state = new State();
     Nonce nonce = new Nonce();
     CodeVerifier verifier = new CodeVerifier();
@@ -114,18 +123,29 @@ final class SignInFlow {
             request,
             Attempt.newBuilder()
                 .setState(state.getValue())
+                .setForcesLogin(forcesLogin)
                 .setNonce(nonce.getValue())
                 .setVerifier(verifier.getValue())
                 .setRedirectUri(callback.toString())
-                .setExpiresMs(parts.clusterMs.getAsLong() + BrowserState.LIFETIME.toMillis())
+                .setExpiresMs(parts.host.nowMs() + BrowserState.LIFETIME.toMillis())
                 .putAllApp(app.map(AppAuthorization::parameters).orElse(Map.of()))
                 .build());
     if (cookie.length() > BrowserState.COOKIE_BYTES_MAX) {
       return pages().failure(Failure.TOO_LONG);
     }
     return Response.redirect(
-            provider.authorizationUri(callback, state, nonce, verifier).toASCIIString())
+            provider
+                .authorizationUri(callback, state, nonce, verifier, forcesLogin)
+                .toASCIIString())
         .with("set-cookie", cookie);
+  }
+
+  /** Sends the browser to the provider's logout, which asks for confirmation. */
+  Response signOut() throws ProviderException {
+    return provider
+        .endSessionUri()
+        .map(uri -> Response.redirect(uri.toASCIIString()))
+        .orElseGet(() -> pages().signOutByHand());
   }
 
   Response callback() throws ProviderException {
@@ -135,6 +155,7 @@ final class SignInFlow {
     } else if (!request.values("iss").stream().allMatch(provider.settings().issuer()::equals)) {
       return pages().failure(Failure.INVALID);
     } else if (value("code").isBlank()) {
+      provider.problems().checkScopeError(value("error"));
       return pages().denial(value("error"));
     }
     Tokens tokens =
@@ -144,15 +165,14 @@ final class SignInFlow {
             new CodeVerifier(attempt.getVerifier()));
     Person person = provider.identify(tokens, new Nonce(attempt.getNonce()));
     if (!person.isMember(provider.settings())) {
-      return pages().failure(Failure.NOT_MEMBER);
+      return refuse(person);
     }
     String user = linkedUser(person);
     if (user.isEmpty()) {
-      return pages()
-          .askForName(
-              browser.ticket(attempt, tokens),
-              withNames(person, tokens).suggestedName(parts.web.nameBytesMax()),
-              "");
+      return askForName(
+          browser.ticket(attempt, tokens),
+          withNames(person, tokens).suggestedName(parts.web.nameBytesMax()),
+          "");
     }
     // Anybody can register an app, and the provider may have shown nothing.
     return app.isPresent()
@@ -168,7 +188,7 @@ final class SignInFlow {
     }
     Person person = provider.identify(tokens, new Nonce(attempt.getNonce()));
     if (!person.isMember(provider.settings())) {
-      return pages().failure(Failure.NOT_MEMBER);
+      return refuse(person);
     }
     String known = linkedUser(person);
     if (!known.isEmpty()
@@ -188,8 +208,7 @@ final class SignInFlow {
     try {
       user = call(LinkedAccountsGrpc.getJoinMethod(), join).getUsername();
     } catch (StatusRuntimeException e) {
-      return pages()
-          .askForName(browser.ticket(attempt, tokens), value("username"), page().reason(e))
+      return askForName(browser.ticket(attempt, tokens), value("username"), page().reason(e))
           .withStatus(status(e));
     }
     return signIn(user, person, tokens);
@@ -209,7 +228,42 @@ final class SignInFlow {
             provider.describe(fresh, earlier.identity()).claims());
     return person.isMember(provider.settings())
         ? signIn(user, person, fresh.refreshToken().isEmpty() ? ticket : fresh)
-        : pages().failure(Failure.NOT_MEMBER);
+        : refuse(person);
+  }
+
+  private Response refuse(Person person) {
+    parts.check.refuse(person);
+    return pages().failure(Failure.NOT_MEMBER).with("set-cookie", BrowserState.usedCookie(request));
+  }
+
+  /**
+   * Suggests a taken name only if its account has a password, with which the person can link it.
+   */
+  private Response askForName(String ticket, String wanted, String problem) {
+    boolean isName = wanted.matches("[\\w.-]+") && wanted.length() <= parts.web.nameBytesMax();
+    if (!isName
+        || isFree(wanted)
+        || parts
+            .host
+            .named(wanted)
+            .filter(owner -> owner.isProtected() && !owner.singleSignOn())
+            .isPresent()) {
+      return pages().askForName(ticket, wanted, problem);
+    }
+    String stem = Ascii.truncate(wanted, Math.max(0, parts.web.nameBytesMax() - 2), "");
+    String free =
+        IntStream.rangeClosed(2, NAME_SUFFIX_MAX)
+            .mapToObj(number -> stem + number)
+            .filter(this::isFree)
+            .findFirst()
+            .orElse("");
+    return pages()
+        .askForName(
+            ticket, free, value("password").isEmpty() ? pages().nameTaken(wanted) : problem);
+  }
+
+  private boolean isFree(String name) {
+    return parts.host.named(name).isEmpty() && parts.host.groups(List.of(name)).isEmpty();
   }
 
   /** Returns an empty name for a new person. */
@@ -225,7 +279,7 @@ final class SignInFlow {
     Optional<Attempt> attempt = browser.attempt(request);
     app =
         attempt.map(Attempt::getAppMap).filter(sent -> !sent.isEmpty()).map(AppAuthorization::new);
-    return attempt.filter(it -> parts.clusterMs.getAsLong() < it.getExpiresMs());
+    return attempt.filter(it -> parts.host.nowMs() < it.getExpiresMs());
   }
 
   private Person withNames(Person person, Tokens tokens) {
@@ -239,7 +293,7 @@ final class SignInFlow {
 
   private Response signIn(String user, Person person, Tokens tokens) {
     // The token comes last, so it never has rights that the claims no longer grant.
-    boolean isStored = parts.refreshTokens.store(user, tokens.refreshToken());
+    boolean isStored = parts.check.replaceToken(user, tokens.refreshToken());
     parts.entitlements.apply(user, person);
     // Apps have offline access, which outlasts the session at the provider.
     String token =
@@ -256,9 +310,9 @@ final class SignInFlow {
       // A check has just signed the person out, and may have missed this token.
       return pages().failure(Failure.EXPIRED);
     }
-    return app.map(it -> it.handOver(page(), token, parts.clusterMs.getAsLong()))
+    return app.map(it -> it.handOver(page(), token, parts.host.nowMs()))
         .orElseGet(() -> pages().signedIn(user, token))
-        .with("set-cookie", BrowserState.expiredCookie(request));
+        .with("set-cookie", BrowserState.usedCookie(request));
   }
 
   /** Avoids status 401, which would ask for HTTP authentication. */

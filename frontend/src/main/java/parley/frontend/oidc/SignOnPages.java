@@ -53,6 +53,7 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
     TOO_LONG,
     EXPIRED,
     NOT_MEMBER,
+    NO_OFFLINE_ACCESS,
     INVALID,
     UNAVAILABLE
   }
@@ -89,7 +90,33 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
                 ticket,
                 fields,
                 page.html(app.isPresent() ? Text.of("Allow") : Text.of("Continue")),
-                page.html(Text.of("Cancel"))));
+                page.html(Text.of("Cancel")))
+            + otherAccount());
+  }
+
+  private String otherAccount() {
+    String address =
+        app.map(it -> it.signOnAddress() + "&").orElse("/oidc/start?") + "prompt=login";
+    return "<p><a href=\"%s\">%s</a></p>"
+        .formatted(escape(address), page.html(Text.of("Use another account")));
+  }
+
+  String nameTaken(String name) {
+    return Text.of(
+            "The username {name} is taken. If it was yours, ask an administrator to restore your"
+                + " access.",
+            name)
+        .in(page.language());
+  }
+
+  /** Stands in for the logout of a provider that offers none. */
+  Response signOutByHand() {
+    Text advice =
+        Text.of(
+            "Open {provider} and sign out there before somebody else uses this browser.",
+            page.community().getSignOnProvider());
+    return page.page(
+        "", "<h1>%s</h1><p>%s</p>".formatted(page.html(Text.of("Sign out")), page.html(advice)));
   }
 
   /** Gives a token to the web UI, whose script stores it. */
@@ -140,6 +167,13 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
                   "Your account at {provider} has no access to this community. Ask an"
                       + " administrator.",
                   provider));
+      case NO_OFFLINE_ACCESS ->
+          failure(
+              403,
+              Text.of(
+                  "{provider} doesn’t let you stay signed in. Ask an administrator to allow offline"
+                      + " access.",
+                  provider));
       case INVALID ->
           failure(
               400,
@@ -166,11 +200,12 @@ record SignOnPages(SignInPage page, Optional<AppAuthorization> app) {
     return page.page(
             "",
             FAILURE.formatted(
-                page.html(Text.of("Couldn’t sign you in")),
-                escape(text),
-                escape(again),
-                page.html(Text.of("Try again")),
-                page.html(Text.of("Cancel"))))
+                    page.html(Text.of("Couldn’t sign you in")),
+                    escape(text),
+                    escape(again),
+                    page.html(Text.of("Try again")),
+                    page.html(Text.of("Cancel")))
+                + (status == 403 ? otherAccount() : ""))
         .withStatus(status);
   }
 

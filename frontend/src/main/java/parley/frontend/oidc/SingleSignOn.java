@@ -30,6 +30,7 @@ public final class SingleSignOn implements AutoCloseable {
   private final HostSteps host;
   private final RefreshTokens refreshTokens;
   private final Entitlements entitlements;
+  private final AccountCheck check;
   private final LeaverChecks leavers;
 
   /**
@@ -47,13 +48,9 @@ public final class SingleSignOn implements AutoCloseable {
     probes = services.platform().newBlockingPool("oidc-probe", 1, 1);
     host = new HostSteps(loop, services);
     refreshTokens = new RefreshTokens(host, settings, provider.problems());
-    entitlements = new Entitlements(host, settings);
-    leavers =
-        new LeaverChecks(
-            host,
-            replicas,
-            new AccountCheck(host, provider, refreshTokens, entitlements),
-            settings.checkSeconds());
+    entitlements = new Entitlements(host, settings, provider.problems());
+    check = new AccountCheck(host, provider, refreshTokens, entitlements);
+    leavers = new LeaverChecks(host, replicas, check, settings.checkSeconds());
   }
 
   /** Adds the routes below {@code /oidc}. */
@@ -61,13 +58,14 @@ public final class SingleSignOn implements AutoCloseable {
     // These pools are separate, so that a slow provider delays no other request.
     BlockingHandlers signIns =
         new BlockingHandlers(host.services().platform(), "oidc-sign-in", 16, 1_000);
-    var parts = new SignInFlow.Parts(provider, refreshTokens, entitlements, web, host::nowMs);
+    var parts = new SignInFlow.Parts(provider, refreshTokens, entitlements, check, host, web);
     Function<SignInFlow.Step, Router.Handler> handler =
         step ->
             request ->
                 signIns.run(request, waiter -> new SignInFlow(parts, request, waiter).run(step));
     router.add("GET /oidc/start", handler.apply(SignInFlow::start));
     router.add("GET /oidc/callback", handler.apply(SignInFlow::callback));
+    router.add("GET /oidc/sign-out", handler.apply(SignInFlow::signOut));
     router.add("POST /oidc/finish", handler.apply(SignInFlow::finish));
     BlockingHandlers logouts =
         new BlockingHandlers(host.services().platform(), "oidc-logout", 16, 1_000);

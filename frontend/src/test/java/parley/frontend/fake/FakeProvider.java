@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import parley.common.config.ClusterConfig;
 import parley.common.config.ConfigException;
 import parley.common.config.OidcSettings;
@@ -66,6 +67,7 @@ public final class FakeProvider implements HTTPRequestSender, AutoCloseable {
   private LongSupplier nowMs = () -> START_MS;
   private RSAKey key = FIRST_KEY;
   private Function<Map<String, Object>, String> idTokens = this::sign;
+  private UnaryOperator<String> refreshTokenFormat = UnaryOperator.identity();
   private String secret = SECRET;
   private String lastSession = "";
   private boolean isDown;
@@ -134,6 +136,16 @@ public final class FakeProvider implements HTTPRequestSender, AutoCloseable {
     people.remove(subject);
   }
 
+  /** Ends a person's refresh tokens, but allows new sign-ins. */
+  public void revoke(String subject) {
+    refreshTokens.values().removeIf(subject::equals);
+  }
+
+  /** Sets how a unique id becomes a refresh token. */
+  public void setRefreshTokenFormat(UnaryOperator<String> format) {
+    refreshTokenFormat = format;
+  }
+
   public void setDown(boolean down) {
     isDown = down;
   }
@@ -192,7 +204,7 @@ public final class FakeProvider implements HTTPRequestSender, AutoCloseable {
   }
 
   public String newRefreshToken(String subject) {
-    String token = "refresh-" + ++serial;
+    String token = refreshTokenFormat.apply("refresh-" + ++serial);
     refreshTokens.put(token, subject);
     return token;
   }

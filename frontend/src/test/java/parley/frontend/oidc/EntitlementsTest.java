@@ -2,7 +2,6 @@ package parley.frontend.oidc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.Simulation;
@@ -143,10 +142,6 @@ class EntitlementsTest extends SignOnFixture {
     start(settings);
     store.signUp("head");
     store.setStanding("head", Standing.ADMINISTRATOR);
-  }
-
-  private List<String> administrators() {
-    return cluster.operator(2).call(ParleyGrpc.getGetCommunityMethod(), "").getAdministratorsList();
   }
 
   private Stream<String> members() {

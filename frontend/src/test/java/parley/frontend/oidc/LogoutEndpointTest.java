@@ -47,7 +47,8 @@ class LogoutEndpointTest extends SignOnFixture {
     assertThat(works(page)).isFalse();
     Simulation.settle();
     assertThat(watch.hasEnded()).isTrue();
-    assertThat(provider.refreshed()).containsExactly("ann");
+    // The second sign-in has caused the first check.
+    assertThat(provider.refreshed()).containsExactly("ann", "ann");
     assertWorking(otherPage, app, bob);
   }
 
@@ -74,7 +75,8 @@ class LogoutEndpointTest extends SignOnFixture {
     }
     response.complete(null);
     Simulation.settle();
-    assertThat(provider.refreshed()).containsExactly("ann", "ann");
+    // The second sign-in has caused the first check.
+    assertThat(provider.refreshed()).containsExactly("ann", "ann", "ann");
     assertWorking(otherPage, app, bob);
   }
 

@@ -50,7 +50,7 @@ class ProviderTest {
   }
 
   private URI start() throws ProviderException {
-    return provider.authorizationUri(CALLBACK, new State("state"), NONCE, VERIFIER);
+    return provider.authorizationUri(CALLBACK, new State("state"), NONCE, VERIFIER, false);
   }
 
   private static String parameter(URI uri, String name) {
@@ -176,13 +176,14 @@ class ProviderTest {
   @ParameterizedTest
   @CsvSource({
     "400,invalid_grant,INVALID_GRANT",
+    "400,admin_policy_enforced,INVALID_GRANT",
     "429,invalid_grant,OUTAGE",
     "500,invalid_grant,OUTAGE",
     "400,invalid_client,INVALID_CLIENT",
     "401,unauthorized_client,INVALID_CLIENT",
     "400," + FakeProvider.SECRET + ",OUTAGE"
   })
-  void onlyInvalidGrantRefusesAPerson(int status, String error, Kind kind) {
+  void onlyAVerdictRefusesAPerson(int status, String error, Kind kind) {
     fake.override("token", request -> FakeProvider.json(status, Map.of("error", error)));
     assertThat(failure(() -> provider.refresh("token"))).isEqualTo(kind);
   }
@@ -207,5 +208,23 @@ class ProviderTest {
         assertThat(failure(this::signIn)).isIn(Kind.OUTAGE, Kind.INVALID_TOKEN);
       }
     }
+  }
+
+  @Test
+  void omittedClaimStaysAProblemWhileAnybodyIsAffected() throws Exception {
+    Identity bob = Identity.of(FakeProvider.ISSUER, "bob");
+    fake.put("bob", Map.of("_claim_names", Map.of("realm_access", Map.of("roles", "src1"))));
+    provider.describe(provider.refresh(fake.newRefreshToken("bob")), bob);
+    signIn();
+    assertThat(provider.problem()).contains("many groups");
+    fake.put("bob", Map.of());
+    provider.describe(provider.refresh(fake.newRefreshToken("bob")), bob);
+    assertThat(provider.problem()).isEmpty();
+  }
+
+  @Test
+  void mismatchNamesTheValuesOnOneLine() throws Exception {
+    fake.put("ann", Map.of("realm_access.roles", List.of("/pupils/7c", "a\nb")));
+    assertThat(provider.problems().mismatch(signIn())).contains("[/pupils/7c, a b]", "[staff]");
   }
 }

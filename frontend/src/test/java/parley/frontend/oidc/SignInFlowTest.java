@@ -110,7 +110,7 @@ class SignInFlowTest {
     assertThat(lastSession()).isEqualTo(Identity.session(provider.lastSession()));
     assertThat(ann.header("cache-control")).isEqualTo("no-store");
     assertThat(ann.header("content-security-policy")).contains("frame-ancestors 'none'");
-    assertThat(ann.header("set-cookie")).contains("Max-Age=0");
+    assertThat(ann.header("set-cookie")).startsWith("parley-sign-on=used;");
     assertThat(fields(account(first), "acct", "display_name")).isEqualTo("annie Dr. ann");
 
     assertThat(ann.at(3).signOn().token()).isNotEqualTo(first);
@@ -472,5 +472,60 @@ class SignInFlowTest {
     var stub = LinkedAccountsGrpc.newBlockingStub(cluster.operator(1).channel());
     assertThatThrownBy(() -> stub.find(FindRequest.getDefaultInstance()))
         .hasMessageStartingWith("UNIMPLEMENTED");
+  }
+
+  @Test
+  void browserThatWasUsedMustLogInEvenAfterAnAbandonedAttempt() throws Exception {
+    assertThat(ann.open(START).header("location")).doesNotContain("login");
+    ann.signOn().submit("ann", "");
+    assertThat(ann.open(START).open(START).header("location")).contains("prompt=login");
+    assertThat(ann.header("set-cookie")).doesNotContain("Max-Age=600;");
+  }
+
+  @Test
+  void appsAndRefusedPeopleCanChooseAnotherAccount() throws Exception {
+    String link = linkFor(registerApp());
+    assertThat(ann.open(link).header("location")).doesNotContain("login");
+    String form =
+        link.replace(START, "/oauth/authorize").replace("force_login=", "force_login=true");
+    assertThat(
+            ann.open(ann.open(form).attribute("class=\"button primary\" href")).header("location"))
+        .contains("prompt=login");
+
+    Visitor bob = visitor("bob");
+    provider.put("sub-bob", Map.of());
+    assertRefused(bob.signOn(), 403, "Use another account");
+    assertThat(visitor("cy").open(bob.attribute("<p><a href")).header("location"))
+        .contains("prompt=login");
+    assertThat(bob.open(START).header("location")).contains("prompt=login");
+  }
+
+  @Test
+  void signOutLeadsToTheProvidersLogoutIfItHasOne() throws Exception {
+    assertThat(ann.open("/oidc/sign-out").page.body()).contains("sign out there");
+    provider.advertise("end_session_endpoint", FakeProvider.ISSUER + "/end");
+    assertThat(ann.at(3).open("/oidc/sign-out").header("location"))
+        .isEqualTo(FakeProvider.ISSUER + "/end?client_id=parley");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "jürgen.groß,jurgen.gross",
+    "ışıl.yıldız,isil.yildiz",
+    "łukasz.sørensen,lukasz.sorensen"
+  })
+  void suggestedNameKeepsAllLatinLetters(String name, String suggested) throws Exception {
+    assertThat(visitor(name).signOn().attribute("name=\"username\" value")).isEqualTo(suggested);
+  }
+
+  @Test
+  void nameOfALinkedAccountIsNotSuggested() throws Exception {
+    ann.signOn().submit("Mia", "");
+    Visitor mia = visitor("mia").signOn();
+    assertThat(mia.attribute("name=\"username\" value")).isEqualTo("mia2");
+    assertThat(mia.submit("mia", "").page.body())
+        .contains("ask an administrator to restore")
+        .doesNotContain("if it is yours");
+    assertThat(mia.submit("mia2", "").user()).isEqualTo("mia2");
   }
 }

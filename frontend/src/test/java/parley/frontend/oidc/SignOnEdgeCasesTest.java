@@ -82,7 +82,7 @@ class SignOnEdgeCasesTest extends SignOnFixture {
 
   @Test
   void signInFailsIfACheckHasAlreadyRefusedItsRefreshToken() throws Exception {
-    start();
+    start("oidc.refresh.rotates=no");
     Visitor ann = visitor("ann").signOn();
     join("ann");
     long before = store.index();

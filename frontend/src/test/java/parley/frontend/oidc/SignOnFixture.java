@@ -2,6 +2,7 @@ package parley.frontend.oidc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,9 @@ import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
+import parley.log.CommunitySettings;
 import parley.log.Identity;
+import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;
 
 /**
@@ -116,5 +119,57 @@ abstract class SignOnFixture {
           return response;
         });
     return release;
+  }
+
+  List<String> administrators() {
+    return cluster.operator(2).call(ParleyGrpc.getGetCommunityMethod(), "").getAdministratorsList();
+  }
+
+  /** Closes the community, and creates the administrator head with the group teachers. */
+  void openSchool() {
+    store.signUp("head");
+    store.setStanding("head", Standing.ADMINISTRATOR);
+    store.createGroup("teachers", "head");
+    store.setCommunity(true, CommunitySettings.Joiners.INVITED);
+  }
+
+  String inviteTeacher(String token) {
+    return client(token)
+        .call(ParleyGrpc.getAddInvitationsMethod(), "groups: 'teachers'")
+        .getCodes(0);
+  }
+
+  /** Tries to create a password account with an invitation. */
+  boolean admits(String code) {
+    try {
+      cluster
+          .parleyClient(2)
+          .call(
+              ParleyGrpc.getCreateUserMethod(),
+              "name: 'guest' password: '%s' invitation: '%s'".formatted(FakeStore.PASSWORD, code));
+      return true;
+    } catch (StatusRuntimeException e) {
+      assertThat(e).hasMessageContaining("link");
+      return false;
+    }
+  }
+
+  void appointManager(String user) {
+    cluster
+        .operator(2)
+        .call(
+            ParleyGrpc.getSetGroupMemberMethod(),
+            "group: 'teachers' role: MANAGER member: '%s'".formatted(user));
+  }
+
+  /** Returns each member's name and role. */
+  List<String> teachers() {
+    return cluster
+        .operator(2)
+        .call(ParleyGrpc.getListGroupMembersMethod(), "group: 'teachers'")
+        .getMembersList()
+        .stream()
+        .map(member -> member.getUser().getName() + " " + member.getRole())
+        .toList();
   }
 }

@@ -380,6 +380,7 @@ final class TimelineQueries {
     long nowMs = request.getNowMs();
     invitations
         .ofLink(link, nowMs)
+        .filter(one -> !community.isOnHold(one.deed().by()))
         .ifPresent(one -> reply.setOfLink(StoreCodec.toProto(one, List.of(), nowMs)));
     if (reply.hasOfLink() && !visibility.administers()) {
       reply.getOfLinkBuilder().clearFirstLabel();
@@ -393,6 +394,7 @@ final class TimelineQueries {
     }
     if (visibility.admits()) {
       community.users(Standing.ADMINISTRATOR).stream()
+          .filter(name -> !community.isOnHold(name))
           .map(graph::id)
           .filter(visibility::knows)
           .sorted()

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
@@ -230,7 +231,17 @@ final class CommandChanges implements Command.Cases<List<Change>> {
       changes.addAll(graph.groups().leaveAll(user));
     }
     changes.addAll(account(user, after));
-    changes.addAll(withoutInvitations(one -> one.isFor(set.name())));
+    // The provider can never confirm an unlinked account, so its paused invitations end.
+    boolean wasOnHold = isOnHold(set.name());
+    changes.addAll(
+        withoutInvitations(
+            one -> one.isFor(set.name()) || wasOnHold && one.deed().by().equals(set.name())));
+    if (wasOnHold) {
+      community
+          .records()
+          .find(set.name(), RecordKind.SIGN_ON_HOLD, 0)
+          .ifPresent(hold -> changes.addAll(erased(hold.index())));
+    }
     if (before.isLinked()) {
       community
           .records()
@@ -350,9 +361,13 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     }
     changes.addAll(withoutStanding(name));
     boolean isAdministrator = set.standing() == Standing.ADMINISTRATOR;
-    changes.addAll(
-        withoutInvitations(
-            one -> isAdministrator ? one.isFor(name) : one.deed().by().equals(name)));
+    boolean pauses =
+        set.standing() == Standing.MEMBER
+            && entry.deed().by().equals(Deed.SIGN_ON)
+            && isOnHold(name);
+    Predicate<Invitation> revoked =
+        one -> one.deed().by().equals(name) && !(pauses && one.isFor(""));
+    changes.addAll(withoutInvitations(isAdministrator ? one -> one.isFor(name) : revoked));
     if (set.standing() == Standing.SUSPENDED) {
       int user = graph.id(name);
       changes.addAll(account(user, graph.account(user).withoutTokens()));
@@ -458,6 +473,10 @@ final class CommandChanges implements Command.Cases<List<Change>> {
                 .filter(one -> !one.command().labels().isEmpty())
                 .map(one -> new Change.TextRemoved(one.index())))
         .toList();
+  }
+
+  private boolean isOnHold(String user) {
+    return format >= EntryCodec.STRICT_FORMAT && community.isOnHold(user);
   }
 
   private Change inForce() {

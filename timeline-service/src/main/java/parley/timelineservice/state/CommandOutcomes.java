@@ -61,6 +61,9 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
    * has left.
    */
   Outcome judge() {
+    if (format >= EntryCodec.STRICT_FORMAT && usesPausedInvitation()) {
+      return Outcome.NOT_INVITED;
+    }
     Outcome outcome = entry.command().passTo(this);
     return outcome == Outcome.DONE ? GroupOutcomes.of(graph, entry, format) : outcome;
   }
@@ -97,6 +100,15 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
       return first;
     }
     return community.isClosed() ? naming(create.name()) : joining(create);
+  }
+
+  private boolean usesPausedInvitation() {
+    return entry.command() instanceof Command.Joining joining
+        && community
+            .invitations()
+            .of(joining)
+            .filter(one -> community.isOnHold(one.deed().by()))
+            .isPresent();
   }
 
   private boolean isTaken(Identity identity) {

@@ -13,6 +13,7 @@ import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.Entry;
+import parley.log.RecordKind;
 import parley.log.Standing;
 
 /**
@@ -119,6 +120,11 @@ public final class Community {
   /** Returns the standing in {@link #status}. */
   public Standing standing(String user) {
     return status(user).standing();
+  }
+
+  /** Returns whether single sign-on has paused a user's invitations and standing. */
+  public boolean isOnHold(String user) {
+    return records.find(user, RecordKind.SIGN_ON_HOLD, 0).isPresent();
   }
 
   /** Returns whether a name is that of an administrator or a host. */

@@ -14,7 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import parley.log.Command;
 import parley.log.CommunitySettings;
+import parley.log.Deed;
 import parley.log.Identity;
+import parley.log.LinkDigest;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.Standing;
@@ -158,5 +160,30 @@ class IdentitiesTest {
         assertThat(account(each, SECOND).getName()).isEqualTo("vic");
       }
     }
+  }
+
+  @Test
+  void holdPausesInvitationsAcrossADemotionAndARestart() {
+    Deed signOn = new Deed(Deed.SIGN_ON, 0);
+    Command guest =
+        new Command.CreateUser("guest", Command.Profile.EMPTY, "hash", link(77), List.of(), 1);
+    expect(Outcome.DONE, create("uma", FIRST));
+    replica.commit(signOn, new Command.SetStanding("uma", Standing.ADMINISTRATOR));
+    replica.commit(new Deed("uma", 0), new Command.AddLinks(List.of(link(77)), "", 1, 0, 1));
+    expect(
+        Outcome.DONE,
+        RecordKind.SIGN_ON_HOLD.put("uma", 0, ByteString.EMPTY, Command.RecordWrite.ANY));
+    assertThat(replica.commit(signOn, new Command.SetStanding("uma", Standing.MEMBER)).count())
+        .isOne();
+    replica.store();
+    replica.close();
+    replica = new TestReplica(folder.resolve("first"));
+    expect(Outcome.NOT_INVITED, guest);
+
+    expect(Outcome.DONE, RecordKind.SIGN_ON_HOLD.drop("uma", 0, Command.RecordWrite.ANY));
+    assertThat(replica.commit(guest).count()).isOne();
+    assertThat(
+            replica.timeline.graph().community().invitations().isUsedUp(new LinkDigest(link(77))))
+        .isTrue();
   }
 }

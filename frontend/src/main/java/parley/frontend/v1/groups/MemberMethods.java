@@ -2,12 +2,15 @@ package parley.frontend.v1.groups;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Reader;
 import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -20,6 +23,7 @@ import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.Outcome;
@@ -112,12 +116,19 @@ public record MemberMethods(Pages pages) {
   }
 
   private static GroupRole roleOf(Call call, GroupView group, NamedUser user) {
+    return find(call, call.reader(), group, user)
+        .map(GroupView.Member::role)
+        .orElse(GroupRole.NONE);
+  }
+
+  private static Optional<GroupView.Member> find(
+      Call call, Reader reader, GroupView group, NamedUser user) {
     GroupView.Page<GroupView.Member> found =
         call.ask(
-            call.reader(),
+            reader,
             (replica, then) ->
                 replica.groups(call.asOf()).findMembers(group.ref(), List.of(user.name()), then));
-    return found.items().isEmpty() ? GroupRole.NONE : found.items().get(0).role();
+    return found.items().stream().findFirst();
   }
 
   private static void checkNewMember(Call call, NamedUser member) {
@@ -152,11 +163,37 @@ public record MemberMethods(Pages pages) {
     if (!leaves && roleOf(call, group, member) == GroupRole.NONE) {
       requireVisible(call, member);
     }
+    if (wouldBeAddedAgain(call, group, member)) {
+      throw CallError.unmet(
+          "GROUP",
+          member.field(),
+          new ApiError(
+              ErrorReason.GROUP_USES_SIGN_ON,
+              "single sign-on decides who is in '{group}': change the membership at the provider",
+              group.ref().name()));
+    }
     Command command =
         new Command.SetMembership(sender(call, to, member), member.name(), GroupRole.NONE);
     return RemoveGroupMemberResponse.newBuilder()
         .setChanged(check(call.submitTo(to, "member", command), group, member))
         .build();
+  }
+
+  /**
+   * Returns whether the next check would undo a removal. Leavers have no tokens, so they can be
+   * removed.
+   */
+  private static boolean wouldBeAddedAgain(Call call, GroupView group, NamedUser member) {
+    return call.services()
+            .thisHost()
+            .signOnGroups()
+            .contains(group.ref().name().toLowerCase(Locale.ROOT))
+        && find(call, Reader.HOST, group, member)
+            .filter(found -> found.addedBy().equals(Deed.SIGN_ON))
+            .isPresent()
+        && call.account(member.name())
+            .filter(account -> account.isLinked() && !account.tokens().isEmpty())
+            .isPresent();
   }
 
   private static String sender(Call call, Destination to, NamedUser member) {

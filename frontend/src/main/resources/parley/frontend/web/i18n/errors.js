@@ -155,6 +155,8 @@ export function explain(reason, metadata) {
       return t('This link no longer works. Ask the person who sent it for a new one.');
     case 'INSECURE_CONNECTION':
       return t('This connection isn’t encrypted, so it accepts no passwords. Ask an administrator.');
+    case 'GROUP_USES_SIGN_ON':
+      return t('Single sign-on decides who is in {group}. Ask an administrator to change it there.', { group });
     case 'ACCOUNT_USES_SIGN_ON':
       return t('This account uses single sign-on, so it has no password. Ask an administrator if you need one.');
     case 'NOT_GROUP_MEMBER':

@@ -2,9 +2,20 @@
 import { community, communityKnown } from '../community.js';
 import { h } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
+import { hear, me } from '../session.js';
+import { recall, remember } from '../storage.js';
 import { setDestination } from './destination.js';
 
 const provider = () => /** @type {{signOnProvider?: string}} */ (community).signOnProvider ?? '';
+
+// The provider's session outlasts a sign-out here, and the next person at this browser must not inherit it.
+const SIGNED_OUT = 'sign-on.signed-out';
+hear({ session: () => remember(SIGNED_OUT, !me() && provider() ? true : null) });
+
+function providerSignOut() {
+  const link = { href: '/oidc/sign-out', target: '_self' };
+  return h('p', {}, h('a', link, rich('Also sign out of {provider}', { provider: provider() })));
+}
 
 /**
  * Creates the button that starts single sign-on. The element stays empty if the community has no provider.
@@ -18,13 +29,14 @@ export function signOnButton(destination) {
     if (provider()) {
       const link = {
         class: 'button primary',
-        href: '/oidc/start',
+        href: recall(SIGNED_OUT) ? '/oidc/start?prompt=login' : '/oidc/start',
         target: '_self', // app.js leaves such links to the browser
         'data-action': 'sign-on',
         onclick: () => setDestination(destination),
       };
       element.append(
         h('a', link, rich('Continue with {provider}', { provider: provider() })),
+        recall(SIGNED_OUT) ? providerSignOut() : '',
         h('p', { class: 'muted' }, t('or')),
       );
     }
