@@ -26,7 +26,8 @@ command -v ip >/dev/null || die "ip is missing; install iproute2"
   || die "CAP_NET_ADMIN or CAP_NET_RAW is missing; grant both to this machine or container"
 
 present=$(ip -o -4 address show to "$address/32")
-[[ -z $present || $present == *" $address/32 scope global dynamic "* ]] \
+# Some providers' DHCP leases are dynamic /32 addresses too, but last longer.
+[[ -z $present || ($present =~ "/32 scope global dynamic ".*"valid_lft "([0-9]+)sec && ${BASH_REMATCH[1]} -le $LIFETIME_S) ]] \
   || die "this machine has the address for another purpose; choose an unused one"
 
 if [[ $action == release ]]; then

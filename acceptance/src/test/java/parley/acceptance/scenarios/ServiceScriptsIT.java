@@ -63,6 +63,23 @@ class ServiceScriptsIT {
   }
 
   @Test
+  void releaseRemovesItsOwnAddressButNoDhcpLease() throws Exception {
+    assumeThatCode(() -> run("type ip")).doesNotThrowAnyException();
+    String output =
+        run(
+            """
+            ip link add v0 type veth peer name v1
+            for lifetime in 6 86400; do
+              ip address add 10.9.0.50/32 dev v0 valid_lft $lifetime preferred_lft $lifetime
+              "$scripts/service_address.sh" release 10.9.0.50 2>&1 || true
+            done
+            ip address show dev v0
+            """);
+    assertThat(output)
+        .containsSubsequence("released 10.9.0.50", "for another purpose", "inet 10.9.0.50/32");
+  }
+
+  @Test
   void nsupdateExampleReplacesTheRecordsButNeverRemovesAll() throws Exception {
     assumeThatCode(() -> run("type named nsupdate dig")).doesNotThrowAnyException();
     String output =
