@@ -11,7 +11,7 @@
 import { community } from './community.js';
 import { choice, h } from './dom.js';
 import { language, t } from './i18n/translate.js';
-import { call, path,  unlessGone } from './net.js';
+import { call, path, unlessGone } from './net.js';
 import { registerWorker } from './offline/save.js';
 import { bus, me, tell, token } from './session.js';
 import { onElsewhere, recall, remember } from './storage.js';

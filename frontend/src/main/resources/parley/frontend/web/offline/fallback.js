@@ -48,7 +48,8 @@ async function openView(request) {
     return network;
   }
   bundle = readBundle();
-  const saved = await bundle;
+  // If the browser's storage fails, a slow host's answer must still arrive.
+  const saved = await bundle.catch(error => console.info('The saved page cannot be read.', error));
   return saved ? fileOf(saved, 'index.html') : network;
 }
 
