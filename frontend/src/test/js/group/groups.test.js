@@ -124,3 +124,12 @@ test('the stream works at an older host, and resumes with groups once the reader
     ['9', 'true', 'groups'],
   );
 });
+
+test('the warning before deleting an account gets the groups that have no other manager', async () => {
+  const { browser, managedAlone } = await open(['group/memberships.js']);
+  const found = managedAlone();
+  await settle();
+  const groups = [CHOIR, { name: 'chess', role: 'MANAGER' }, { name: 'class5b', role: 'MANAGER', onlyManager: true }];
+  await browser.take().answer({ groups });
+  assert.equal((await found).map(group => group.name).join(), 'class5b');
+});

@@ -170,6 +170,7 @@ class ArchitectureTest {
           .haveNameNotMatching(
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps|MemberMethods"
+                  + "|OwnGroupPosts|DocumentDownload"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods"
                   + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
@@ -201,6 +202,7 @@ class ArchitectureTest {
               ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount"
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods"
+                  + "|OwnGroupPosts|DocumentDownload"
                   + "|PictureDeletion|UploadedPictures|GroupDeletion|PinMethods)")
           .should()
           .accessTargetWhere(

@@ -516,6 +516,8 @@ public sealed interface Command {
    * @param byOperator lets the command unlink an account; false before {@link
    *     EntryCodec#SIGN_ON_FORMAT}
    * @param timeMs as in {@link Post}; 0 without a link
+   * @param checkedIndex as of which the old password was verified; 0 for none, and before {@link
+   *     EntryCodec#STRICT_FORMAT}
    */
   record SetPassword(
       String name,
@@ -523,8 +525,20 @@ public sealed interface Command {
       ByteString link,
       Identity identity,
       boolean byOperator,
-      long timeMs)
+      long timeMs,
+      long checkedIndex)
       implements Command {
+    /** Creates a command that does not depend on the old password. */
+    public SetPassword(
+        String name,
+        String password,
+        ByteString link,
+        Identity identity,
+        boolean byOperator,
+        long timeMs) {
+      this(name, password, link, identity, byOperator, timeMs, 0);
+    }
+
     /** Creates the command of a user who knows the old password or has a link. */
     public SetPassword(String name, String password, ByteString link, long timeMs) {
       this(name, password, link, Identity.NONE, false, timeMs);
@@ -551,7 +565,7 @@ public sealed interface Command {
     @Override
     public Command at(long newTimeMs) {
       return hasLink()
-          ? new SetPassword(name, password, link, identity, byOperator, newTimeMs)
+          ? new SetPassword(name, password, link, identity, byOperator, newTimeMs, checkedIndex)
           : this;
     }
 
@@ -1344,6 +1358,7 @@ public sealed interface Command {
    *     host
    * @param deleted also ends all remaining memberships
    * @param replaces as in {@link SetCommunity}
+   * @param deleting stops all posting; false before {@link EntryCodec#STRICT_FORMAT}
    */
   record SetGroup(
       String name,
@@ -1352,8 +1367,21 @@ public sealed interface Command {
       boolean closed,
       boolean managersOnly,
       boolean deleted,
-      long replaces)
+      long replaces,
+      boolean deleting)
       implements Command {
+    /** Creates settings under which managers can post. */
+    public SetGroup(
+        String name,
+        String displayName,
+        String about,
+        boolean closed,
+        boolean managersOnly,
+        boolean deleted,
+        long replaces) {
+      this(name, displayName, about, closed, managersOnly, deleted, replaces, false);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

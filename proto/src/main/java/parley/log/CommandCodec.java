@@ -121,7 +121,8 @@ final class CommandCodec {
         set.getLink(),
         new Identity(set.getIdentity()),
         set.getByOperator(),
-        set.getTimeMs());
+        set.getTimeMs(),
+        set.getCheckedIndex());
   }
 
   private static Command membership(SetMembership set) {
@@ -255,7 +256,8 @@ final class CommandCodec {
             .setName(set.name())
             .setPassword(set.password())
             .setIdentity(set.identity().sha256())
-            .setByOperator(set.byOperator());
+            .setByOperator(set.byOperator())
+            .setCheckedIndex(set.checkedIndex());
     if (set.hasLink()) {
       password.setLink(set.link()).setTimeMs(set.timeMs());
     }

@@ -45,7 +45,7 @@ interface AppsWithPolls extends Apps {
       question = teacher.status_post('When?', poll=days)
       assert abs((question.poll.expires_at - question.created_at).total_seconds() - 3600) < 60, question
       parent.poll_vote(question.poll, [0, 2])
-      teacher.status_update(question, 'Which day?', poll=days)
+      teacher.status_update(question, 'When? Which day?', poll=days)
       poll = parent.status(question).poll
       assert (poll.own_votes, [option.votes_count for option in poll.options]) == ([0, 2], [None] * 3), poll
 
@@ -80,7 +80,7 @@ interface AppsWithPolls extends Apps {
       await assert.rejects(ballot.votes.create({ choices: [0] }), { statusCode: 422 });
 
       const own = teacher.v1.statuses.$select(question.id);
-      await own.update({ status: 'Which day?', poll });
+      await own.update({ status: 'When? Which day?', poll });
       assert.ok((await own.pin()).pinned);
       const pinned = () => parent.v1.accounts.$select(question.account.id).statuses.list({ pinned: true });
       assert.deepEqual((await pinned()).map(status => status.poll), [voted]);

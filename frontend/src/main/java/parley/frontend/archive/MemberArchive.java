@@ -18,8 +18,6 @@ import java.util.stream.IntStream;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.GetPreferencesRequest;
 import parley.proto.v1.GetUserRequest;
-import parley.proto.v1.Group;
-import parley.proto.v1.GroupRole;
 import parley.proto.v1.ListBlockedRequest;
 import parley.proto.v1.ListBlockedResponse;
 import parley.proto.v1.ListFiltersRequest;
@@ -212,9 +210,10 @@ public final class MemberArchive {
             ListPostsRequest.newBuilder().setAuthor(member).setViewer(member).build(),
             ListPostsResponse::getPostsList);
     var inGroups =
-        FluentIterable.from(groups)
-            .filter(group -> group.getRole() != GroupRole.REQUESTED)
-            .transformAndConcat(this::ownPosts);
+        all(
+            ParleyGrpc.getListGroupPostsMethod(),
+            ListGroupPostsRequest.newBuilder().setOwn(true).setViewer(member).build(),
+            ListPostsResponse::getPostsList);
     zip.jsonArray(
         "posts.json",
         posts
@@ -224,15 +223,6 @@ public final class MemberArchive {
                   files.add(post.getIndex(), post.getPicturesList(), post.getDocumentsList());
                   return post;
                 }));
-  }
-
-  /** Reads the whole group, because replicas do not index its posts by author. */
-  private Iterable<Post> ownPosts(Group group) {
-    return all(
-            ParleyGrpc.getListGroupPostsMethod(),
-            ListGroupPostsRequest.newBuilder().setGroup(group.getName()).setViewer(member).build(),
-            ListPostsResponse::getPostsList)
-        .filter(post -> post.getAuthor().equals(member));
   }
 
   private void writeMessages(ArchiveWriter zip) throws IOException {

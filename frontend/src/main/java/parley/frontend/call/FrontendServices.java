@@ -77,6 +77,7 @@ public record FrontendServices(
                   + " not asked yet";
           case EntryCodec.RECORD_FORMAT ->
               "you can post, but not keep lists, filters or other personal settings";
+          case EntryCodec.STRICT_FORMAT -> "former members can't delete their posts in a group";
           case EntryCodec.GROUP_FORMAT -> "there are no groups";
           case EntryCodec.POLL_FORMAT -> "there are no polls, documents or pinned posts";
           case EntryCodec.SIGN_ON_FORMAT -> "there is no single sign-on";

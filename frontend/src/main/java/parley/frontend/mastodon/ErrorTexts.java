@@ -80,6 +80,21 @@ final class ErrorTexts {
       case PICTURE_DAMAGED ->
           Text.of("This picture is damaged or incomplete. Save it again, or choose another one.");
       case PICTURE_TOO_LARGE -> Text.of("This picture is too large. Choose a smaller one.");
+      case GROUP_NAMED_IN_TEXT ->
+          Text.of(
+              "The text names the group {group}, but people outside it could read it. Leave out the"
+                  + " @, or post it in the group if you are a member.",
+              value.apply("group"));
+      case POLL_HAS_VOTES ->
+          Text.of(
+              "People have already voted, so the wording must stay. Add text before or after it, or"
+                  + " start a new poll.");
+      case MEMBER_NOT_FOLLOWED ->
+          value.apply("group").isEmpty()
+              ? Text.of("Follow this person first.")
+              : Text.of(
+                  "@{name} is a group, and has its own list. Add only people.",
+                  value.apply("group"));
       case GROUP_POST_NOT_BOOSTABLE -> Text.of("Posts in groups can’t be boosted.");
       case TIMED_OUT ->
           Text.of(
@@ -126,7 +141,9 @@ final class ErrorTexts {
       case NO_RECIPIENTS_LEFT ->
           Text.of("Nobody else in this conversation can get your messages any more.");
       case LAST_GROUP_MANAGER ->
-          Text.of("The group would have no manager. Make another member a manager first.");
+          Text.of(
+              "The group would have no manager. Make another member a manager first, or delete the"
+                  + " group.");
       case LIMIT_REACHED ->
           Text.of("You have reached the limit of {limit}. Remove one first.", value.apply("limit"));
       case POLL_ENDED -> Text.of("This poll has ended.");

@@ -16,9 +16,11 @@ import java.util.function.Function;
 import parley.proto.v1.GetGroupRequest;
 import parley.proto.v1.Group;
 import parley.proto.v1.GroupRole;
+import parley.proto.v1.ListGroupPostsRequest;
 import parley.proto.v1.ListGroupsRequest;
 import parley.proto.v1.ListGroupsResponse;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
 import parley.proto.v1.User;
 
 /**
@@ -96,6 +98,18 @@ record GroupLookup(AppRequest request) {
 
   List<Group> joined() {
     return joinedOrRequested().stream().filter(GroupLookup::isMember).toList();
+  }
+
+  /** Finds a post of the app's user in a group, even in one that the user has left. */
+  Optional<Post> ownPost(long index) {
+    if (index < 1 || index == Long.MAX_VALUE) {
+      return Optional.empty();
+    }
+    var question = ListGroupPostsRequest.newBuilder().setOwn(true).setViewer(request.self());
+    question.getRangeBuilder().setAfter(index - 1).setBefore(index + 1);
+    return request
+        .await(() -> find(ParleyGrpc.getListGroupPostsMethod(), question.build()))
+        .flatMap(page -> page.getPostsList().stream().findFirst());
   }
 
   List<Group> matching(String query) {

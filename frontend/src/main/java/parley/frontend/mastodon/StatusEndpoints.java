@@ -108,7 +108,8 @@ final class StatusEndpoints {
     if (!List.of("", "public", "unlisted").contains(visibility)) {
       throw AppErrors.impossible(
           Text.of(
-              "Everybody who can read here sees all posts; a post cannot be {visibility}.",
+              "Outside a group, a post cannot be {visibility}. To write to a group, begin with its"
+                  + " name, as in @class5b.",
               visibilityName(visibility)));
     }
   }
@@ -266,7 +267,7 @@ final class StatusEndpoints {
    */
   private static Response removePost(AppRequest request) {
     String self = request.self();
-    Post post = request.post(request.id());
+    Post post = request.groups().ownPost(request.id()).orElseGet(() -> request.post(request.id()));
     boolean losesFiles = post.getDocumentsCount() > 0 && !post.hasBoost();
     Response status = answer(request, losesFiles ? post.toBuilder().clearPictures().build() : post);
     if (post.hasBoost() && Entities.bringer(post).equals(self)) {

@@ -35,6 +35,12 @@ public final class GroupQuestions {
         callback);
   }
 
+  /** Finds groups by name. Includes deleted ones, which have only a {@link GroupView#ref}. */
+  void findEver(List<String> names, ReplicaCallback<Page<GroupView>> callback) {
+    groups(
+        GroupsRequest.newBuilder().addAllNames(names).setWithDeleted(true), names.size(), callback);
+  }
+
   /**
    * Lists groups in order of creation.
    *

@@ -8,6 +8,7 @@ import parley.proto.store.Group;
 /**
  * A group as one reader may know it.
  *
+ * @param needsManager false except for administrators and hosts
  * @param settingsIndex the index of the command that made the settings
  * @param createdByAdministrator false except for administrators and hosts
  * @param requests 0 except for managers, administrators and hosts
@@ -20,6 +21,8 @@ public record GroupView(
     String about,
     boolean closed,
     boolean managersOnly,
+    boolean deleting,
+    boolean needsManager,
     long settingsIndex,
     long createdMs,
     boolean createdByAdministrator,
@@ -39,7 +42,8 @@ public record GroupView(
       boolean notifies,
       boolean hidesFromHome,
       long readIndex,
-      int unread) {}
+      int unread,
+      boolean isOnlyManager) {}
 
   /**
    * A user with a role in a group.
@@ -67,6 +71,8 @@ public record GroupView(
         group.getAbout(),
         group.getClosed(),
         group.getManagersOnly(),
+        group.getDeleting(),
+        group.getNeedsManager(),
         group.getSettingsIndex(),
         group.getCreatedMs(),
         group.getCreatedByAdministrator(),
@@ -80,6 +86,7 @@ public record GroupView(
             group.getNotify(),
             group.getHideFromHome(),
             group.getReadIndex(),
-            group.getUnread()));
+            group.getUnread(),
+            group.getOnlyManager()));
   }
 }

@@ -20,7 +20,6 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
-import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Standing;
@@ -141,7 +140,7 @@ public final class PostReferences {
      */
     private final Map<String, String> users = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    /** The same for the groups that the author is in, or has asked to join. */
+    /** The same for groups. All count, because replicas do not know former members. */
     private final Map<String, String> groups = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     /** Those of the users who cannot be mentioned, because they are not in the lane's group. */
@@ -186,13 +185,12 @@ public final class PostReferences {
     private void findGroups(List<String> names) {
       author()
           .groups(asOf)
-          .find(
+          .findEver(
               readsGroups() ? names : List.of(),
-              List.of(),
               callback(
                   found -> {
-                    found.items().stream()
-                        .filter(group -> group.own().role() != GroupRole.NONE)
+                    found
+                        .items()
                         .forEach(group -> groups.put(group.ref().name(), group.ref().name()));
                     findOutsiders();
                   }));

@@ -3,6 +3,7 @@ import { loadNotice, retentionNotice } from './backup/notices.js';
 import { community, learnCommunity } from './community.js';
 import { field, form, h, say, sure } from './dom.js';
 import { checkNewPassword, explained, signIn, signOut } from './entrance.js';
+import { managedAlone, titleOf } from './group/memberships.js';
 import { languageChoice } from './i18n/choice.js';
 import { rich, t } from './i18n/translate.js';
 import { reportSomeoneButton } from './moderation.js';
@@ -252,12 +253,26 @@ async function mayLeave({ name }) {
   );
 }
 
+/** Returns whether the reader may leave all groups. Their only manager has to confirm. */
+async function mayLeaveGroups() {
+  const groups = (await managedAlone()).map(titleOf).join(', ');
+  return (
+    !groups ||
+    sure(
+      t('You’re the only manager'),
+      t('Nobody would manage {groups}. Make another member a manager first.', { groups }),
+      t('Continue anyway'),
+    )
+  );
+}
+
 async function leave(mine) {
   const effect = rich('This deletes {name} and all your posts. It can’t be undone, and no one can use this username again.', {
     name: mine.name,
   });
   try {
-    if ((await mayLeave(mine)) && (await sure(t('Delete your account?'), effect, t('Delete account')))) {
+    const isFree = (await mayLeave(mine)) && (await mayLeaveGroups());
+    if (isFree && (await sure(t('Delete your account?'), effect, t('Delete account')))) {
       await call('DELETE', user(mine.name));
       setSession();
     }

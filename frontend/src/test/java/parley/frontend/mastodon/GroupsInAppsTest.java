@@ -357,7 +357,7 @@ class GroupsInAppsTest extends MastodonTest {
 
   @Test
   void userWithoutGroupsPostsAsBefore() throws Exception {
-    for (String text : List.of("@nobody Hi", "Good luck, @class5b")) {
+    for (String text : List.of("@nobody Hi", "Good luck, class5b")) {
       assertThat(fields(json(carol, POST, "status", text), "visibility", "text"))
           .isEqualTo("public " + text);
     }
@@ -483,5 +483,34 @@ class GroupsInAppsTest extends MastodonTest {
 
     assertThat(each(json(bob, search), "statuses", "id")).containsExactly(poll);
     assertThat(each(json(carol, search), "statuses", "id")).isEmpty();
+  }
+
+  @Test
+  void formerMemberPublishesNothingThatNamesTheGroup() throws Exception {
+    String named = "422 The text names the group";
+    v1(alice, "DELETE /v1/groups/class5b/members/bob", "");
+    assertRefused(named, bob, POST, "status", "Dear @class5b, Lena is ill");
+    v1(alice, "DELETE /v1/groups/class5b", "");
+    for (String visibility : List.of("public", "unlisted")) {
+      assertRefused(named, bob, POST, "status", "@class5b Lena is ill", "visibility", visibility);
+    }
+  }
+
+  @Test
+  void refusalsExplainHowGroupsWork() throws Exception {
+    String list = fields(json(bob, "POST /api/v1/lists", "title", "Zoo"), "id");
+    assertThat(
+            refusal(as(bob, "POST /api/v1/lists/" + list + "/accounts", "account_ids[]", closed)))
+        .contains("422", "is a group, and has its own list");
+    assertThat(refusal(as(bob, POST, "status", "Hi", "visibility", "private")))
+        .contains("422", "To write to a group, begin with its name");
+  }
+
+  @Test
+  void formerMemberDeletesAnOwnPost() throws Exception {
+    String id = post(bob, "@class5b Hi");
+    v1(alice, "DELETE /v1/groups/class5b/members/bob", "");
+    assertThat(fields(json(bob, "DELETE /api/v1/statuses/" + id), "text")).isEqualTo("@class5b Hi");
+    assertThat(ids(alice, HOME)).isEmpty();
   }
 }

@@ -150,18 +150,18 @@ class PollsTest extends MastodonTest {
     String put = "PUT /api/v1/statuses/" + id;
     String poll = vote(alice, id, "1").body();
 
-    assertThat(fields(json(alice, put, "status", "Day?"), "text", "poll"))
-        .isEqualTo("Day? " + poll);
+    assertThat(fields(json(alice, put, "status", "When? Day?"), "text", "poll"))
+        .isEqualTo("When? Day? " + poll);
     assertThat(
             fields(
                 sendJson(
                     alice,
                     put,
-                    "{'status': 'Date?', 'poll': {'options': ['Mon ', '<Tue>'], 'expires_in': -5,"
-                        + " 'multiple': false}}"),
+                    "{'status': 'When? Day? Date?', 'poll': {'options': ['Mon ', '<Tue>'],"
+                        + " 'expires_in': -5, 'multiple': false}}"),
                 "text",
                 "poll"))
-        .isEqualTo("Date? " + poll);
+        .isEqualTo("When? Day? Date? " + poll);
     for (String field : List.of("poll[options][]", "poll[multiple]", "poll[hide_totals]")) {
       assertThat(refusal(as(alice, put, days(field, "1"))))
           .startsWith("422 An edit can't add or change a poll");
@@ -199,7 +199,7 @@ class PollsTest extends MastodonTest {
       json(bob, "POST /api/v1/statuses/%s/reblog".formatted(id));
       assertThat(fields(JsonParser.parseString(next(events, "update")), "reblog.poll"))
           .isEqualTo(poll);
-      json(alice, "PUT /api/v1/statuses/" + id, "status", "Day?");
+      json(alice, "PUT /api/v1/statuses/" + id, "status", "When? Day?");
       assertThat(fields(JsonParser.parseString(next(events, "status.update")), "poll"))
           .isEqualTo(poll);
     }

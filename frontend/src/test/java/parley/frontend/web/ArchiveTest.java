@@ -160,6 +160,21 @@ class ArchiveTest {
   }
 
   @Test
+  void hasOwnPostsAndDocumentsFromFormerGroups() throws Exception {
+    GroupRef group = store.createGroup("class5b", "bob", "ann");
+    long own =
+        store.commitIn(group, Deed.NONE, post("ann", "hers", store.addDocument("ann", "a.pdf")));
+    store.commitIn(group, Deed.NONE, post("bob", "his", store.addDocument("bob", "b.pdf")));
+    store.commitIn(group, Deed.NONE, new Command.SetMembership("bob", "ann", GroupRole.NONE));
+
+    Map<String, String> archive = archive();
+
+    assertThat(values(archive.get("posts.json"), "text")).containsExactly("hers");
+    assertThat(Maps.filterValues(archive, "%PDF-"::equals))
+        .containsOnlyKeys("documents/" + own + "-0-a.pdf");
+  }
+
+  @Test
   void hasSettingsAndReactions() throws Exception {
     act("PATCH", "", Map.of("about", "Teacher"));
     act("PATCH", "/preferences", Map.of("language", "tr"));

@@ -73,6 +73,12 @@ final class GroupsQuery {
     found.stream()
         .limit(limit)
         .forEach(group -> reply.addGroups(describe(group, request.getWithUnread())));
+    if (request.getWithDeleted()) {
+      request.getNamesList().stream()
+          .filter(name -> groups.find(name).isEmpty())
+          .flatMap(name -> groups.findEver(name).stream())
+          .forEach(deleted -> reply.addGroupsBuilder().setId(deleted.id()).setName(deleted.name()));
+    }
     if (found.size() > limit) {
       reply.setMore(true).setNext(found.get(limit).ref().id());
     }
@@ -118,6 +124,9 @@ final class GroupsQuery {
             .setAbout(settings.about())
             .setClosed(settings.closed())
             .setManagersOnly(settings.managersOnly())
+            .setDeleting(settings.deleting())
+            .setOnlyManager(
+                own.role() == GroupRole.MANAGER && graph.isOnlyManager(graph.id(caller), id))
             .setSettingsIndex(group.settingsIndex())
             .setCreatedMs(graph.user(id).createdMs())
             .setMembers(group.members())
@@ -131,6 +140,7 @@ final class GroupsQuery {
         .forEach(reply::addManagers);
     if (visibility.administers()) {
       reply
+          .setNeedsManager(!graph.hasManager(id))
           .setCreator(graph.name(group.origin().creator()))
           .setCreatedByAdministrator(group.origin().byAdministrator());
     }

@@ -315,6 +315,11 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (graph.account(graph.id(set.name())).isLinked() && !set.hasLink() && !set.byOperator()) {
       return Outcome.ALREADY_LINKED;
     }
+    Account account = graph.account(graph.id(set.name()));
+    if (set.checkedIndex() != 0
+        && (!account.isProtected() || account.passwordIndex() > set.checkedIndex())) {
+      return Outcome.OUT_OF_SEQUENCE;
+    }
     boolean isAdministrator = community.standing(set.name()) == Standing.ADMINISTRATOR;
     return ofUser(set.name(), !isAdministrator || !set.password().isEmpty(), Outcome.NOT_PROVEN);
   }

@@ -78,7 +78,7 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.SetPassword set) {
-    return of(14, set.name(), set.identity().hash64());
+    return withIfSet(of(14, set.name(), set.identity().hash64()), set.checkedIndex());
   }
 
   @Override
@@ -231,7 +231,7 @@ final class EntryHash implements Command.Cases<Long> {
   @Override
   public Long of(Command.SetGroup set) {
     return hash(
-        of(46, set.name(), set.replaces()),
+        withIfSet(of(46, set.name(), set.replaces()), set.deleting() ? 1 : 0),
         set.closed() ? 1 : 0,
         set.managersOnly() ? 1 : 0,
         set.deleted() ? 1 : 0);

@@ -1,6 +1,8 @@
 package parley.timelineservice.state;
 
+import java.util.Optional;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
@@ -33,6 +35,13 @@ final class GroupOutcomes {
     if (entry.group().isNone()) {
       return Outcome.DONE;
     }
+    // Authors need no role to delete their posts, even those that a deleted group left behind.
+    if (format >= EntryCodec.STRICT_FORMAT
+        && entry.command() instanceof Command.RemovePost
+        && entry.deed().isNone()
+        && graph.groups().findEver(entry.group().name()).equals(Optional.of(entry.group()))) {
+      return Outcome.DONE;
+    }
     return graph
         .groups()
         .find(entry.group().id())
@@ -42,7 +51,9 @@ final class GroupOutcomes {
   }
 
   private Outcome judge(Command command, int format) {
-    if (entry.isPost() || command instanceof Command.EditPost) {
+    if (entry.isPost() && group.settings().deleting() && asManager() == Outcome.DONE) {
+      return Outcome.NO_SUCH_GROUP;
+    } else if (entry.isPost() || command instanceof Command.EditPost) {
       return group.settings().managersOnly() || entry.isAnnouncement() ? asManager() : asMember();
     } else if (command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST
         || command instanceof Command.Vote) {
@@ -58,7 +69,9 @@ final class GroupOutcomes {
     } else if (command instanceof Command.RecordWrite && format >= EntryCodec.POLL_FORMAT) {
       return asManager();
     }
-    return command instanceof Command.SetMembership set ? membership(set) : Outcome.NOT_PROVEN;
+    return command instanceof Command.SetMembership set
+        ? membership(set, format)
+        : Outcome.NOT_PROVEN;
   }
 
   private Outcome asMember() {
@@ -84,7 +97,7 @@ final class GroupOutcomes {
   }
 
   /** Checks the sender's right first, so that no outcome tells an outsider who is a member. */
-  private Outcome membership(Command.SetMembership set) {
+  private Outcome membership(Command.SetMembership set, int format) {
     boolean isOwn = entry.deed().isNone() && set.name().equals(set.member());
     if ((!isOwn || set.role() == GroupRole.MANAGER) && asManager() != Outcome.DONE) {
       return asManager();
@@ -102,12 +115,26 @@ final class GroupOutcomes {
     if (!set.hasLink() ? joins && group.settings().closed() : !joins || !hasInvitation(set)) {
       return Outcome.NOT_INVITED;
     }
-    if (before == GroupRole.MANAGER
-        && group.managers() == 1
-        && (group.members() > 1 || set.role().isMember())) {
+    if (before == GroupRole.MANAGER && isNeededAsManager(set, format)) {
       return Outcome.LAST_MANAGER;
     }
     return before.isMember() || set.role() == GroupRole.NONE ? Outcome.DONE : admission(set);
+  }
+
+  private boolean isNeededAsManager(Command.SetMembership set, int format) {
+    boolean keepsMembers = group.members() > 1 || set.role().isMember();
+    // A request or a link must not preserve the access of somebody whom the provider has removed.
+    if (format < EntryCodec.STRICT_FORMAT || entry.deed().by().equals(Deed.SIGN_ON)) {
+      return group.managers() == 1 && keepsMembers;
+    }
+    return graph.isOnlyManager(graph.id(set.member()), group.ref().id())
+        && (keepsMembers || group.settings().closed() && expectsMembers(set.timeMs()));
+  }
+
+  private boolean expectsMembers(long nowMs) {
+    return group.requests() > 0
+        || graph.community().invitations().working(nowMs).stream()
+            .anyMatch(one -> one.command().groups().contains(group.ref().name()));
   }
 
   private boolean hasInvitation(Command.SetMembership set) {

@@ -111,6 +111,12 @@ public final class Groups {
     return snapshot(byName.get(NameTable.lowerCase(name)));
   }
 
+  /** Finds the group that has or had a name in any case. */
+  public synchronized Optional<GroupRef> findEver(String name) {
+    return Optional.ofNullable(byName.get(NameTable.lowerCase(name)))
+        .map(roster -> roster.origin.group());
+  }
+
   private static Optional<Group> snapshot(Roster roster) {
     return roster == null || roster.settings == null || roster.settings.deleted()
         ? Optional.empty()

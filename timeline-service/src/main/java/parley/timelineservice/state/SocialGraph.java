@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
+import parley.log.GroupRole;
 import parley.log.Identity;
 
 /**
@@ -508,5 +509,21 @@ public final class SocialGraph {
     Member user = users.get(id);
     bytes += mutes.bytes() - user.mutes.bytes();
     user.mutes = mutes;
+  }
+
+  /** Returns whether a group has a manager who is not suspended. */
+  public boolean hasManager(int group) {
+    return activeManagers(group).findAny().isPresent();
+  }
+
+  /** Returns whether a user is the only manager of a group who is not suspended. */
+  public boolean isOnlyManager(int user, int group) {
+    return activeManagers(group).limit(2).boxed().toList().equals(List.of(user));
+  }
+
+  private IntStream activeManagers(int group) {
+    return groups()
+        .users(group, GroupRole.MANAGER, 0)
+        .filter(user -> community().standing(name(user)).isMember());
   }
 }

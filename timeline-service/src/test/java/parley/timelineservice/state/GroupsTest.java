@@ -331,4 +331,50 @@ class GroupsTest extends TimelineTest {
     assertThat(pins("ann")).containsExactly(1L);
     assertThat(pins("Class")).isEmpty();
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {EntryCodec.MODERATION_FORMAT, EntryCodec.STRICT_FORMAT})
+  void onlyManagerStaysForARequest(int format) {
+    raiseFormat(format);
+    in(DONE, set("ann", "bob", NONE), set("cy", "cy", REQUESTED));
+    in(format < EntryCodec.STRICT_FORMAT ? DONE : Outcome.LAST_MANAGER, set("ann", "ann", NONE));
+  }
+
+  @Test
+  void onlyManagerStaysUntilTheLastLinkExpires() {
+    raiseFormat(EntryCodec.STRICT_FORMAT);
+    in(DONE, set("ann", "bob", NONE));
+    deed("root", new Command.AddLinks(List.of(LINK), "", 1, 500, 7, List.of("Class")));
+    in(Outcome.LAST_MANAGER, set("ann", "ann", NONE).at(499));
+    in(DONE, set("ann", "ann", NONE).at(500));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {EntryCodec.MODERATION_FORMAT, EntryCodec.STRICT_FORMAT})
+  void suspendedManagerDoesNotCount(int format) {
+    raiseFormat(format);
+    in(DONE, set("ann", "cy", MANAGER));
+    deed("root", new Command.SetStanding("cy", Standing.SUSPENDED));
+    in(format < EntryCodec.STRICT_FORMAT ? DONE : Outcome.LAST_MANAGER, set("ann", "ann", NONE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {EntryCodec.MODERATION_FORMAT, EntryCodec.STRICT_FORMAT})
+  void formerMemberDeletesAnOwnPost(int format) {
+    raiseFormat(format);
+    long post = in(DONE, post("bob", "hi"));
+    in(DONE, set("ann", "bob", NONE));
+    in(
+        format < EntryCodec.STRICT_FORMAT ? NOT_IN_GROUP : DONE,
+        new Command.RemovePost("bob", post));
+  }
+
+  @Test
+  void notEvenAManagerPostsWhileTheGroupIsBeingDeleted() {
+    raiseFormat(EntryCodec.STRICT_FORMAT);
+    long replaces = graph.groups().find(CLASS.id()).orElseThrow().settingsIndex();
+    in(DONE, new Command.SetGroup("ann", "", "", true, true, false, replaces, true));
+    in(Outcome.NO_SUCH_GROUP, post("ann", "late"));
+    in(DONE, settings("ann", true, true, false), post("ann", "we stay"));
+  }
 }

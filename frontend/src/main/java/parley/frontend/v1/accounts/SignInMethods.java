@@ -194,6 +194,7 @@ public record SignInMethods(Passwords passwords) {
     CommunityReader.checkCode(code);
     boolean isRequired = call.services().access().ownNamesOnly() || !code.isEmpty();
     Passwords.check("new_password", request.getNewPassword(), isRequired);
+    long checkedIndex = 0;
     if (!code.isEmpty()) {
       call.sync();
       call.requireFormat(EntryCodec.COMMUNITY_FORMAT);
@@ -202,7 +203,7 @@ public record SignInMethods(Passwords passwords) {
         throw CallError.linkRefused(code);
       }
     } else if (call.caller() != Principal.OPERATOR) {
-      checkOldPassword(call, user, request.getOldPassword());
+      checkedIndex = checkOldPassword(call, user, request.getOldPassword());
     } else {
       call.sync(); // A frontend that has just started does not know the log format yet.
     }
@@ -211,23 +212,34 @@ public record SignInMethods(Passwords passwords) {
         call.caller() == Principal.OPERATOR && call.knows(EntryCodec.SIGN_ON_FORMAT);
     Command set =
         new Command.SetPassword(
-            user.name(), hash, CommunityReader.digest(call, code), Identity.NONE, byOperator, 0);
+            user.name(),
+            hash,
+            CommunityReader.digest(call, code),
+            Identity.NONE,
+            byOperator,
+            0,
+            call.knows(EntryCodec.STRICT_FORMAT) ? checkedIndex : 0);
     String needed = "the new_password is empty; an administrator needs one";
     call.submitAs(code.isEmpty() ? userNamed(user.name()) : Principal.ANYBODY, set)
         .failWith(
             new InvalidInput("new_password", ErrorReason.FIELD_EMPTY, needed), Outcome.NOT_PROVEN)
         .failWith(CallError.linkRefused(code), Outcome.NOT_INVITED)
         .failWith(LINKED, Outcome.ALREADY_LINKED)
+        .failWith(WRONG, Outcome.OUT_OF_SEQUENCE)
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
         .check();
     call.sync(); // Otherwise this frontend might still accept the old tokens after the reply.
     return SetPasswordResponse.getDefaultInstance();
   }
 
-  /** In a closed community, each name gets the same answer, after the same work. */
-  private void checkOldPassword(Call call, NamedUser user, String password) {
+  /**
+   * Returns the index from which a change of the password voids this check. In a closed community,
+   * each name gets the same answer, after the same work.
+   */
+  private long checkOldPassword(Call call, NamedUser user, String password) {
     Passwords.checkGiven("old_password", password);
     call.sync();
+    long checkedIndex = call.asOf();
     if (!call.services().access().isClosed()) {
       PrivateAccount account = call.account(user.name()).orElseThrow(() -> CallError.noUser(user));
       if (account.isLinked()) {
@@ -239,5 +251,6 @@ public record SignInMethods(Passwords passwords) {
     if (passwords.verify(call, user.name(), password).isEmpty()) {
       throw WRONG;
     }
+    return checkedIndex;
   }
 }

@@ -3,6 +3,7 @@ package parley.frontend.v1.groups;
 import java.util.List;
 import parley.frontend.call.Destination;
 import parley.frontend.replicas.FoundPosts;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.PostQuery;
 import parley.frontend.replicas.Reader;
@@ -22,9 +23,8 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.UpdateGroupRequest;
 
 /**
- * Answers DeleteGroup. Each call stops members from posting, and deletes some posts. The call that
- * finds no further post deletes the group with its memberships. So any host can continue after a
- * failure.
+ * Answers DeleteGroup. Each call stops all posting, and deletes some posts. The call that finds no
+ * further post deletes the group with its memberships. So any host can continue after a failure.
  */
 public record GroupDeletion() {
   public static final List<Rpc<GroupDeletion>> CALLS =
@@ -44,7 +44,7 @@ public record GroupDeletion() {
             .setGroup(request.getGroup())
             .setManagersOnly(true)
             .build();
-    GroupRef group = GroupMethods.change(call, frozen, false);
+    GroupRef group = GroupMethods.change(call, frozen, true);
     int format = call.services().logFormat().getAsInt();
     List<Command> removals =
         newestPosts(call, group).stream()
@@ -56,11 +56,13 @@ public record GroupDeletion() {
           .failWith(GroupAccess.notManager(group), Outcome.NOT_PROVEN)
           .check(Outcome.NO_SUCH_POST, Outcome.INVALID_USER);
     }
-    boolean isEmpty = newestPosts(call, group).isEmpty();
-    if (isEmpty) {
-      GroupMethods.change(call, frozen, true);
-    }
-    return DeleteGroupResponse.newBuilder().setDone(isEmpty).build();
+    // A change of the settings allows posts again, so they must stay the same from here on.
+    GroupView current = GroupAccess.find(call, request.getGroup());
+    boolean isDone =
+        (current.deleting() || format < EntryCodec.STRICT_FORMAT)
+            && newestPosts(call, group).isEmpty()
+            && GroupMethods.delete(call, request.getUser(), current);
+    return DeleteGroupResponse.newBuilder().setDone(isDone).build();
   }
 
   /** Reads as the host, because no block may keep a post from being erased. */

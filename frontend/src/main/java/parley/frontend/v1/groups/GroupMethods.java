@@ -53,6 +53,8 @@ public record GroupMethods(Pages pages) {
               "GET /v1/groups/{group}/posts",
               GroupMethods::listPosts));
 
+  private static final UpdateGroupRequest UNCHANGED = UpdateGroupRequest.getDefaultInstance();
+
   private Group create(Call call, CreateGroupRequest request) {
     String name = request.getGroup();
     call.rules().checkName("group", name);
@@ -140,8 +142,10 @@ public record GroupMethods(Pages pages) {
 
   /**
    * Applies a request to the current settings, again if another call has changed them meanwhile.
+   *
+   * @param deleting whether nobody may post any longer
    */
-  static GroupRef change(Call call, UpdateGroupRequest request, boolean deletes) {
+  static GroupRef change(Call call, UpdateGroupRequest request, boolean deleting) {
     while (true) {
       GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
       Destination to = GroupAccess.manage(call, request.getUser(), group);
@@ -154,28 +158,45 @@ public record GroupMethods(Pages pages) {
             "closed",
             new ApiError(ErrorReason.GROUP_STAYS_CLOSED, text, group.ref().name()));
       }
-      String sender = to.isDeed() ? "" : call.reader().caller();
-      Command wanted = settings(sender, group, request, deletes);
-      if (wanted.equals(settings(sender, group, UpdateGroupRequest.getDefaultInstance(), false))
-          || call.submitTo(to, "about", wanted)
-              .in(group.ref())
-              .failWith(GroupAccess.notManager(group.ref()), Outcome.NOT_PROVEN)
-              .check(Outcome.OUT_OF_SEQUENCE)) {
+      Command wanted =
+          settings(
+              call, to, group, request, deleting && call.knows(EntryCodec.STRICT_FORMAT), false);
+      if (wanted.equals(settings(call, to, group, UNCHANGED, group.deleting(), false))
+          || submit(call, to, wanted)) {
         return group.ref();
       }
     }
   }
 
+  /** Deletes an empty group. Returns false if its settings have changed since they were read. */
+  static boolean delete(Call call, String user, GroupView group) {
+    Destination to = GroupAccess.manage(call, user, group);
+    return submit(call, to, settings(call, to, group, UNCHANGED, false, true));
+  }
+
+  private static boolean submit(Call call, Destination to, Command settings) {
+    return call.submitTo(to, "about", settings)
+        .in(to.group())
+        .failWith(GroupAccess.notManager(to.group()), Outcome.NOT_PROVEN)
+        .check(Outcome.OUT_OF_SEQUENCE);
+  }
+
   private static Command settings(
-      String sender, GroupView group, UpdateGroupRequest change, boolean deletes) {
+      Call call,
+      Destination to,
+      GroupView group,
+      UpdateGroupRequest change,
+      boolean deleting,
+      boolean deleted) {
     return new Command.SetGroup(
-        sender,
+        to.isDeed() ? "" : call.reader().caller(),
         change.hasDisplayName() ? change.getDisplayName() : group.displayName(),
         change.hasAbout() ? change.getAbout() : group.about(),
         change.getClosed() || group.closed(),
         change.hasManagersOnly() ? change.getManagersOnly() : group.managersOnly(),
-        deletes,
-        group.settingsIndex());
+        deleted,
+        group.settingsIndex(),
+        deleting);
   }
 
   private ListPostsResponse listPosts(Call call, ListGroupPostsRequest request) {
@@ -185,6 +206,9 @@ public record GroupMethods(Pages pages) {
     String tag = request.getTag().isEmpty() ? "" : InputRules.tag("tag", request.getTag());
     Stretch stretch =
         pages.range(call, ResumeToken.GROUP_POSTS, request.getPageToken(), request.getRange());
+    if (request.getOwn()) {
+      return new OwnGroupPosts(pages).list(call, request, stretch, size);
+    }
     GroupView group = GroupAccess.find(call, request.getGroup());
     GroupAccess.requireReader(call, "");
     if (!group.isMember()) {
@@ -230,6 +254,8 @@ public record GroupMethods(Pages pages) {
             .setAbout(group.about())
             .setClosed(group.closed())
             .setManagersOnly(group.managersOnly())
+            .setNeedsManager(group.needsManager())
+            .setOnlyManager(own.isOnlyManager())
             .setMemberCount(group.members())
             .setRequestCount(group.requests())
             .addAllManagers(group.visibleManagers())

@@ -206,7 +206,8 @@ public record MemberMethods(Pages pages) {
     ApiError last =
         new ApiError(
             ErrorReason.LAST_GROUP_MANAGER,
-            "'{group}' would have no manager: make another member a manager first",
+            "'{group}' would have no manager: make another member a manager first, or delete"
+                + " the group",
             name);
     ApiError full =
         new ApiError(

@@ -1,6 +1,7 @@
 package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
+import com.nimbusds.oauth2.sdk.id.State;
 import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +24,7 @@ import parley.frontend.v1.steps.OpeningStream;
 import parley.frontend.v1.steps.ReadBarrier;
 import parley.frontend.v1.steps.Rpc;
 import parley.frontend.v1.steps.UserNames;
+import parley.log.Command;
 import parley.log.Picture;
 import parley.proto.v1.DocumentPiece;
 import parley.proto.v1.DownloadDocumentRequest;
@@ -99,8 +101,31 @@ public final class DocumentDownload extends OpeningStream<DownloadDocumentReques
                 .skip(position)
                 .findFirst()
                 .ifPresentOrElse(document -> open(document, missing), () -> fail(missing));
+    Consumer<Lookup.Found> ifOwn =
+        found -> {
+          if (found.commands().get(index) instanceof Command.Post post
+              && post.author().equals(reader.caller())) {
+            then.accept(found);
+          } else {
+            fail(missing);
+          }
+        };
+    lookUp(
+        reader,
+        index,
+        found -> {
+          if (found.commands().containsKey(index) || !reader.readsGroups()) {
+            then.accept(found);
+          } else {
+            // Authors keep their own documents after leaving a group.
+            lookUp(Reader.HOST.withGroups(), index, ifOwn);
+          }
+        });
+  }
+
+  private void lookUp(Reader as, long index, Consumer<Lookup.Found> then) {
     Lookup lookup = new Lookup(services.timeline().appliedIndex()).command(index);
-    services.replicas().as(reader).lookup(lookup, callback(then));
+    services.replicas().as(as).lookup(lookup, callback(then));
   }
 
   private void open(Picture document, ApiError missing) {

@@ -1,7 +1,9 @@
 package parley.frontend.v1.posts;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 import com.google.protobuf.util.Timestamps;
+import java.util.Collections;
 import java.util.List;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InputRules;
@@ -10,6 +12,7 @@ import parley.frontend.error.ApiError;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.IndexedPost;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PollResults;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.Viewer;
@@ -53,6 +56,8 @@ public record EditMethod(Pages pages, PostSender sender) {
                   "PUT /v1/users/{author}/posts/{index}",
                   EditMethod::update)
               .since(EntryCodec.TALK_FORMAT));
+
+  private static final Splitter WORDS = Splitter.on(CharMatcher.whitespace()).omitEmptyStrings();
 
   private Post update(Call call, UpdatePostRequest request) {
     NamedUser author = call.user("author", request.getAuthor());
@@ -100,6 +105,10 @@ public record EditMethod(Pages pages, PostSender sender) {
         String why = "the post would be empty: write something, add a picture, or delete the post";
         throw new InvalidInput("text", ErrorReason.FIELD_EMPTY, why);
       }
+      if (before.poll().isPresent()
+          && !(keeps(post.text(), text) && keeps(before.warning(), more.warning()))) {
+        requireNoVotes(call, author, index);
+      }
       if (before.isAnnouncement() && call.knows(EntryCodec.MODERATION_FORMAT)) {
         more = more.withAnnouncement(true, mayAnnounce(call, author, group));
       }
@@ -116,6 +125,26 @@ public record EditMethod(Pages pages, PostSender sender) {
             index, before.isAnnouncement() ? after.asAnnouncement() : after, group);
       }
       call.sync();
+    }
+  }
+
+  /**
+   * Returns whether a text still has all its words in one piece. "Pay 50" does not keep "Pay 5".
+   */
+  private static boolean keeps(String before, String after) {
+    return Collections.indexOfSubList(WORDS.splitToList(after), WORDS.splitToList(before)) >= 0;
+  }
+
+  private static void requireNoVotes(Call call, NamedUser author, long index) {
+    PollResults results =
+        call.lookUp(call.readerAs(author.name()), new Lookup(call.asOf()).poll(index))
+            .polls()
+            .get(index);
+    if (results != null && results.voters() > 0) {
+      String why =
+          "people have already voted, so the wording must stay: add text before or after it, or"
+              + " start a new poll";
+      throw CallError.unmet("POLL", "text", new ApiError(ErrorReason.POLL_HAS_VOTES, why));
     }
   }
 

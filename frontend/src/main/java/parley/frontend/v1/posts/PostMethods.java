@@ -293,6 +293,10 @@ public record PostMethods(
         caller.readsGroups()
             && call.groups(call.reader(), List.of(), List.of(group.id())).stream()
                 .anyMatch(it -> it.isManager() || it.isMember() && caller.proves(author.name()));
+    if (!hasRole && caller.readsGroups() && caller.proves(author.name())) {
+      call.requireFormat(EntryCodec.STRICT_FORMAT);
+      return Optional.of(new IndexedPost(index, post, group));
+    }
     if (hasRole || caller.administers() && call.isReported(index)) {
       return Optional.of(new IndexedPost(index, post, group));
     }

@@ -124,13 +124,13 @@ public final class GroupAccess {
         ErrorReason.NOT_GROUP_MANAGER, "only managers of '{group}' can do this", group.name());
   }
 
-  /** The text names one of its author's groups, and would be posted outside it. */
+  /** The text names a group, and would be posted outside it. */
   public static ApiError namedInText(String field, String group) {
     return new InvalidInput(
         field,
         ErrorReason.GROUP_NAMED_IN_TEXT,
-        "the text names your group '{group}', but people outside it could read it: post it in the"
-            + " group, or leave out the @",
+        "the text names the group '{group}', but people outside it could read it: leave out the @,"
+            + " or post it in the group if you are a member",
         group);
   }
 }

@@ -1,5 +1,6 @@
 package parley.frontend.v1.timelines;
 
+import com.google.common.primitives.Ints;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +13,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.delivery.Followees;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.GroupView;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
@@ -178,13 +180,7 @@ public record UserListMethods() {
     change.getRemoveMemberIdsList().forEach(members::remove);
     for (long id : change.getAddMemberIdsList()) {
       if (id != (int) id || !mayJoin.test((int) id - 1)) {
-        throw CallError.unmet(
-            "FOLLOW",
-            "add_member_ids",
-            new ApiError(
-                ErrorReason.MEMBER_NOT_FOLLOWED,
-                "follow this person (id {id}) before you add them to a list",
-                id));
+        throw CallError.unmet("FOLLOW", "add_member_ids", notFollowed(call, id));
       }
       members.add(id);
     }
@@ -231,5 +227,20 @@ public record UserListMethods() {
   static ApiError noList(String field, String id) {
     return new ApiError(ErrorReason.LIST_NOT_FOUND, "you have no list with the id '{id}'", id)
         .at(field);
+  }
+
+  private static ApiError notFollowed(Call call, long id) {
+    List<GroupView> groups =
+        call.groups(call.reader(), List.of(), List.of(Ints.saturatedCast(id - 1)));
+    return groups.isEmpty()
+        ? new ApiError(
+            ErrorReason.MEMBER_NOT_FOLLOWED,
+            "follow this person (id {id}) before you add them to a list",
+            id)
+        : new ApiError(
+            ErrorReason.MEMBER_NOT_FOLLOWED,
+            "@{group} (id {id}) is a group, and has its own list: add only people",
+            groups.get(0).ref().name(),
+            id);
   }
 }

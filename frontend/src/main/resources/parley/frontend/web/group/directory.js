@@ -146,6 +146,7 @@ export function groupRow(listed) {
           h('bdi', { class: 'handle' }, `@${name}`),
         ),
         isMember(group) && h('span', { class: 'tag' }, isManager(group) ? t('manager') : t('member')),
+        group.needsManager && h('span', { class: 'tag' }, t('no manager')),
         group.about && h('p', { dir: 'auto' }, group.about),
         h('small', {}, groupFacts(group)),
       ),

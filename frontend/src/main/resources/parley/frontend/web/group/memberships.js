@@ -22,6 +22,8 @@ import { hear, me, tell, token } from '../session.js';
  * @property {number} [unreadCount]
  * @property {number} [requestCount]
  * @property {string[]} [managers]
+ * @property {boolean} [needsManager]
+ * @property {boolean} [onlyManager]
  */
 
 const REFRESH_MS = 60_000;
@@ -107,6 +109,12 @@ export const refreshGroups = inTurn(async () => {
     isLoaded = true;
   }
 });
+
+/** Returns the groups that would have no manager without the reader. */
+export async function managedAlone() {
+  await refreshGroups();
+  return myGroups().filter(group => group.onlyManager);
+}
 
 /** Resolves when the first request since the last sign-in has ended. */
 export function groupsKnown() {

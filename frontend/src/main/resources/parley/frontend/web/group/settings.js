@@ -31,12 +31,12 @@ function ownChoice(group, name, label) {
 /** @param {Group} group */
 function leave(group) {
   const effect = group.closed
-    ? t('Your posts stay, but you can no longer read or delete them. To come back, you need a manager or a link.')
+    ? t('Your posts stay, and you can still delete them. To come back, you need a manager or a link.')
     : t('Your posts stay. You can join again while the group is open.');
   return ask(rich('Leave {group}?', { group: titleOf(group) }), [h('p', {}, effect)], t('Leave group'), () =>
     removeMember(group.name, me()).catch(error => {
       throw error.reason === 'LAST_GROUP_MANAGER'
-        ? new Error(t('You are the last manager. Make another member a manager first.'))
+        ? new Error(t('You are the last manager. Make another member a manager first, or delete the group.'))
         : error;
     }),
   );

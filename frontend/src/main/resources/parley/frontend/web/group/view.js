@@ -1,14 +1,16 @@
 /** The view of one group. */
 import { administers, communityKnown } from '../community.js';
 import { composer } from '../composer.js';
-import { drawCount, h, icon } from '../dom.js';
+import { actionButton, ask, drawCount, h, icon } from '../dom.js';
+import { pagedFeed, settle } from '../feed.js';
 import { t } from '../i18n/translate.js';
 import { linksPart } from '../invitations.js';
 import { linked } from '../links.js';
-import { call, path, query } from '../net.js';
+import { call, path, query, unlessGone } from '../net.js';
 import { withPins } from '../pin/list.js';
-import { whileSeen } from '../post.js';
-import { hear } from '../session.js';
+import { contentOf, whileSeen } from '../post.js';
+import { hear, me, token } from '../session.js';
+import { dayOf } from '../text.js';
 import { pollingFeed, searchFeed, searchForm } from '../timelines.js';
 import { unsentList } from '../unsent.js';
 import { groupFacts, groupIcon, joinButton, signInNotice } from './directory.js';
@@ -82,6 +84,38 @@ function outsidePart(group) {
   return { content: [h('p', { class: 'notice' }, text), signInNotice()] };
 }
 
+/** @typedef {{index: string, author: string, createTime?: string, outcome?: HTMLElement}} OwnPost */
+
+/** Shows a post to an author who has left its group, and so can only delete it. @param {OwnPost} post */
+function ownPost(post) {
+  const remove = async () => {
+    const effect = h('p', {}, t('This deletes the post for everyone. It can’t be undone.'));
+    const send = () => unlessGone(call('DELETE', path`/v1/users/${post.author}/posts/${post.index}`));
+    if (await ask(t('Delete this post?'), [effect], t('Delete'), send)) {
+      settle(post, buttons, t('Post deleted'));
+    }
+  };
+  const buttons = h('div', { class: 'buttons start' }, actionButton('delete', t('Delete post'), remove));
+  const content = contentOf({ ...post, poll: undefined }, 'THREAD');
+  return h(
+    'article',
+    { class: 'person', tabindex: '-1' },
+    h('div', { class: 'who' }, h('small', {}, dayOf(post.createTime)), content, post.outcome ?? buttons),
+  );
+}
+
+/** @type {Part} */
+function ownPart({ name }) {
+  const feed = pagedFeed(path`/v1/groups/${name}/posts`, 'posts', {
+    label: t('Your posts'),
+    nothing: t('You have no posts in this group.'),
+    render: ownPost,
+    key: (/** @type {OwnPost} */ post) => post.index,
+    parameters: { own: true, viewer: me() },
+  });
+  return { feed, content: feed.element };
+}
+
 /**
  * Returns the tabs that the reader may see.
  *
@@ -95,6 +129,7 @@ function tabsOf(group, manages) {
   const search = [icon('search'), h('span', { class: 'unseen' }, t('Search this group'))];
   return [
     { label: t('Posts'), part: reads ? postsPart : outsidePart, isShown: true },
+    { show: 'own', label: t('Your posts'), part: ownPart, isShown: !reads && Boolean(token()) },
     { show: 'members', label: t('Members'), part: membersPart, isShown: reads || manages },
     { show: 'requests', label: requests, part: requestsPart, isShown: manages && group.closed },
     { show: 'links', label: t('Links'), part: () => linksPart({ group: group.name }), isShown: manages },

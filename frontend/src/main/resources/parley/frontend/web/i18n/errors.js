@@ -85,7 +85,7 @@ export function explain(reason, metadata) {
       return t('This server can’t send notifications to your browser. Try another browser, or ask an administrator.');
     case 'GROUP_NAMED_IN_TEXT':
       return t(
-        'The text names your group {group}, but people outside it could read it. Post it in the group, or leave out the @.',
+        'The text names the group {group}, but people outside it could read it. Leave out the @, or post it in the group if you are a member.',
         { group },
       );
     case 'GROUP_POST_NOT_BOOSTABLE':
@@ -188,6 +188,10 @@ export function explain(reason, metadata) {
       return t('The server has no room for this. Tell an administrator.');
     case 'GROUP_LIMIT_REACHED':
       return t('The group is full, or the account is in too many groups.');
+    case 'POLL_HAS_VOTES':
+      return t(
+        'People have already voted, so the wording must stay. Add text before or after it, or start a new poll.',
+      );
     case 'EDIT_CONFLICT':
       return t('This post was edited in the meantime. Reload the page, and try again.');
     case 'USER_BLOCKED':
@@ -197,7 +201,7 @@ export function explain(reason, metadata) {
     case 'NO_RECIPIENTS_LEFT':
       return t('Nobody else in this conversation can get your messages any more.');
     case 'LAST_GROUP_MANAGER':
-      return t('The group would have no manager. Make another member a manager first.');
+      return t('The group would have no manager. Make another member a manager first, or delete the group.');
     case 'GROUP_STAYS_CLOSED':
       return t('This group can’t be opened, because its posts were written for members only.');
     case 'FOLLOWER_NOT_REMOVABLE':

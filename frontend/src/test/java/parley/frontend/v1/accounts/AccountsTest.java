@@ -1,6 +1,7 @@
 package parley.frontend.v1.accounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.frontend.fake.FakeStore.PASSWORD;
 import static parley.frontend.fake.ParleyClient.assertRefused;
 import static parley.frontend.fake.ParleyClient.failure;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
@@ -434,5 +437,23 @@ class AccountsTest {
     ann.call(ParleyGrpc.getMarkReadMethod(), "user: 'ann' index: 1");
     assertThat(ann.call(ParleyGrpc.getListHomeTimelineMethod(), "user: 'ann'").getReadIndex())
         .isEqualTo(index);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"another hash", ""})
+  void theOldPasswordProvesNothingAfterAReset(String reset) {
+    signIn("ann", FakeStore.PASSWORD);
+    store.holdCommits();
+    var change =
+        anybody.begin(
+            ParleyGrpc.getSetPasswordMethod(),
+            "name: 'ann' old_password: '%s' new_password: 'quite a new one'"
+                .formatted(FakeStore.PASSWORD));
+    runUntil(() -> store.waiting() > 0);
+    long index = store.commit(new Command.SetPassword("ann", reset));
+    store.release();
+
+    assertThatThrownBy(() -> finished(change).get()).hasMessageContaining("wrong name or password");
+    assertThat(store.index()).isEqualTo(index);
   }
 }

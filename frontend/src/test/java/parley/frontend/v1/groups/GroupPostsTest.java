@@ -6,6 +6,7 @@ import static parley.proto.v1.ParleyGrpc.getAddReactionMethod;
 import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateGroupPostMethod;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
+import static parley.proto.v1.ParleyGrpc.getDeleteGroupMethod;
 import static parley.proto.v1.ParleyGrpc.getDeleteMessageMethod;
 import static parley.proto.v1.ParleyGrpc.getDeletePictureMethod;
 import static parley.proto.v1.ParleyGrpc.getDeletePostMethod;
@@ -183,7 +184,7 @@ class GroupPostsTest {
     stream.post(1, "first");
     stream.post(2, "@class5b second");
     stream.post(3, "third");
-    assertThat(stream.end().getDescription()).contains("names your group 'class5b'");
+    assertThat(stream.end().getDescription()).contains("names the group 'class5b'");
     assertThat(stream.acknowledgements()).hasSize(1);
     assertThat(store.posts("mia")).containsExactly("public", "first");
   }
@@ -192,9 +193,9 @@ class GroupPostsTest {
   void thatCheckSparesOlderClientsAndRetriesAndRevealsNoMember() {
     assertThat(withoutHeader("mia").client().post("mia", "@class5b", "1").getGroup()).isEmpty();
     assertRefused(ErrorReason.WRONG_USER, () -> otto.client().post("mia", "@class5b", "2"));
-    Post first = otto.client().post("otto", "@class5b", "1");
-    tina.add("otto", "");
-    assertThat(otto.client().post("otto", "@class5b", "1")).isEqualTo(first);
+    Post first = otto.client().post("otto", "@choir", "1");
+    store.createGroup("choir", "otto");
+    assertThat(otto.client().post("otto", "@choir", "1")).isEqualTo(first);
   }
 
   @Test
@@ -206,8 +207,7 @@ class GroupPostsTest {
     assertThat(mia.post("same id", "")).isEqualTo(post);
     assertThat(mia.post("yes", "reply_to: " + others)).isEqualTo(reply);
     assertRefused(ErrorReason.NOT_GROUP_MEMBER, () -> mia.post("new"));
-    assertRefused(
-        ErrorReason.POST_NOT_FOUND, () -> mia.client().deletePost("mia", post.getIndex()));
+
     assertThat(tina.texts("")).hasSize(3);
   }
 
@@ -294,5 +294,54 @@ class GroupPostsTest {
     mia.call(getDeletePostMethod(), "author: ME keep_pictures: true index: " + second);
 
     assertRefused(ErrorReason.DOCUMENT_NOT_FOUND, () -> mia.post("third", document));
+  }
+
+  @Test
+  void aTextForAFormerOrDeletedGroupIsNotPublished() {
+    Runnable publish = () -> mia.client().post("mia", "@Class5b Lena is ill", "1");
+    tina.remove("mia");
+    assertRefused(ErrorReason.GROUP_NAMED_IN_TEXT, publish);
+    assertThat(tina.inClass(getDeleteGroupMethod(), "").getDone()).isTrue();
+    assertRefused(ErrorReason.GROUP_NAMED_IN_TEXT, publish);
+    assertThat(withoutHeader("mia").client().post("mia", "@class5b", "1").getIndex()).isPositive();
+  }
+
+  @Test
+  void aFormerMemberListsAndDeletesOnlyHerOwnPosts() {
+    long own = mia.post("hers");
+    long reply = tina.post("not hers", "reply_to: " + own).getIndex();
+    assertThat(mia.inClass(getListGroupPostsMethod(), "own: true").getPosts(0).getReplyCount())
+        .isOne();
+    tina.remove("mia");
+
+    assertThat(mia.texts("own: true")).containsExactly("hers");
+    assertThat(mia.inClass(getListGroupPostsMethod(), "own: true").getPosts(0).getReplyCount())
+        .isZero();
+    assertThat(otto.texts("own: true")).isEmpty();
+    assertRefused(
+        ErrorReason.GROUPS_HEADER_REQUIRED, () -> withoutHeader("mia").texts("own: true"));
+    assertRefused(ErrorReason.POST_NOT_FOUND, () -> mia.client().deletePost("mia", reply));
+    mia.client().deletePost("mia", own);
+    assertThat(tina.texts("")).containsExactly("not hers");
+  }
+
+  @Test
+  void deletingAGroupFirstStopsAllPosting() {
+    long post = tina.post("trip");
+    assertThat(tina.inClass(getDeleteGroupMethod(), "").getDone()).isTrue();
+    assertThat(((Command.SetGroup) store.command(post + 1)).deleting()).isTrue();
+  }
+
+  @Test
+  void theOnlyManagerAndAdministratorsLearnThatAGroupNeedsAManager() {
+    tina.add("otto", "role: MANAGER");
+    assertThat(tina.group().getOnlyManager()).isFalse();
+    store.setStanding("otto", Standing.SUSPENDED);
+    assertThat(tina.group().getOnlyManager()).isTrue();
+    assertThat(ann.group().getNeedsManager()).isFalse();
+
+    store.commit(new Command.RemoveUser("tina"));
+    assertThat(ann.group().getNeedsManager()).isTrue();
+    assertThat(mia.group().getNeedsManager()).isFalse();
   }
 }

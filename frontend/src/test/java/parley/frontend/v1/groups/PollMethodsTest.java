@@ -306,7 +306,9 @@ class PollMethodsTest {
     Poll before = vote(ann, post, 0);
 
     Post edited =
-        ann.call(ParleyGrpc.getUpdatePostMethod(), "author: ME text: 'Which day?' index: " + post);
+        ann.call(
+            ParleyGrpc.getUpdatePostMethod(),
+            "author: ME text: '#when @bob Which day?' index: " + post);
 
     assertThat(edited.getPoll()).isEqualTo(before);
     assertThat(results(vote(bob, post, 0))).isEqualTo("[2, 0, 0] by 2, own [0]");
@@ -403,5 +405,27 @@ class PollMethodsTest {
               author.call(
                   ParleyGrpc.getCreatePostMethod(), "author: ME request_id: '1' " + content));
     }
+  }
+
+  @Test
+  void afterTheFirstVoteAnEditCanOnlyAddWords() {
+    long post = ask("hide_totals: true");
+
+    edit(post, "text: 'Pay 5' warning: 'Trip'");
+    vote(bob, post, 0);
+
+    for (long nowMs : List.of(START_MS + 60_000, endMs(post))) {
+      store.setTime(nowMs);
+      for (String fields :
+          List.of(
+              "text: 'Get 5' warning: 'Trip'", "text: 'Pay 50' warning: 'Trip'", "text: 'Pay 5'")) {
+        assertRefused(ErrorReason.POLL_HAS_VOTES, () -> edit(post, fields));
+      }
+    }
+    assertThat(edit(post, "text: 'Pay 5 (closed)' warning: 'Trip'").getText()).endsWith("(closed)");
+  }
+
+  private Post edit(long post, String fields) {
+    return ann.call(ParleyGrpc.getUpdatePostMethod(), "author: ME index: " + post + " " + fields);
   }
 }
