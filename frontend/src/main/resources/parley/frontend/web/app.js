@@ -15,7 +15,6 @@ import { groupsKnown } from './group/memberships.js';
 import { t } from './i18n/translate.js';
 import { inbox, listen } from './inbox.js';
 import { cluster, connection } from './net.js';
-import { savePage } from './offline/save.js';
 import { bus, isNewcomer, me, setNewcomer, setSession, tell } from './session.js';
 import { load, loadAll, LoadError, restart } from './shell/modules.js';
 import { recall } from './storage.js';
@@ -253,7 +252,10 @@ async function show(url, { back = false, place } = {}) {
   view.shown?.();
   drawCommunity();
   if (me()) {
-    loadAll().then(savePage);
+    loadAll()
+      .then(() => load('offline'))
+      .then(({ savePage }) => savePage())
+      .catch(error => console.info('The page is not saved for outages.', error));
   }
 }
 

@@ -19,6 +19,7 @@ const MODULES = {
   home: () => import('../home.js'),
   lists: () => import('../user-lists/views.js'),
   notifications: () => import('../notifications.js'),
+  offline: () => import('../offline/save.js'),
   reading: () => import('./reading.js'),
   search: () => import('../full-text/view.js'),
   setup: () => import('../setup/view.js'),
