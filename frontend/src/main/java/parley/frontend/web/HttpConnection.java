@@ -332,7 +332,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     current = new Request(head, client, body, bodyStream, web.parley(calls));
     var unused = current.ended().thenRun(calls::end);
     if (StreamAdmission.isStream(current.path())) {
-      web.streams().admit(context.executor(), current.ended(), this::handle);
+      web.streams()
+          .admit(Request.authorization(head), context.executor(), current.ended(), this::handle);
     } else {
       handle();
     }

@@ -1,7 +1,9 @@
 package parley.frontend.web;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,7 +15,7 @@ import java.util.regex.Pattern;
 
 /**
  * Opens only a few live streams at a time, so that other requests do not queue behind a crowd that
- * reconnects. The other streams wait in their order of arrival, at most one per connection. Any
+ * reconnects. The other streams wait, at most one per connection, and their owners take turns. Any
  * thread may call it.
  */
 final class StreamAdmission {
@@ -27,7 +29,7 @@ final class StreamAdmission {
   private static final Pattern STREAMS =
       Pattern.compile("/v1/users/[^/]+/home/events|/api/v1/streaming(?!/health).*");
 
-  private final Set<Runnable> waiting = new LinkedHashSet<>();
+  private final Map<Object, Set<Runnable>> waiting = new LinkedHashMap<>();
   private final Set<Runnable> opening = new HashSet<>();
 
   static boolean isStream(String path) {
@@ -37,10 +39,12 @@ final class StreamAdmission {
   /**
    * Opens a stream when its turn comes.
    *
+   * @param owner equal for the streams of one client, which must not crowd out others
    * @param thread the connection's thread, on which {@code open} runs and {@code ended} completes
    * @param open completes when the stream has opened or failed
    */
   void admit(
+      Object owner,
       ScheduledExecutorService thread,
       CompletableFuture<Void> ended,
       Supplier<CompletionStage<?>> open) {
@@ -56,26 +60,31 @@ final class StreamAdmission {
                     open.get().whenComplete((opened, failure) -> done.complete(null));
                   }
                 });
-    done.thenRun(() -> leave(turn));
-    enter(turn);
+    done.thenRun(() -> leave(owner, turn));
+    enter(owner, turn);
     ended.thenRun(() -> done.complete(null));
   }
 
-  private synchronized void enter(Runnable turn) {
-    waiting.add(turn);
+  private synchronized void enter(Object owner, Runnable turn) {
+    waiting.computeIfAbsent(owner, first -> new LinkedHashSet<>()).add(turn);
     startNext();
   }
 
-  private synchronized void leave(Runnable turn) {
-    waiting.remove(turn);
+  private synchronized void leave(Object owner, Runnable turn) {
+    waiting.computeIfPresent(owner, (same, own) -> own.remove(turn) && own.isEmpty() ? null : own);
     opening.remove(turn);
     startNext();
   }
 
   private void startNext() {
     if (opening.size() < OPENING_MAX && !waiting.isEmpty()) {
-      Runnable next = waiting.iterator().next();
-      waiting.remove(next);
+      Object owner = waiting.keySet().iterator().next();
+      Set<Runnable> own = waiting.remove(owner);
+      Runnable next = own.iterator().next();
+      own.remove(next);
+      if (!own.isEmpty()) {
+        waiting.put(owner, own);
+      }
       opening.add(next);
       next.run();
     }

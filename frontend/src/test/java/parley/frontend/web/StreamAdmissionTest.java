@@ -16,6 +16,7 @@ class StreamAdmissionTest {
 
   private static final int MAX = StreamAdmission.OPENING_MAX;
 
+  private final StreamAdmission admission = new StreamAdmission();
   private final EmbeddedChannel thread = new EmbeddedChannel();
   private final List<CompletableFuture<Void>> ended = new ArrayList<>();
   private final Map<Integer, CompletableFuture<Void>> begun = new LinkedHashMap<>();
@@ -23,11 +24,12 @@ class StreamAdmissionTest {
   @BeforeEach
   void aCrowdArrives() {
     thread.freezeTime();
-    StreamAdmission admission = new StreamAdmission();
+
     for (int i = 0; i < 3 * MAX; i++) {
       int stream = i;
       ended.add(new CompletableFuture<>());
       admission.admit(
+          "crowd",
           thread.eventLoop(),
           ended.get(i),
           () -> begun.computeIfAbsent(stream, key -> new CompletableFuture<>()));
@@ -55,5 +57,19 @@ class StreamAdmissionTest {
     thread.runPendingTasks();
 
     assertThat(begun).hasSize(2 * MAX);
+  }
+
+  @Test
+  void anotherOwnerDoesNotWaitForAllStreamsOfTheFirst() {
+    admission.admit(
+        "other",
+        thread.eventLoop(),
+        new CompletableFuture<>(),
+        () -> begun.computeIfAbsent(-1, key -> new CompletableFuture<>()));
+    begun.get(0).complete(null);
+    begun.get(1).complete(null);
+    thread.runPendingTasks();
+
+    assertThat(begun.keySet().stream().skip(MAX)).containsExactly(MAX, -1);
   }
 }
