@@ -12,7 +12,6 @@ import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
-import parley.log.EntryCodec;
 import parley.log.RecordKind;
 
 /**
@@ -65,7 +64,7 @@ record AccountCheck(
 
   /** If two hosts used a token that works only once, the second would sign the person out. */
   private boolean onlyPrimaryRefreshes() {
-    return provider.settings().refreshRotates() && host.knows(EntryCodec.STRICT_FORMAT);
+    return provider.settings().refreshRotates() && host.knows(RecordKind.AWAITED_CHECK.format());
   }
 
   private long refresh(PrivateAccount account, RefreshTokens.Stored stored)

@@ -18,7 +18,6 @@ import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
 import parley.log.Deed;
-import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Outcome;
@@ -111,14 +110,12 @@ final class Entitlements {
 
   /** Returns the keys of a user's records of a kind. */
   private Set<Long> marks(String user, RecordKind kind) {
-    return host.knows(EntryCodec.STRICT_FORMAT)
-        ? host.records(user, kind).stream().map(UserRecord::key).collect(Collectors.toSet())
-        : Set.of();
+    return host.records(user, kind).stream().map(UserRecord::key).collect(Collectors.toSet());
   }
 
   /** Stores a record without a value. Returns false during an upgrade. */
   private boolean mark(String user, RecordKind kind, long key) {
-    return host.knows(EntryCodec.STRICT_FORMAT)
+    return host.knows(kind.format())
         && host.submit(kind.put(user, key, ByteString.EMPTY, Command.RecordWrite.ANY))
             == Outcome.DONE;
   }
