@@ -102,7 +102,7 @@ class EditsTest extends MastodonTest {
                       "visibility",
                       visibility)))
           .startsWith("422")
-          .endsWith("a post cannot be %s.".formatted(visibility));
+          .contains("a post cannot be %s. To write to a group".formatted(visibility));
     }
     assertThat(fields(json("", "GET" + STATUSES + id), "text")).isEqualTo("Tea");
   }

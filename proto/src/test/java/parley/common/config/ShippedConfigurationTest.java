@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -21,10 +22,13 @@ class ShippedConfigurationTest {
     assertThat(ClusterConfig.load(ZK_CONF).settings()).isEqualTo(Settings.defaults());
     // Unknown keys are refused, so as many lines as settings means: every key is there.
     assertThat(KeyValueFile.read(ZK_CONF.resolve("parley.conf")).values())
-        .hasSize(
-            Settings.class.getRecordComponents().length
-                - 1
-                + OidcSettings.class.getRecordComponents().length);
+        .hasSize(keys(Settings.class));
+  }
+
+  private static int keys(Class<?> type) {
+    return type.getSimpleName().endsWith("Settings")
+        ? Arrays.stream(type.getRecordComponents()).mapToInt(part -> keys(part.getType())).sum()
+        : 1;
   }
 
   @ParameterizedTest
