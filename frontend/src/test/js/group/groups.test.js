@@ -133,3 +133,21 @@ test('the warning before deleting an account gets the groups that have no other 
   await browser.take().answer({ groups });
   assert.equal((await found).map(group => group.name).join(), 'class5b');
 });
+
+for (const hasJustLeft of [true, false]) {
+  test(`another host gets the groups header after the reader ${hasJustLeft ? 'left' : 'viewed'} a group`, async () => {
+    const page = await open(['group/memberships.js']);
+    const { browser } = page;
+    if (hasJustLeft) {
+      await learn(page, { groups: [CHOIR] });
+    } else {
+      page.noteGroup();
+    }
+    await learn(page, { groups: [] });
+    page.call('DELETE', '/v1/users/ann/posts/7');
+    await browser.take().fail();
+    await browser.advance(100);
+    const { url, headers } = browser.take();
+    assert.deepEqual([url.origin, headers['Parley-Features']], [HOSTS[1], 'groups']);
+  });
+}

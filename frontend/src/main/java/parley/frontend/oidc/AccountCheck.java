@@ -145,7 +145,9 @@ record AccountCheck(
         provider.refresh(old.get().token());
       }
     } catch (ProviderException e) {
+      // The sign-in has just proved this client, so INVALID_CLIENT means an earlier client's token.
       if (e.kind() != ProviderException.Kind.INVALID_GRANT
+          && e.kind() != ProviderException.Kind.INVALID_CLIENT
           && e.kind() != ProviderException.Kind.NO_OFFLINE_ACCESS) {
         LOG.warn("Single sign-on can't check the older sign-ins of '{}': {}", user, e.getMessage());
         return false;

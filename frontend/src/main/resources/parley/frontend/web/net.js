@@ -104,12 +104,19 @@ function pause(attempt) {
   });
 }
 
-/** Whether the reader has a role in a group. If so, all hosts run a release with groups. */
+/** Whether the reader has a role in a group. */
 export let hasGroups = Boolean(recall('hasGroups'));
+let groupsExist = hasGroups;
+
+/** Once a group exists, all hosts run a release with groups. */
+export function noteGroup() {
+  groupsExist = true;
+}
 
 /** @param {boolean} value */
 export function setHasGroups(value) {
   hasGroups = value;
+  groupsExist ||= value;
   remember('hasGroups', value || null);
 }
 
@@ -118,7 +125,7 @@ function headers(base, more) {
   if (token()) {
     all.Authorization = `Bearer ${token()}`;
     // Releases 0.1 and 0.2 do not allow this header in a cross-origin request.
-    if (hasGroups || base === location.origin) {
+    if (groupsExist || base === location.origin) {
       all['Parley-Features'] = 'groups';
     }
   }

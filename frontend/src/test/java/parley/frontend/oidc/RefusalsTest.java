@@ -166,6 +166,26 @@ class RefusalsTest extends SignOnFixture {
   }
 
   @Test
+  void signInReplacesTheTokenOfAnEarlierClient() throws Exception {
+    start();
+    provider.setRefreshTokenFormat(id -> "earlier-" + id);
+    String phone = join("lea");
+    provider.setRefreshTokenFormat(id -> "current-" + id);
+    provider.override(
+        "token",
+        request ->
+            request.getBody().contains("earlier-")
+                ? FakeProvider.json(401, Map.of("error", "unauthorized_client"))
+                : provider.answer(request));
+    String laptop = signIn("lea");
+    pass(HOUR);
+    assertThat(List.of(works(phone), works(laptop))).containsExactly(false, true);
+    provider.disable("lea");
+    pass(HOUR);
+    assertThat(works(laptop)).isFalse();
+  }
+
+  @Test
   void refusalsEndAccessDuringAnUpgrade() throws Exception {
     cluster = provider.cluster(push);
     store = cluster.store();

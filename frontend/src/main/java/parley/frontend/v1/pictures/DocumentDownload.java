@@ -1,7 +1,6 @@
 package parley.frontend.v1.pictures;
 
 import com.google.protobuf.ByteString;
-import com.nimbusds.oauth2.sdk.id.State;
 import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -6,7 +6,7 @@ import { pagedFeed, settle } from '../feed.js';
 import { t } from '../i18n/translate.js';
 import { linksPart } from '../invitations.js';
 import { linked } from '../links.js';
-import { call, path, query, unlessGone } from '../net.js';
+import { call, noteGroup, path, query, unlessGone } from '../net.js';
 import { withPins } from '../pin/list.js';
 import { contentOf, whileSeen } from '../post.js';
 import { hear, me, token } from '../session.js';
@@ -95,12 +95,14 @@ function ownPost(post) {
       settle(post, buttons, t('Post deleted'));
     }
   };
-  const buttons = h('div', { class: 'buttons start' }, actionButton('delete', t('Delete post'), remove));
+  const buttons = h('div', { class: 'buttons' }, actionButton('delete', t('Delete post'), remove));
   const content = contentOf({ ...post, poll: undefined }, 'THREAD');
   return h(
     'article',
-    { class: 'person', tabindex: '-1' },
-    h('div', { class: 'who' }, h('small', {}, dayOf(post.createTime)), content, post.outcome ?? buttons),
+    { class: 'case', tabindex: '-1' },
+    h('small', {}, dayOf(post.createTime)),
+    content,
+    post.outcome ?? buttons,
   );
 }
 
@@ -146,6 +148,7 @@ export async function groupView({ name: written, show, q = '', place }) {
     refreshGroups(),
     communityKnown(),
   ]);
+  noteGroup();
   const { name } = group;
   const manages = isManager(group) || administers();
   const tabs = tabsOf(group, manages);
