@@ -151,3 +151,17 @@ for (const hasJustLeft of [true, false]) {
     assert.deepEqual([url.origin, headers['Parley-Features']], [HOSTS[1], 'groups']);
   });
 }
+
+for (const [version, header] of [['0.4-SNAPSHOT', 'groups'], ['0.1.0-SNAPSHOT']]) {
+  test(`a reader without groups sends the header ${header} to a host of release ${version}`, async () => {
+    const page = await open(['group/memberships.js']);
+    const { browser } = page;
+    page.cluster();
+    await browser.take().answer({ hosts: [{ version: '0.5' }, { version }] });
+    page.call('POST', '/v1/users/ann/posts');
+    await browser.take().fail();
+    await browser.advance(100);
+    const { url, headers } = browser.take();
+    assert.deepEqual([url.origin, headers['Parley-Features']], [HOSTS[1], header]);
+  });
+}

@@ -106,17 +106,17 @@ function pause(attempt) {
 
 /** Whether the reader has a role in a group. */
 export let hasGroups = Boolean(recall('hasGroups'));
-let groupsExist = hasGroups;
+let allHostsKnowGroups = hasGroups;
 
 /** Once a group exists, all hosts run a release with groups. */
 export function noteGroup() {
-  groupsExist = true;
+  allHostsKnowGroups = true;
 }
 
 /** @param {boolean} value */
 export function setHasGroups(value) {
   hasGroups = value;
-  groupsExist ||= value;
+  allHostsKnowGroups ||= value;
   remember('hasGroups', value || null);
 }
 
@@ -125,7 +125,7 @@ function headers(base, more) {
   if (token()) {
     all.Authorization = `Bearer ${token()}`;
     // Releases 0.1 and 0.2 do not allow this header in a cross-origin request.
-    if (groupsExist || base === location.origin) {
+    if (allHostsKnowGroups || base === location.origin) {
       all['Parley-Features'] = 'groups';
     }
   }
@@ -334,6 +334,8 @@ export function query(values) {
 /** Returns the state of the cluster. Also learns the addresses of its frontends. */
 export async function cluster() {
   const answer = await call('GET', '/v1/cluster');
+  const versions = (answer.hosts ?? []).map(host => host.version).filter(Boolean);
+  allHostsKnowGroups ||= versions.length > 0 && !versions.some(version => /^0\.[1-3]\b/.test(version));
   const learnt = [];
   for (const host of answer.hosts ?? []) {
     const address = /^https?:/.test(host.webAddress) ? host.webAddress : `${location.protocol}//${host.webAddress}`;
