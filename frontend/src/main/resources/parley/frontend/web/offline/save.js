@@ -14,7 +14,10 @@ export function registerWorker() {
 }
 
 async function save() {
-  await registerWorker();
+  // Another language would replace the worker, and a navigation during that can stall for minutes.
+  if (!(await navigator.serviceWorker.getRegistration())) {
+    await registerWorker();
+  }
   const bundle = await fetch(BUNDLE);
   if (!bundle.ok) {
     throw new Error(`${BUNDLE} has status ${bundle.status}`);
