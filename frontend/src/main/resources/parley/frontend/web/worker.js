@@ -7,7 +7,7 @@ importScripts('/offline/fallback.js');
 
 const ICON = '/icon-192.png';
 
-/** The page translates the only text of this script. An older release registered it without one. */
+/** The page translates the only text of this script. Older releases put it into the address, or nowhere. */
 const REMINDER = new URL(location.href).searchParams.get('reminder') ?? 'Open Parley, or this device will stay silent.';
 
 /** These addresses have other pages than `app.js`, or files. */
@@ -60,7 +60,8 @@ async function askForPage() {
   await tell('unsubscribed');
   const isSeen = (await windows()).some(client => client.visibilityState === 'visible');
   if (!isSeen && Notification.permission === 'granted') {
-    await show({ body: REMINDER, url: '/' });
+    const saved = await caches.match('/offline/reminder');
+    await show({ body: saved ? await saved.text() : REMINDER, url: '/' });
   }
 }
 

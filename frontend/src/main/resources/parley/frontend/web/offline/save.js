@@ -1,23 +1,23 @@
 /** Saves the page's own files, so that `fallback.js` can open the page while no host answers. It saves no posts. */
 import { t } from '../i18n/translate.js';
-import { query } from '../net.js';
 
 const BUNDLE = '/offline/bundle.json';
 
 /** @type {Promise<void> | undefined} */
 let saving;
 
-/** Registers the service worker. It has no catalogue, so its only text is a part of its address. */
-export function registerWorker() {
-  const reminder = t('Open Parley, or this device will stay silent.');
-  return navigator.serviceWorker.register(`/worker.js${query({ reminder })}`);
+/**
+ * Registers the service worker, and leaves it its only text. Its address is the same in all languages, because a
+ * navigation can stall for minutes while a worker is being replaced.
+ */
+export async function registerWorker() {
+  const cache = await caches.open('page');
+  await cache.put('/offline/reminder', new Response(t('Open Parley, or this device will stay silent.')));
+  await navigator.serviceWorker.register('/worker.js');
 }
 
 async function save() {
-  // Another language would replace the worker, and a navigation during that can stall for minutes.
-  if (!(await navigator.serviceWorker.getRegistration())) {
-    await registerWorker();
-  }
+  await registerWorker();
   const bundle = await fetch(BUNDLE);
   if (!bundle.ok) {
     throw new Error(`${BUNDLE} has status ${bundle.status}`);
