@@ -161,7 +161,7 @@ class ArchitectureTest {
   /**
    * A question by the host itself sees posts that the user behind it may not see. So nothing of its
    * answer may reach users, but whether a command of theirs is possible, and the display names of a
-   * working invitation link.
+   * working invitation link. For an edited post, the replica checks each reader.
    */
   @ArchTest
   static final ArchRule onlyFewQuestionsHaveNoUserAsReader =
@@ -170,7 +170,7 @@ class ArchitectureTest {
           .haveNameNotMatching(
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps|MemberMethods"
-                  + "|OwnGroupPosts|DocumentDownload"
+                  + "|OwnGroupPosts|DocumentDownload|EditedPostReader"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods"
                   + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
@@ -202,7 +202,7 @@ class ArchitectureTest {
               ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount"
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods"
-                  + "|OwnGroupPosts|DocumentDownload"
+                  + "|OwnGroupPosts|DocumentDownload|EditedPostReader"
                   + "|PictureDeletion|UploadedPictures|GroupDeletion|PinMethods)")
           .should()
           .accessTargetWhere(

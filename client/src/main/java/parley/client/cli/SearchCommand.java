@@ -1,11 +1,14 @@
 package parley.client.cli;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import parley.client.cli.shared.Callers;
 import parley.client.cli.shared.ExitCode;
@@ -13,6 +16,8 @@ import parley.client.cli.shared.IndexOption;
 import parley.client.cli.shared.Json;
 import parley.client.cli.shared.Pages;
 import parley.client.v1.Conversations;
+import parley.client.v1.Page;
+import parley.client.v1.PageRequest;
 import parley.client.v1.ParleyClient;
 import parley.client.v1.ParleyException;
 import parley.client.v1.PostDetails;
@@ -94,8 +99,10 @@ final class SearchCommand implements Callable<Integer> {
       others.remove(tag.get());
       String text = String.join(" ", others);
       try {
-        return Pages.first(
-            newest, page -> conversations.searchWithOperators(text, "", tag.get(), page));
+        return collect(
+            newest,
+            spec.commandLine().getErr(),
+            page -> conversations.searchWithOperators(text, "", tag.get(), page));
       } catch (ParleyException e) {
         // During an upgrade, hosts of the old release don't know tags, but find them as words.
         if (e.kind() != ParleyException.Kind.REFUSED) {
@@ -103,7 +110,32 @@ final class SearchCommand implements Callable<Integer> {
         }
       }
     }
-    return Pages.first(newest, page -> conversations.searchWithOperators(query, author, "", page));
+    return collect(
+        newest,
+        spec.commandLine().getErr(),
+        page -> conversations.searchWithOperators(query, author, "", page));
+  }
+
+  /** Reads pages until there are enough results, and reports once that a page has ended early. */
+  static <T> List<T> collect(
+      int count, PrintWriter err, Function<PageRequest, CompletableFuture<Page<T>>> search)
+      throws InterruptedException, ParleyException {
+    AtomicBoolean hasReported = new AtomicBoolean();
+    return Pages.first(
+        count,
+        request ->
+            search
+                .apply(request)
+                .thenApply(
+                    page -> {
+                      if (page.items().size() < request.size()
+                          && page.next().isPresent()
+                          && !hasReported.getAndSet(true)) {
+                        err.println("parley: still searching older posts; press Ctrl-C to stop");
+                        err.flush();
+                      }
+                      return page;
+                    }));
   }
 
   private static boolean isTag(String word) {

@@ -467,6 +467,8 @@ public final class Fanout {
       deliveries++;
     } else if (event instanceof TimelineEvent.Unboosted unboosted) {
       subscription.subscriber.deliverNotice(index, unboosted.notice());
+    } else if (event instanceof TimelineEvent.Edited edit) {
+      subscription.subscriber.deliverEdit(index, edit);
     } else if (event instanceof TimelineEvent.Notice notice) {
       subscription.subscriber.deliverNotice(index, notice.notice());
     } else if (event instanceof TimelineEvent.Messaged message) {

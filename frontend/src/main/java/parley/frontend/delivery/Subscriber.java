@@ -36,6 +36,11 @@ public interface Subscriber {
    */
   void deliverNotice(long index, byte[] notice);
 
+  /** Takes the edit at this index. */
+  default void deliverEdit(long index, TimelineEvent.Edited edit) {
+    deliverNotice(index, edit.notice());
+  }
+
   /**
    * Takes what has happened in a talk. Only subscriptions with messages get it.
    *

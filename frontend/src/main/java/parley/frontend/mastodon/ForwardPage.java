@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -26,15 +25,6 @@ record ForwardPage<T>(List<T> items, String next) {
   /** Reads the list from a token on; an empty token stands for its beginning. */
   interface Source<T> {
     ForwardPage<T> read(int size, String token);
-
-    /** Returns a source for one request, whose list ends after this many pages. */
-    default Source<T> limitedTo(int pages) {
-      AtomicInteger left = new AtomicInteger(pages);
-      return (size, token) -> {
-        ForwardPage<T> page = read(size, token);
-        return left.decrementAndGet() > 0 ? page : new ForwardPage<>(page.items, "");
-      };
-    }
 
     /** Returns the same list with further items before and after it. */
     default Source<T> between(List<T> first, List<T> last) {

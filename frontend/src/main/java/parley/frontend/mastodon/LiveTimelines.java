@@ -28,7 +28,6 @@ import parley.proto.v1.Post;
 import parley.proto.v1.Range;
 import parley.proto.v1.Talk;
 import parley.proto.v1.TalkMessage;
-import parley.proto.v1.User;
 import parley.proto.v1.UserListRequest;
 import parley.proto.v1.WatchHomeTimelineRequest;
 import parley.proto.v1.WatchHomeTimelineResponse;
@@ -140,6 +139,7 @@ final class LiveTimelines {
             .setWithHiddenGroups(true)
             .setWithInbox(true)
             .setWithFilters(true)
+            .setWithEditedPosts(true)
             .setWithPostAlerts(true)
             .setWithAnnouncements(true)
             .setWithMessages(withMessages)
@@ -293,7 +293,7 @@ final class LiveTimelines {
       return tellMessage(event.getMessage()).thenApply(done -> "");
     }
     if (event.hasEdited() && client != null) {
-      return tellEdit(event.getEdited()).thenApply(done -> "");
+      return tellEdit(event).thenApply(done -> "");
     }
     long removed = event.getRemoved().getIndex();
     if (removed != 0 && client != null) {
@@ -377,11 +377,16 @@ final class LiveTimelines {
             });
   }
 
-  /** Reads an edited post, and sends it to the streams that may have brought it. */
-  private CompletionStage<?> tellEdit(WatchHomeTimelineResponse.Removal edited) {
+  /** Sends an edited post to the streams that may have brought it. */
+  private CompletionStage<?> tellEdit(WatchHomeTimelineResponse event) {
     if (!streams.contains(HOME) && publicStreams.isEmpty() && lists.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
+    if (event.hasEditedPost()) {
+      return tellEdit(List.of(event.getEditedPost()), event.getFollowsAuthor());
+    }
+    // The replica runs release 0.4 or older, so each stream reads for itself.
+    WatchHomeTimelineResponse.Removal edited = event.getEdited();
     return request
         .callAsync(
             ParleyGrpc.getBatchGetUsersMethod(),
@@ -396,13 +401,13 @@ final class LiveTimelines {
                     ? CompletableFuture.completedStage(null)
                     : request
                         .findPostAsync(edited.getIndex())
-                        .thenCompose(one -> tellEdit(one, authors.get(0))));
+                        .thenCompose(one -> tellEdit(one, authors.get(0).getFollowedByViewer())));
   }
 
   /**
    * @param one the post; empty if it was deleted meanwhile
    */
-  private CompletionStage<Void> tellEdit(List<Post> one, User author) {
+  private CompletionStage<Void> tellEdit(List<Post> one, boolean followsAuthor) {
     if (one.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
@@ -412,7 +417,7 @@ final class LiveTimelines {
             found ->
                 found.ifPresent(
                     status ->
-                        streamsWith(one.get(0), author)
+                        streamsWith(one.get(0), followsAuthor)
                             .forEach(name -> client.add(text("status.update", status, name)))));
   }
 
@@ -420,11 +425,11 @@ final class LiveTimelines {
    * Returns the names of the streams that may have brought a post. A boost can bring any post home.
    * But users must not come across an unlisted one that does not concern them.
    */
-  private Stream<List<String>> streamsWith(Post post, User author) {
+  private Stream<List<String>> streamsWith(Post post, boolean followsAuthor) {
     String self = request.self();
     boolean mayBeHome =
         !post.getUnlisted()
-            || author.getFollowedByViewer()
+            || followsAuthor
             || Entities.names(List.of(post)).anyMatch(self::equals);
     Stream<List<String>> own =
         Stream.concat(

@@ -3,6 +3,7 @@ package parley.frontend.mastodon;
 import static parley.frontend.mastodon.Json.object;
 
 import com.google.gson.JsonObject;
+import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ final class SearchEndpoints {
 
   static Response all(AppRequest request) {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
+    SearchBudget budget = new SearchBudget(request);
     boolean isLink = request.flag("resolve") && LINK.matcher(request.value("q")).find();
     Optional<PageAddress> address = PageAddress.of(request.value("q").strip());
     JsonObject found = object("accounts", List.of(), "statuses", List.of(), "hashtags", List.of());
@@ -52,11 +54,24 @@ final class SearchEndpoints {
       List<Post> posts =
           isLink
               ? address.map(at -> at.posts(request)).orElse(List.of())
-              : posts(request, pageLinks);
+              : posts(request, pageLinks, budget);
       found.add("statuses", request.statuses(posts));
     }
+    boolean lacksPosts = budget.hasTimedOut();
     if (wants(request, "hashtags") && !isLink) {
-      found.add("hashtags", TagEndpoints.search(request, pageLinks));
+      found.add("hashtags", TagEndpoints.search(request, pageLinks, budget));
+    }
+    // Apps would report an empty result as "nothing found", but they show an error.
+    if (lacksPosts
+        && found.asMap().values().stream().allMatch(list -> list.getAsJsonArray().isEmpty())) {
+      throw Status.UNAVAILABLE
+          .withDescription(
+              "The search is incomplete: it found nothing before its time ran out. Try again later,"
+                  + " or search on the website.")
+          .asRuntimeException();
+    }
+    if (budget.isIncomplete()) {
+      found.addProperty("incomplete", true);
     }
     return Response.json(found);
   }
@@ -122,7 +137,7 @@ final class SearchEndpoints {
   }
 
   /** Finds the newest posts with the words in the query, of everybody or of one account. */
-  private static List<Post> posts(AppRequest request, PageLinks pageLinks) {
+  private static List<Post> posts(AppRequest request, PageLinks pageLinks, SearchBudget budget) {
     SearchPostsRequest.Builder search =
         SearchPostsRequest.newBuilder()
             .setQuery(request.value("q"))
@@ -138,15 +153,15 @@ final class SearchEndpoints {
             .groups()
             .withId(AppRequest.id(account))
             .filter(GroupLookup::isMember)
-            .map(group -> postsIn(group, pageLinks))
+            .map(group -> postsIn(group, pageLinks, budget))
             .orElse(List.of());
       }
       search.setAuthor(author.get(0).getName());
     }
-    return pageLinks.results(matches(request, search).limitedTo(SEARCH_PAGES_MAX));
+    return pageLinks.results(matches(budget, search, SEARCH_PAGES_MAX));
   }
 
-  private static List<Post> postsIn(Group group, PageLinks pageLinks) {
+  private static List<Post> postsIn(Group group, PageLinks pageLinks, SearchBudget budget) {
     AppRequest request = pageLinks.request();
     if (request.value("q").isBlank()) {
       return List.of();
@@ -158,20 +173,22 @@ final class SearchEndpoints {
             .setRange(pageLinks.range())
             .setViewer(request.viewer());
     return pageLinks.results(
-        ForwardPage.source(
-                request,
-                ParleyGrpc.getListGroupPostsMethod(),
-                search.build(),
-                ListPostsResponse::getPostsList)
-            .limitedTo(SEARCH_PAGES_MAX));
+        budget.source(
+            ParleyGrpc.getListGroupPostsMethod(),
+            search.build(),
+            ListPostsResponse::getPostsList,
+            ListPostsResponse::getIncomplete,
+            SEARCH_PAGES_MAX));
   }
 
   /** Returns the list of posts that a search finds. */
-  static ForwardPage.Source<Post> matches(AppRequest request, SearchPostsRequest.Builder search) {
-    return ForwardPage.source(
-        request,
+  static ForwardPage.Source<Post> matches(
+      SearchBudget budget, SearchPostsRequest.Builder search, int pagesMax) {
+    return budget.source(
         ParleyGrpc.getSearchPostsMethod(),
         search.build(),
-        SearchPostsResponse::getPostsList);
+        SearchPostsResponse::getPostsList,
+        SearchPostsResponse::getIncomplete,
+        pagesMax);
   }
 }

@@ -102,7 +102,7 @@ final class TagEndpoints {
    * Finds hashtags that begin like the query, ignoring accents. The one in the query comes first,
    * however old its posts are. The others are those of new posts, the most frequent first.
    */
-  static JsonArray search(AppRequest request, PageLinks pageLinks) {
+  static JsonArray search(AppRequest request, PageLinks pageLinks, SearchBudget budget) {
     String written = request.value("q").strip();
     Optional<String> asked = TextLinks.asTagBeginning(written);
     if (asked.isEmpty()) {
@@ -110,9 +110,9 @@ final class TagEndpoints {
     }
     String beginning = asked.get();
     List<String> exact =
-        TextLinks.asTag(written).filter(tag -> isUsed(request, tag)).stream().toList();
+        TextLinks.asTag(written).filter(tag -> isUsed(budget, tag)).stream().toList();
     List<Post> newest =
-        posts(request, SearchPostsRequest.newBuilder().setQuery("#" + beginning), POSTS);
+        posts(budget, SearchPostsRequest.newBuilder().setQuery("#" + beginning), POSTS);
     List<String> tags =
         pageLinks.results((size, token) -> new ForwardPage<>(found(beginning, exact, newest), ""));
     List<String> followed = followedNames(request);
@@ -120,14 +120,14 @@ final class TagEndpoints {
         tags.stream().map(tag -> entity(request, tag, followed.contains(tag))).toList());
   }
 
-  private static boolean isUsed(AppRequest request, String tag) {
-    return !posts(request, SearchPostsRequest.newBuilder().setTag(tag), 1).isEmpty();
+  private static boolean isUsed(SearchBudget budget, String tag) {
+    return !posts(budget, SearchPostsRequest.newBuilder().setTag(tag), 1).isEmpty();
   }
 
   private static List<Post> posts(
-      AppRequest request, SearchPostsRequest.Builder search, int count) {
-    ForwardPage.Source<Post> source = SearchEndpoints.matches(request, search);
-    return ForwardPage.find(source.limitedTo(PAGES_MAX), count, "").items();
+      SearchBudget budget, SearchPostsRequest.Builder search, int count) {
+    ForwardPage.Source<Post> source = SearchEndpoints.matches(budget, search, PAGES_MAX);
+    return ForwardPage.find(source, count, "").items();
   }
 
   private static List<String> found(String beginning, List<String> exact, List<Post> similar) {

@@ -117,6 +117,12 @@ public final class Lookup {
     return this;
   }
 
+  /** Asks for one post, and how each of at most 1,024 users sees it. Only a host may ask. */
+  public Lookup postFor(long index, List<String> readers) {
+    request.addAllPostReaders(readers);
+    return command(index);
+  }
+
   /** Asks for the command at this index. */
   public Lookup command(long index) {
     request.addIndexes(index);

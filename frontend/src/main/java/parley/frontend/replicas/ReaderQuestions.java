@@ -146,6 +146,15 @@ public final class ReaderQuestions {
             callback.onUnknownUser()));
   }
 
+  /** Asks for {@link Lookup#postFor}. */
+  public void postViews(Lookup lookup, ReplicaCallback<PostViews> callback) {
+    lookup(
+        lookup.request(reader, replicas.nowMs()),
+        new ReplicaCallback<>(
+            callback.isWanted(),
+            reply -> callback.onAnswer().accept(PostViews.of(reply, lookup.found(reply)))));
+  }
+
   /** Asks for talks. A reader without messages has none. */
   public void talks(Lookup lookup, ReplicaCallback<FoundTalks> callback) {
     lookup(

@@ -29,6 +29,7 @@ import parley.frontend.v1.notifications.NotificationMethods;
 import parley.frontend.v1.notifications.ReadReceiptsMethod;
 import parley.frontend.v1.notifications.ThreadMuteMethods;
 import parley.frontend.v1.notifications.UnreadCount;
+import parley.frontend.v1.pages.EditedPostReader;
 import parley.frontend.v1.pages.Pages;
 import parley.frontend.v1.pages.PostDetails;
 import parley.frontend.v1.personal.FilterMethods;
@@ -135,6 +136,7 @@ public final class ParleyService implements AutoCloseable {
                           s.openWatches,
                           s.inboxes,
                           s.talks,
+                          s.editedPosts,
                           call)),
           new Feature<>(UserListMethods.CALLS, s -> new UserListMethods()),
           new Feature<>(TagMethods.CALLS, s -> new TagMethods()),
@@ -170,6 +172,7 @@ public final class ParleyService implements AutoCloseable {
   private final Handlers handlers;
   private final PersonalRulesCache personal;
   private final Pages pages;
+  private final EditedPostReader editedPosts;
   private final Passwords passwords;
   private final PostSender sender;
   private final ResentPostLookup resent;
@@ -199,7 +202,8 @@ public final class ParleyService implements AutoCloseable {
     this.userNames = new UserNames(services, readings);
     this.handlers = new Handlers(loop, services);
     this.personal = new PersonalRulesCache(services);
-    this.pages = new Pages(services, readings, new PostDetails(services, personal));
+    this.editedPosts = new EditedPostReader(loop, services, personal);
+    this.pages = new Pages(loop, services, readings, new PostDetails(services, personal));
     this.passwords = new Passwords(services.platform(), loop);
     this.sender = new PostSender(services);
     this.resent = new ResentPostLookup(services, readings);

@@ -2,12 +2,14 @@ package parley.frontend.web;
 
 import io.grpc.Attributes;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * The client behind one HTTP request, described to the services like one of gRPC's.
  *
  * @param attributes the attributes of its connection, with its own address if it uses a proxy
  * @param thread the thread of its connection
+ * @param timers runs its tasks on that thread
  * @param scheme {@code http} or {@code https}
  * @param host the host by which the client reaches this one, with its port if that is not the usual
  *     one
@@ -17,6 +19,7 @@ import java.util.concurrent.Executor;
 record HttpCaller(
     Attributes attributes,
     Executor thread,
+    ScheduledExecutorService timers,
     String scheme,
     String host,
     boolean isSecret,

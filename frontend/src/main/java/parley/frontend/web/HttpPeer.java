@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import parley.frontend.call.Connections;
@@ -40,7 +41,7 @@ final class HttpPeer {
   private final Connections connections;
   private final Set<InetAddress> proxies;
   private final Attributes attributes;
-  private final Executor thread;
+  private final ScheduledExecutorService thread;
   private final boolean hasTls;
 
   /** Whether the peer is on this machine. Then nobody else can read its connection. */
@@ -87,6 +88,7 @@ final class HttpPeer {
     boolean isLocal = isNear && OF_PROXIES.stream().noneMatch(request::contains);
     return new HttpCaller(
         clientAttributes(request),
+        thread,
         thread,
         isHttps ? HTTPS : HTTP,
         host,

@@ -29,6 +29,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -39,6 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -150,6 +152,16 @@ public final class Request {
   /** Returns the connection's thread. Any thread may hand it a task. */
   public Executor thread() {
     return client.thread();
+  }
+
+  /**
+   * Returns a future that completes on the connection's thread after a delay. Any thread may call.
+   */
+  public CompletableFuture<Void> after(Duration delay) {
+    CompletableFuture<Void> due = new CompletableFuture<>();
+    var unused =
+        client.timers().schedule(() -> due.complete(null), delay.toNanos(), TimeUnit.NANOSECONDS);
+    return due;
   }
 
   /** Returns the address under which the client's share is counted. */

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,6 +59,7 @@ import parley.proto.store.HistoriesRequest;
 import parley.proto.store.HistoryReply;
 import parley.proto.store.HistoryRequest;
 import parley.proto.store.IsHeld;
+import parley.proto.store.LookupReply;
 import parley.proto.store.PicturePiece;
 import parley.proto.store.PrimaryMessage;
 import parley.proto.store.Profile;
@@ -132,6 +134,8 @@ public final class FakeStore implements AutoCloseable {
   private final Set<String> untold = new HashSet<>();
   private boolean withholdsSettings;
   private boolean full;
+  private boolean ignoresPostReaders;
+  private Duration searchTime = Duration.ZERO;
   private final Map<String, Runnable> beforeNext = new HashMap<>();
   private volatile boolean ignoresDetails;
   private long timeMs;
@@ -362,6 +366,16 @@ public final class FakeStore implements AutoCloseable {
   /** Sets whether replicas ignore requests for a page's details, as those of release 0.3 do. */
   public synchronized void ignoreDetails(boolean ignores) {
     ignoresDetails = ignores;
+  }
+
+  /** From now on replicas cannot read a post for many users, like those of release 0.4. */
+  public synchronized void ignorePostReaders() {
+    ignoresPostReaders = true;
+  }
+
+  /** From now on each answer to a search for words takes this much simulated time. */
+  public synchronized void delaySearches(Duration time) {
+    searchTime = time;
   }
 
   /** Lets something happen just before a replica answers the next call of a method. */
@@ -846,6 +860,13 @@ public final class FakeStore implements AutoCloseable {
                 && (ignoresDetails || !untold.isEmpty() || historyCut < Integer.MAX_VALUE)) {
               // These faults apply to single requests, to which the frontend falls back.
               Question.this.close(Status.UNIMPLEMENTED, new Metadata());
+            } else if (!searchTime.isZero()
+                && request instanceof HistoryRequest search
+                && !search.getWords().isEmpty()) {
+              var unused =
+                  Simulation.platform()
+                      .timers()
+                      .schedule(super::onHalfClose, searchTime.toNanos(), TimeUnit.NANOSECONDS);
             } else {
               super.onHalfClose();
             }
@@ -867,6 +888,9 @@ public final class FakeStore implements AutoCloseable {
           cut.removePosts(asked.getOldest() ? cut.getPostsCount() - 1 : 0).setCut(true);
         }
         return cut.build();
+      }
+      if (reply instanceof LookupReply found && ignoresPostReaders) {
+        return found.toBuilder().clearPostViews().build();
       }
       if (reply instanceof ProfilesReply counted && !countsPosts) {
         ProfilesReply.Builder older = counted.toBuilder();

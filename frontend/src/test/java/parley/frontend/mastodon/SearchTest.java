@@ -1,15 +1,21 @@
 package parley.frontend.mastodon;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static parley.frontend.fake.Browser.fields;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.net.URLEncoder;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.fake.Simulation;
 
 /** Apps find posts, people and hashtags in one request, because they know no page tokens. */
 class SearchTest extends MastodonTest {
@@ -61,5 +67,39 @@ class SearchTest extends MastodonTest {
     json(alice, "POST /api/v1/accounts/2/follow");
     assertThat(find("accounts", query, "")).containsExactly("2");
     assertThat(find("accounts", query, "&following=true")).containsExactly("2");
+  }
+
+  private HttpResponse<String> searchInTime(String query) throws Exception {
+    long start = Simulation.platform().nanoTime();
+    HttpResponse<String> answer = as(alice, "GET /api/v2/search?q=" + query);
+    assertThat(Duration.ofNanos(Simulation.platform().nanoTime() - start))
+        .isLessThan(Duration.ofSeconds(2));
+    return answer;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, ''", "900, ''", "100, &min_id=1"})
+  void aSlowSearchSaysThatItIsIncomplete(int answerMs, String options) throws Exception {
+    post(bob, "needle");
+    postOthers(1_000);
+    post(bob, "needle");
+    assertThat(searchInTime("needle" + options).body()).doesNotContain("incomplete");
+    cluster.store().lookAtMost(10);
+    cluster.store().delaySearches(Duration.ofMillis(answerMs));
+
+    JsonObject partial =
+        JsonParser.parseString(searchInTime("needle" + options).body()).getAsJsonObject();
+    assertThat(fields(partial, "incomplete")).isEqualTo("true");
+    assertThat(fieldsOfEach(partial.get("statuses"), "text")).containsExactly("needle");
+    assertThat(refusal(searchInTime("thimble" + options)))
+        .startsWith("503 The search is incomplete");
+  }
+
+  @Test
+  void aSlowSearchInAGroupSaysThatItIsIncomplete() throws Exception {
+    int account = cluster.store().createGroup("choir", "alice").id() + 1;
+    cluster.store().delaySearches(Duration.ofMillis(1_900));
+    assertThat(refusal(searchInTime("needle&min_id=1&account_id=" + account)))
+        .startsWith("503 The search is incomplete");
   }
 }

@@ -41,7 +41,7 @@ class InProcessServerTest {
           }
         };
     HttpCaller httpCaller =
-        new HttpCaller(Attributes.EMPTY, Runnable::run, "http", "", isSecret, false);
+        new HttpCaller(Attributes.EMPTY, Runnable::run, null, "http", "", isSecret, false);
     try (InProcessServer server =
         new InProcessServer(List.of(service.bindService()), takesPlaintext)) {
       return ParleyGrpc.newBlockingStub(

@@ -21,7 +21,8 @@ class StaticFilesTest {
 
   @Test
   void everyFileOfThePageIsServedAlsoFromSubfolders() throws IOException {
-    HttpCaller reader = new HttpCaller(Attributes.EMPTY, Runnable::run, "http", "", false, false);
+    HttpCaller reader =
+        new HttpCaller(Attributes.EMPTY, Runnable::run, null, "http", "", false, false);
     HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
     Request request = new Request(head, reader, Unpooled.EMPTY_BUFFER, null, null);
     StaticFiles files = new StaticFiles(new WebSettings(false, Set.of(), 64, 4_096));

@@ -212,7 +212,7 @@ class WebTest {
   void thePageKnowsWhetherAPasswordMayBeSent(
       boolean takesPlaintext, boolean isSecret, boolean takesPasswords) {
     HttpCaller reader =
-        new HttpCaller(Attributes.EMPTY, Runnable::run, "http", "", isSecret, false);
+        new HttpCaller(Attributes.EMPTY, Runnable::run, null, "http", "", isSecret, false);
     HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/signup");
     StaticFiles files = new StaticFiles(new WebSettings(takesPlaintext, Set.of(), 64, 4_096));
     Response page =

@@ -85,6 +85,11 @@ final class LookupQuery {
     requireAtMost("the number of indexes", request.getIndexesCount(), INDEXES_MAX);
     requireAtMost("the number of post_alerts", request.getPostAlertsCount(), INDEXES_MAX);
     requireAtMost("the number of polls", request.getPollsCount(), LISTED_MAX);
+    requireAtMost("the number of post_readers", request.getPostReadersCount(), INDEXES_MAX);
+    if (request.getPostReadersCount() > 0
+        && (request.getIndexesCount() == 0 || !Deed.isHost(request.getCaller()))) {
+      throw RpcErrors.invalid("post_readers needs an index, and a host as the caller");
+    }
   }
 
   private static int limit(LookupRequest request) {
@@ -124,6 +129,10 @@ final class LookupQuery {
       reply.putAllPolls(
           new PollQuery(reads, visibility, request.getAppliedIndex())
               .results(request.getPollsList()));
+    }
+    if (request.getPostReadersCount() > 0) {
+      // After the commands, so that no reader's rights are older than the text.
+      reply.addAllPostViews(new PostViewsQuery(request, reads).views(request.getIndexes(0)));
     }
     if (request.getWithRoots()) {
       reply.putAllRoots(threads.roots(commands.navigableKeySet()));

@@ -57,7 +57,7 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     return results.build();
   }
 
-  private List<Integer> ownChoices(long post) {
+  List<Integer> ownChoices(long post) {
     long[] key = {PostingKind.MY_VOTES.mine(visibility.callerId(), post)};
     List<Long> candidates =
         reads.lists(new TimelineReads.Lists(key, post, upToIndex, CANDIDATES_MAX, false)).get(0);

@@ -367,8 +367,8 @@ class GroupQueriesTest {
     }
 
     @Override
-    public boolean hasIdleProcessor() {
-      return true;
+    public double idleProcessors() {
+      return 1;
     }
   }
 }

@@ -108,7 +108,9 @@ final class LoadedCluster {
         "the hosts are idle",
         () ->
             onlyServicesRun()
+                // The search indexers of one machine may all pause in the same second.
                 && msPerSecond(1, process -> true) < IDLE_MS_PER_SECOND
+                && msPerSecond(2, process -> true) < IDLE_MS_PER_SECOND
                 && onlyServicesRun());
   }
 

@@ -237,6 +237,8 @@ public record GroupMethods(Pages pages) {
         .addAllPosts(page.posts())
         .addAllUsers(page.users())
         .setNextPageToken(stretch.token(page.next()))
+        .setIncomplete(page.stoppedAt().isPresent())
+        .setResumeAfter(page.stoppedAt().orElse(0))
         .build();
   }
 

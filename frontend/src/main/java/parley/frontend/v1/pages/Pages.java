@@ -12,6 +12,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.Principal;
+import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.PollResults;
 import parley.frontend.replicas.PostQuery;
@@ -29,12 +30,15 @@ import parley.proto.v1.Range;
 
 /** Finds where the page of a request begins, and reads pages of posts. Owned by the loop. */
 public final class Pages {
+  private final FrontendLoop loop;
   private final FrontendServices services;
   private final ReadBarrier readings;
   private final PostDetails details;
   private final PageDecoder decoder = new PageDecoder();
 
-  public Pages(FrontendServices services, ReadBarrier readings, PostDetails details) {
+  public Pages(
+      FrontendLoop loop, FrontendServices services, ReadBarrier readings, PostDetails details) {
+    this.loop = loop;
     this.services = services;
     this.readings = readings;
     this.details = details;
@@ -132,8 +136,12 @@ public final class Pages {
     if (before > asOf) {
       throw ResumeToken.invalid("page_token", pageToken);
     }
-    Stretch rest = new Stretch(kind, token.cluster(), behind, Math.max(0, before - 1), false, asOf);
-    readings.whenReached(call, token.field(), token.cluster(), asOf, () -> then.accept(rest));
+    // A search that timed out before its first answer continues before the index after the newest.
+    boolean mayBeSearch = kind == ResumeToken.SEARCH || kind == ResumeToken.GROUP_POSTS;
+    long needed = mayBeSearch ? Math.max(0, asOf - 1) : asOf;
+    Stretch rest =
+        new Stretch(kind, token.cluster(), behind, Math.max(0, before - 1), false, needed);
+    readings.whenReached(call, token.field(), token.cluster(), needed, () -> then.accept(rest));
   }
 
   /** Does the same, and also finds the user for whom posts are shown. */
@@ -190,12 +198,15 @@ public final class Pages {
     Consumer<FoundPosts> keepPolls =
         answer -> answer.details().ifPresent(it -> polls.putAll(it.polls()));
     PostPage.Source source =
-        (rest, limit, page) ->
+        (rest, limit, isWanted, page) ->
             questions.page(
                 rest,
                 limit,
                 wanted,
-                new ReplicaCallback<>(call::isPending, keepPolls.andThen(page), unknown));
+                new ReplicaCallback<>(
+                    () -> call.isPending() && isWanted.getAsBoolean(),
+                    keepPolls.andThen(page),
+                    unknown));
     Consumer<TimelinePage> found =
         page -> {
           if (page.readIndex().isPresent()) {
@@ -211,7 +222,9 @@ public final class Pages {
                 page.posts(),
                 page.next(),
                 (posts, next) ->
-                    then.accept(new TimelinePage(posts, next, List.of(), OptionalLong.empty())));
+                    then.accept(
+                        new TimelinePage(
+                            posts, next, List.of(), OptionalLong.empty(), page.stoppedAt())));
           }
         };
     // Blocks hide posts from a signed-in user, even if the request names no viewer.
@@ -221,7 +234,7 @@ public final class Pages {
                 || query.whose() instanceof PostQuery.InGroup
                 || query.filter().withBoosts());
     boolean leavesOut = query.filter().leavesOut() || !reader.muting().isEmpty() || mayMeetBlocks;
-    new PostPage(size, leavesOut, source, decoder, found).read(query);
+    new PostPage(size, leavesOut, source, decoder, found).start(query, loop);
   }
 
   /** Does the same for the posts in a list of the posting index. */

@@ -36,7 +36,7 @@ import parley.proto.v1.Reaction;
  */
 public final class PostDetails {
   /** The lists whose lengths are needed for each post. */
-  private static final List<PostingKind> COUNTED =
+  static final List<PostingKind> COUNTED =
       List.of(REPLIES, LIKES, LIKES_ENDED, BOOSTS, BOOSTS_ENDED);
 
   private static final int ROOTS_AT_ONCE = 1_024;
@@ -211,7 +211,7 @@ public final class PostDetails {
   private record Done(React.Kind kind, long post) {}
 
   /** Returns the function that adds the details of this answer to a post. */
-  private static UnaryOperator<Post> details(Viewer viewer, Lookup.Found found) {
+  static UnaryOperator<Post> details(Viewer viewer, Lookup.Found found) {
     // Two posts or users with the same hash share a list, so check the reactions themselves.
     Set<Done> done = new HashSet<>();
     for (Command command : found.commands().values()) {

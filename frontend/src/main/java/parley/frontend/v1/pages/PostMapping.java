@@ -124,9 +124,7 @@ public final class PostMapping {
             .setReplyCount(placed.counts().replies())
             .setLikeCount(placed.counts().likes())
             .setBoostCount(placed.counts().boosts());
-    for (int bits = placed.counts().viewerReactions(); bits != 0; bits &= bits - 1) {
-      encoded.addViewerReactionsValue(Integer.numberOfTrailingZeros(bits));
-    }
+    addReactions(placed.counts().viewerReactions(), encoded);
     if (!placed.group().isNone()) {
       encoded.setGroup(placed.group().name()).setGroupId(placed.group().id() + 1L);
     }
@@ -141,6 +139,13 @@ public final class PostMapping {
         .boost()
         .ifPresent(boost -> encoded.setBoost(boost(boost.name(), placed.index(), boost.timeMs())));
     return encoded.build();
+  }
+
+  /** Adds the viewer's reactions, which a replica sends as bits. */
+  static void addReactions(int reactions, Post.Builder post) {
+    for (int bits = reactions; bits != 0; bits &= bits - 1) {
+      post.addViewerReactionsValue(Integer.numberOfTrailingZeros(bits));
+    }
   }
 
   /**

@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import parley.frontend.loop.FrontendLoop;
 import parley.frontend.replicas.FoundPosts;
 import parley.frontend.replicas.PostQuery;
 import parley.proto.v1.Post;
@@ -26,12 +28,18 @@ public final class PostPage {
   /** The same for a search for the oldest matches, which has no token to continue with. */
   private static final int OLDEST_SEARCHES_MAX = 100 * SEARCHES_MAX;
 
+  /** After this time, a search with a token ends at its next answer, so that others get a turn. */
+  private static final int SEARCH_TURN_MS = 300;
+
+  /** After this time, a search ends even if its question is still queued or unanswered. */
+  private static final int SEARCH_TIMEOUT_MS = 1_500;
+
   /** A boosted post is left out if it is among the last 40 posts already. */
   private static final int NEAR = 40;
 
   /** Reads posts for a page. */
   interface Source {
-    void read(PostQuery query, int limit, Consumer<FoundPosts> page);
+    void read(PostQuery query, int limit, BooleanSupplier isWanted, Consumer<FoundPosts> page);
   }
 
   /** Takes the finished page. */
@@ -66,6 +74,8 @@ public final class PostPage {
   private int asked = FIRST_POSTS / 2;
   private int answers;
   private boolean hasBoosts;
+  private boolean isTurnOver;
+  private boolean hasEnded;
 
   /**
    * @param leavesOut whether a replica may have to read many posts to find a few
@@ -83,11 +93,21 @@ public final class PostPage {
     this.then = then;
   }
 
+  /** Reads the page. A search for words has a time limit. */
+  void start(PostQuery query, FrontendLoop loop) {
+    if (!query.filter().words().isEmpty()) {
+      loop.after(SEARCH_TURN_MS, () -> isTurnOver = !query.oldest());
+      loop.after(
+          SEARCH_TIMEOUT_MS, () -> stopAt(rest.oldest() ? rest.behindIndex() : rest.upToIndex()));
+    }
+    read(query);
+  }
+
   /** Reads on, until it is known whether further posts follow. */
-  void read(PostQuery query) {
+  private void read(PostQuery query) {
     rest = query;
     asked = isFull() ? 1 : Math.min(2 * asked, size + 1 - posts.size());
-    source.read(query, asked, this::add);
+    source.read(query, asked, () -> !hasEnded, this::add);
   }
 
   private void add(FoundPosts found) {
@@ -123,9 +143,9 @@ public final class PostPage {
     } else if (found.goOnAt() == 0) {
       // The replica has looked at everything.
       end(0);
-    } else if (isFull() || leavesOut && answers >= answersMax()) {
+    } else if (isFull() || isTurnOver || leavesOut && answers >= answersMax()) {
       // The replica has stopped early, and this page has waited long enough.
-      end(found.goOnAt() + 1);
+      stopAt(found.goOnAt());
     } else {
       read(rest.from(found.goOnAt()));
     }
@@ -155,12 +175,28 @@ public final class PostPage {
     return posts.size() == size || bytes >= PageSize.BYTES_MAX;
   }
 
+  /** Ends the page where the replica would continue, unless it has ended. */
+  private void stopAt(long index) {
+    if (!hasEnded) {
+      boolean isIncomplete = !isFull() && !rest.filter().words().isEmpty();
+      end(
+          index + 1,
+          isIncomplete ? OptionalLong.of(rest.oldest() ? index : 0) : OptionalLong.empty());
+    }
+  }
+
   private void end(long next) {
+    end(next, OptionalLong.empty());
+  }
+
+  private void end(long next, OptionalLong stoppedAt) {
+    hasEnded = true;
     then.accept(
         new TimelinePage(
             rest.oldest() ? Lists.reverse(posts) : posts,
             rest.oldest() ? 0 : next,
             lacksDetails || lacksUsers ? List.of() : users.values(),
-            lacksDetails ? OptionalLong.empty() : OptionalLong.of(readIndex)));
+            lacksDetails ? OptionalLong.empty() : OptionalLong.of(readIndex),
+            stoppedAt));
   }
 }

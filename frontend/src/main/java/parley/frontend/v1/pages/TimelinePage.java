@@ -15,12 +15,18 @@ import parley.proto.v1.User;
  * @param next see {@link PostPage.Receiver}
  * @param users the users whom the posts name; empty if replicas did not send all of them
  * @param readIndex how far the viewer has read the home timeline; empty if a replica did not tell
+ * @param stoppedAt present if a search reached its limit before the page was full: the index after
+ *     which a search for the oldest posts resumes, or else 0
  */
 public record TimelinePage(
-    List<Post> posts, long next, Collection<User> users, OptionalLong readIndex) {
+    List<Post> posts,
+    long next,
+    Collection<User> users,
+    OptionalLong readIndex,
+    OptionalLong stoppedAt) {
   TimelinePage map(UnaryOperator<Post> change) {
     List<Post> changed = new ArrayList<>(posts);
     changed.replaceAll(change);
-    return new TimelinePage(changed, next, users, readIndex);
+    return new TimelinePage(changed, next, users, readIndex, stoppedAt);
   }
 }

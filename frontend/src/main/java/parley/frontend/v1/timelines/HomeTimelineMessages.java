@@ -74,6 +74,17 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
     return Bytes.concat(notice, cursor(cluster, index));
   }
 
+  /** Adds the post as one reader sees it to the {@link #notice} of its edit. */
+  static byte[] editWith(byte[] notice, Post post, boolean followsAuthor) {
+    return Bytes.concat(
+        notice,
+        WatchHomeTimelineResponse.newBuilder()
+            .setEditedPost(post)
+            .setFollowsAuthor(followsAuthor)
+            .build()
+            .toByteArray());
+  }
+
   /** Adds a cursor and the people whom one reader sees to a {@link #message}. */
   static byte[] messageWith(long cluster, byte[] message, long index, List<String> people) {
     WatchHomeTimelineResponse own =

@@ -14,6 +14,7 @@ import parley.frontend.delivery.Subscription;
 import parley.frontend.delivery.TimelineEvent;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
+import parley.frontend.v1.pages.EditedPostReader;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.frontend.v1.steps.CallError;
@@ -29,8 +30,8 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
 
 /**
- * Serves one WatchHomeTimeline: a subscription that begins behind a cursor. It keeps no posts.
- * Posts that a slow client cannot take are read again later. Owned by the loop.
+ * Serves one WatchHomeTimeline: a subscription that begins behind a cursor. It keeps at most one
+ * edited post. Posts that a slow client cannot take are read again later. Owned by the loop.
  */
 public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequest, byte[]>
     implements Subscriber {
@@ -47,6 +48,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private final OpenWatches openWatches;
   private final Inboxes inboxes;
   private final TalkReader talks;
+  private final EditedPostReader editedPosts;
 
   /** The user whom the request names. */
   private NamedUser user;
@@ -65,6 +67,13 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   private boolean withFilters;
   private boolean withAnnouncements;
   private boolean withHiddenGroups;
+  private boolean withEditedPosts;
+
+  /** The notice of an edit that all later events wait for; null if there is none. */
+  private byte[] editNotice;
+
+  /** The post for that notice; null until it has been read. */
+  private EditedPostReader.Result editedPost;
 
   /** The user as a reader of messages; null unless the client has proved to be this user. */
   private Reader ofTalks;
@@ -83,6 +92,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
       OpenWatches openWatches,
       Inboxes inboxes,
       TalkReader talks,
+      EditedPostReader editedPosts,
       StreamCall<WatchHomeTimelineRequest, byte[]> client) {
     super(services, readings, userNames, client);
     this.services = services;
@@ -91,6 +101,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
     this.openWatches = openWatches;
     this.inboxes = inboxes;
     this.talks = talks;
+    this.editedPosts = editedPosts;
     client.request(1);
   }
 
@@ -115,6 +126,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             readerAs(user.name()).readsGroups(),
             request.getCountAnnouncements());
     withFilters = request.getWithFilters();
+    withEditedPosts = withFilters && request.getWithEditedPosts();
     withAnnouncements = request.getWithAnnouncements();
     withHiddenGroups = request.getWithHiddenGroups();
     if (request.getCursor().isEmpty()) {
@@ -147,6 +159,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   @Override
   public void onReady() {
+    maybeSendEdit();
     maybeSendInbox();
     if (subscription != null) {
       services.timeline().fanout().onReady(subscription);
@@ -155,6 +168,10 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
 
   @Override
   public boolean isReady() {
+    return editNotice == null && canSend();
+  }
+
+  private boolean canSend() {
     return client().isReady() && !isInDoubt() && !filters.isLoading();
   }
 
@@ -184,6 +201,40 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
   public void deliverNotice(long index, byte[] notice) {
     client().send(HomeTimelineMessages.notice(services.timeline().cluster(), notice, index));
     sentLately = true;
+  }
+
+  @Override
+  public void deliverEdit(long index, TimelineEvent.Edited edit) {
+    if (!withEditedPosts) {
+      deliverNotice(index, edit.notice());
+      return;
+    }
+    editNotice = HomeTimelineMessages.notice(services.timeline().cluster(), edit.notice(), index);
+    editedPosts.read(
+        this,
+        user.name(),
+        edit.post(),
+        result -> {
+          editedPost = result;
+          onReady();
+        });
+  }
+
+  private void maybeSendEdit() {
+    if (editedPost == null || !isPending() || !canSend()) {
+      return;
+    }
+    if (editedPost != EditedPostReader.Absent.HIDDEN) {
+      client()
+          .send(
+              editedPost instanceof EditedPostReader.Shown shown
+                  ? HomeTimelineMessages.editWith(
+                      editNotice, filters.mark(shown.post(), shown.root()), shown.followsAuthor())
+                  : editNotice);
+      sentLately = true;
+    }
+    editNotice = null;
+    editedPost = null;
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.log.RecordKind;
+import parley.proto.v1.Post;
 import parley.proto.v1.WatchHomeTimelineResponse;
 
 /**
@@ -70,6 +71,11 @@ final class LiveFilters {
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("this frontend has encoded a malformed response", e);
     }
+  }
+
+  /** Marks a post whose thread begins at {@code root}. */
+  Post mark(Post post, long root) {
+    return rules.mark(post, root);
   }
 
   private void load() {

@@ -77,7 +77,14 @@ public record SearchMethods(FrontendServices services, Pages pages) {
                   PostQuery.Filter.search(words, request.getOperators())),
               size,
               false,
-              page -> reply(call, stretch).accept(page.posts(), page.next()));
+              page ->
+                  call.reply(
+                      SearchPostsResponse.newBuilder()
+                          .addAllPosts(page.posts())
+                          .setNextPageToken(stretch.token(page.next()))
+                          .setIncomplete(page.stoppedAt().isPresent())
+                          .setResumeAfter(page.stoppedAt().orElse(0))
+                          .build()));
         });
   }
 

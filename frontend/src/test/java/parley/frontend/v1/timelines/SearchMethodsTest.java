@@ -2,6 +2,7 @@ package parley.frontend.v1.timelines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.ParleyClient;
+import parley.frontend.fake.Simulation;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.SearchPostsResponse;
@@ -172,5 +174,45 @@ class SearchMethodsTest {
   void theLagOfTheIndexIsAGauge() throws Exception {
     assertThat(cluster.browser(1).get("/metrics").body())
         .containsPattern("parley_search_lag_commands\\S* 34");
+  }
+
+  private SearchPostsResponse pageInTime(String request, String token) {
+    long start = Simulation.platform().nanoTime();
+    SearchPostsResponse page = page(ann, request, token);
+    assertThat(Duration.ofNanos(Simulation.platform().nanoTime() - start))
+        .isLessThan(Duration.ofSeconds(2));
+    return page;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSlowSearchSaysThatItIsIncompleteAndResumesWithoutAGap(boolean oldest) {
+    List<Long> posts = IntStream.range(0, 15).mapToObj(i -> store.post("bob", "needle")).toList();
+    store.lookAtMost(2);
+    store.delaySearches(Duration.ofMillis(400));
+    List<Long> found = new ArrayList<>();
+    SearchPostsResponse page = SearchPostsResponse.getDefaultInstance();
+    do {
+      String range =
+          oldest ? "range { oldest: true after: %d }".formatted(page.getResumeAfter()) : "";
+      page = pageInTime("query: 'needle' " + range, page.getNextPageToken());
+      page.getPostsList().forEach(post -> found.add(post.getIndex()));
+    } while (page.getIncomplete());
+    assertThat(found).containsExactlyInAnyOrderElementsOf(posts);
+  }
+
+  @Test
+  void aSearchThatNoReplicaAnswersCanBeContinued() {
+    assertThat(find("needle", "")).isEmpty();
+    long newest = store.post("bob", "needle");
+    store.delaySearches(Duration.ofMillis(1_900));
+    SearchPostsResponse first = pageInTime("query: 'needle'", "");
+    assertThat(first.getIncomplete()).isTrue();
+    assertThat(first.getPostsList()).isEmpty();
+
+    store.delaySearches(Duration.ZERO);
+    SearchPostsResponse rest = pageInTime("query: 'needle'", first.getNextPageToken());
+    assertThat(rest.getIncomplete()).isFalse();
+    assertThat(rest.getPostsList()).extracting(Post::getIndex).containsExactly(newest);
   }
 }

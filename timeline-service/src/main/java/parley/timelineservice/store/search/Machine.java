@@ -22,10 +22,10 @@ public interface Machine {
         }
 
         @Override
-        public boolean hasIdleProcessor() {
+        public double idleProcessors() {
           OperatingSystemMXBean system =
               ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-          return (1 - system.getCpuLoad()) * system.getAvailableProcessors() >= 1;
+          return (1 - system.getCpuLoad()) * system.getAvailableProcessors();
         }
       };
 
@@ -35,6 +35,6 @@ public interface Machine {
   /** Returns the usable space on the disk of an existing folder. */
   long freeBytes(Path folder) throws IOException;
 
-  /** Returns whether the capacity of a whole processor was unused since the previous call. */
-  boolean hasIdleProcessor();
+  /** Returns how many processors were unused on average since the previous call. */
+  double idleProcessors();
 }

@@ -47,8 +47,17 @@ public final class SearchIndexer implements AutoCloseable {
   private static final long PURGE_WARNING_NANOS = TimeUnit.MINUTES.toNanos(3);
   private static final long WARNING_BYTES = 2_000 * MB;
 
-  /** Above so many commands a second, new posts are indexed only with an idle processor. */
+  /** Above so many commands a second, the indexer takes long pauses unless a processor is idle. */
   private static final int BUSY_RATE = 100;
+
+  /**
+   * With fewer idle processors, it takes short pauses. A machine with one processor can reach it.
+   */
+  private static final double IDLE_PROCESSORS_MIN = 0.75;
+
+  // The pauses between two steps that add posts. The short one still outpaces BUSY_RATE.
+  private static final long LONG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long SHORT_PAUSE_NANOS = TICK_NANOS;
 
   private static final int NOTABLE_LAG = 10_000;
 
@@ -57,6 +66,7 @@ public final class SearchIndexer implements AutoCloseable {
   private final Supplier<StoredLog> stored;
   private final PendingChanges changes;
   private final Machine machine;
+
   private final ScheduledExecutorService threads =
       Executors.newScheduledThreadPool(
           2,
@@ -79,7 +89,8 @@ public final class SearchIndexer implements AutoCloseable {
   private long retryNanos;
   private long sampledNanos;
   private long sampledIndex;
-  private boolean isBusy;
+  private long addedNanos;
+  private long pauseNanos;
 
   /** Creates an indexer that touches no file before its first step. */
   public SearchIndexer(
@@ -95,6 +106,7 @@ public final class SearchIndexer implements AutoCloseable {
     this.machine = machine;
     retryNanos = machine.nanoTime();
     sampledNanos = retryNanos;
+    addedNanos = retryNanos;
     cleanNanos = retryNanos;
     sampledIndex = reads.appliedIndex();
   }
@@ -140,7 +152,11 @@ public final class SearchIndexer implements AutoCloseable {
         return false;
       }
       sample();
-      boolean hasMore = follower.step(now.index(), !isBusy);
+      boolean mayAdd = machine.nanoTime() - addedNanos >= pauseNanos;
+      boolean hasMore = follower.step(now.index(), mayAdd);
+      if (mayAdd) {
+        addedNanos = machine.nanoTime();
+      }
       cleanNanos = follower.cleanNanos();
       return hasMore;
     } catch (IOException | RuntimeException | Error e) {
@@ -172,11 +188,19 @@ public final class SearchIndexer implements AutoCloseable {
     long nanos = machine.nanoTime() - sampledNanos;
     if (nanos >= TICK_NANOS) {
       long commands = reads.appliedIndex() - sampledIndex;
-      isBusy = !machine.hasIdleProcessor() && commands * 1e9 / nanos > BUSY_RATE;
+      pauseNanos = pauseFor(commands * 1e9 / nanos, machine.idleProcessors());
       sampledNanos += nanos;
       sampledIndex += commands;
       requireFree(FREE_BYTES_MIN);
     }
+  }
+
+  /** The machine's load stands for reads, because they may run in any of its processes. */
+  private static long pauseFor(double commandRate, double idleProcessors) {
+    if (commandRate > BUSY_RATE && idleProcessors < 1) {
+      return LONG_PAUSE_NANOS;
+    }
+    return idleProcessors < IDLE_PROCESSORS_MIN ? SHORT_PAUSE_NANOS : 0;
   }
 
   private void requireFree(long bytes) throws IOException {

@@ -61,7 +61,7 @@ class SearchIndexerTest {
   private SearchIndexer indexer;
   private long nanos;
   private long freeBytes = Long.MAX_VALUE;
-  private boolean isIdle = true;
+  private double idleProcessors = 1;
   private int checked;
 
   @BeforeEach
@@ -88,8 +88,8 @@ class SearchIndexerTest {
               }
 
               @Override
-              public boolean hasIdleProcessor() {
-                return isIdle;
+              public double idleProcessors() {
+                return idleProcessors;
               }
             });
   }
@@ -356,7 +356,7 @@ class SearchIndexerTest {
   void burstOnABusyMachinePausesPostsButNotRemovals() throws IOException {
     long removed = post("ann", "apple");
     pass(10);
-    isIdle = false;
+    idleProcessors = 0.9;
     long kept = post("ann", "peach");
     replica.commit(new Command.RemovePost("ann", removed));
     postMany(11_000);
@@ -397,5 +397,37 @@ class SearchIndexerTest {
     pass(20);
 
     List.of("timetable", "planetarium", "مدرسه").forEach(word -> assertIndexed(word, post));
+  }
+
+  private void passSecond() {
+    nanos += TimeUnit.SECONDS.toNanos(1);
+    do {
+      indexer.enforceDeadline();
+    } while (indexer.step());
+  }
+
+  @Test
+  void aMachineThatIsBusyWithReadsGetsOneStepASecond() throws IOException {
+    idleProcessors = 0.5;
+    postMany(8_000);
+    pass(10);
+    for (int second = 0; second < 10; second++) {
+      passSecond();
+    }
+    assertThat(onDisk("FILLE")).isEqualTo(10 * 256);
+
+    idleProcessors = 0.9;
+    passSecond();
+    assertThat(onDisk("FILLE")).isEqualTo(8_000);
+  }
+
+  @Test
+  void anEndlessBurstDoesNotStarveTheIndexer() throws IOException {
+    idleProcessors = 0;
+    for (int second = 0; second < 60; second += 10) {
+      postMany(1_100);
+      pass(10);
+    }
+    assertThat(onDisk("FILLE")).isEqualTo(2 * 256);
   }
 }
