@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
       "  writes     writes per second, against etcd",
       "  growth     what hosts hold, by number of posts",
       "  reading    pages per second, against PostgreSQL, and at an observer",
+      "  pages      the main rows of reading, in a third of the time",
       "  streams    15,000 live streams at one frontend, which is then killed",
       "  costs      what a post costs, beside the least that is possible here",
       "  replay     a real trace, and the primary killed in the middle",
@@ -134,6 +135,10 @@ final class EvaluationMain implements Callable<Integer> {
     experiments.put("growth", (hosts, report) -> Writes.growth(hosts, report, largest));
     experiments.put("reading", this::reading);
     experiments.put(
+        "pages",
+        (hosts, report) ->
+            report.add("pages", Reading.runBriefly(hosts, readingPlan(), report.progress())));
+    experiments.put(
         "streams",
         (hosts, report) -> report.add("streams", Streams.run(hosts, 15_000, report.progress())));
     experiments.put("costs", (hosts, report) -> Costs.run(hosts, report, inARow));
@@ -149,7 +154,7 @@ final class EvaluationMain implements Callable<Integer> {
           "experiments are %s, --posts is at least %,d for growth, and --seconds positive"
               .formatted(names, Writes.SMALLEST));
     }
-    if (chosen.contains("reading")) {
+    if (chosen.contains("reading") || chosen.contains("pages")) {
       readingPlan(); // Refuses wrong options before any experiment runs.
     }
     Report report = new Report(folder, new Progress());

@@ -84,6 +84,25 @@ final class Dataset {
     return posts / people * (REPLY_EVERY - 1) / REPLY_EVERY;
   }
 
+  /** Returns the lowest index before which every reader has a full home page. */
+  long olderPageIndexMin() {
+    return indexes[Math.min(posts - 1, 2 * people)];
+  }
+
+  long lastIndex() {
+    return indexes[posts - 1];
+  }
+
+  /** Sends further posts as fast as the log takes them. They do not become part of the data set. */
+  void burst(int count, Log log) throws IOException, InterruptedException {
+    for (int first = 0; first < count; first += OLDER_BATCH_POSTS) {
+      log.append(
+          IntStream.range(first, Math.min(count, first + OLDER_BATCH_POSTS))
+              .mapToObj(number -> plainPost(posts + number))
+              .toList());
+    }
+  }
+
   /** Returns a username. pages.lua derives the same names and tokens. */
   static String name(int user) {
     return "reader" + user;
@@ -170,11 +189,16 @@ final class Dataset {
     return posts - 1 - random.nextInt(Math.min(posts, RECENT_POSTS));
   }
 
-  private Entry.Builder post(int number) {
+  private Entry.Builder plainPost(int number) {
     Entry.Builder entry = Entry.newBuilder();
-    String text = text(number);
-    Post.Builder post =
-        entry.getPostBuilder().setAuthor(name(author(number))).setText(text).setTimeMs(0);
+    entry.getPostBuilder().setAuthor(name(author(number))).setText(text(number)).setTimeMs(0);
+    return entry;
+  }
+
+  private Entry.Builder post(int number) {
+    Entry.Builder entry = plainPost(number);
+    Post.Builder post = entry.getPostBuilder();
+    String text = post.getText();
     More.Builder more = More.newBuilder();
     if (text.startsWith("@")) {
       more.addMentions(text.substring(1, text.indexOf(' ')));

@@ -32,14 +32,27 @@ final class LoadedCluster {
     this.copies = copies;
   }
 
-  /** Stops the hosts, and announces an observer. */
-  void configure() throws IOException, InterruptedException {
+  /**
+   * Stops the hosts, announces an observer, and deletes the data, whose format may be too new for a
+   * baseline.
+   *
+   * @param indexes false to build no search index before a {@link #burst}
+   */
+  void configure(boolean indexes) throws IOException, InterruptedException {
     hosts.stop();
 
     Files.writeString(
         hosts.conf().resolve("zoo.cfg"),
         "server.%s=%s:2888:3888:observer\n".formatted(OBSERVER, hosts.address(OBSERVER)),
         StandardOpenOption.APPEND);
+    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      hosts.loseDisk(host);
+      if (!indexes) {
+        // A host retries each second while a file is in the folder's place.
+        Files.createDirectories(searchFolder(host).getParent());
+        Files.createFile(searchFolder(host));
+      }
+    }
     save();
   }
 
@@ -53,6 +66,23 @@ final class LoadedCluster {
     awaitIdle();
     hosts.stop();
     save();
+  }
+
+  /** Posts much at once. All search indexes then have to catch up. */
+  void burst(Dataset data, int posts) throws IOException, InterruptedException {
+    try (Producer producer = new Producer(hosts.timelineService(hosts.awaitPrimary()))) {
+      producer.register(OBSERVER);
+      data.burst(posts, producer);
+    }
+    for (int host = 1; host <= LocalCluster.COUNT; host++) {
+      if (Files.isRegularFile(searchFolder(host))) {
+        Files.delete(searchFolder(host));
+      }
+    }
+  }
+
+  private Path searchFolder(int host) {
+    return hosts.data(host).resolve("host" + host + "/search");
   }
 
   private void save() throws IOException, InterruptedException {

@@ -3,10 +3,17 @@ package parley.acceptance.evaluation.reading;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import parley.acceptance.cluster.CommandRun;
@@ -28,6 +35,8 @@ public final class Reading {
   private static final int CONNECTIONS = 16;
   private static final int MANY_CONNECTIONS = 128;
   private static final int WARM_UP_SECONDS_MAX = 25;
+  private static final int BURST_POSTS_MAX = 100_000;
+  private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(20);
 
   /** In lengths of a measurement. */
   private static final int COMPILER_WARM_UPS = 15;
@@ -38,7 +47,7 @@ public final class Reading {
   /**
    * The parameters. Sizes that cannot fill a page cause an {@link IllegalArgumentException}.
    *
-   * @param baseline another build, which must be able to open the data that {@code home} writes
+   * @param baseline another build, which loads the data, so it must not be newer than {@code home}
    * @param posts the larger size; the smaller one is a tenth
    * @param seconds of each measurement
    */
@@ -63,9 +72,12 @@ public final class Reading {
   private enum Workload {
     HOME("home, Mastodon's API", "mastodon", "home"),
     PAGE_HOME("home, the page's API", "page", "home"),
+    OLDER("older home pages, Mastodon's API", "mastodon", "older"),
+    PROFILE("profiles, Mastodon's API", "mastodon", "profile"),
     MIX("mix, Mastodon's API", "mastodon", "mix"),
     PAGE_MIX("mix, the page's API", "page", "mix"),
-    KILL("mix, Mastodon's API, primary killed", "mastodon", "mix");
+    KILL("mix, Mastodon's API, primary killed", "mastodon", "mix"),
+    CATCH_UP("home, Mastodon's API, while the search index catches up", "mastodon", "home");
 
     final String label;
     final String api;
@@ -138,24 +150,39 @@ public final class Reading {
     }
   }
 
+  /**
+   * Measures only the larger size, without failover, observer and second compiler. Hosts build no
+   * search index before the last workload, because that takes minutes.
+   *
+   * @throws IOException if a tool or a host fails
+   */
+  public static Table runBriefly(LocalCluster hosts, Plan plan, Progress progress)
+      throws IOException, InterruptedException {
+    try (Workspace folder = Workspace.create()) {
+      return new Reading(hosts, plan, progress, folder).measureBriefly();
+    }
+  }
+
+  private static Path findPostgres() throws IOException {
+    return Postgres.find()
+        .orElseThrow(
+            () -> new IOException("reading needs PostgreSQL; install Debian's postgresql and wrk"));
+  }
+
+  private Table measureBriefly() throws IOException, InterruptedException {
+    Path postgres = findPostgres();
+    cluster.configure(false);
+    measureBuilds(plan.posts, EnumSet.complementOf(EnumSet.of(Workload.PAGE_MIX, Workload.KILL)));
+    measurePostgres(postgres, List.of("merge"));
+    return pageTable;
+  }
+
   private Result measure() throws IOException, InterruptedException {
-    Path postgres =
-        Postgres.find()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "reading needs PostgreSQL; install Debian's postgresql and wrk"));
-    progress.say(
-        "share.calls and shares.per.address are raised, since all readers have one address");
-    cluster.configure();
+    Path postgres = findPostgres();
+    cluster.configure(true);
     for (int posts : List.of(plan.posts / GROWTH, plan.posts)) {
-      cluster.grow(plan.home, data, posts);
-      progress.say("loaded %,d people and %,d posts", plan.people, posts);
-      if (plan.baseline.isPresent()) {
-        measureBuild("baseline", plan.baseline.get());
-      }
-      measureBuild("Parley", plan.home);
-      measurePostgres(postgres);
+      measureBuilds(posts, EnumSet.allOf(Workload.class));
+      measurePostgres(postgres, Postgres.QUERIES);
       if (posts < plan.posts) {
         measureObserver();
       } else {
@@ -165,17 +192,81 @@ public final class Reading {
     return new Result(pageTable, observerTable);
   }
 
-  private void measureBuild(String server, Path build) throws IOException, InterruptedException {
+  private void measureBuilds(int posts, Set<Workload> workloads)
+      throws IOException, InterruptedException {
+    progress.say(
+        "share.calls and shares.per.address are raised, since all readers have one address");
+    cluster.grow(plan.baseline.orElse(plan.home), data, posts);
+    progress.say("loaded %,d people and %,d posts", plan.people, posts);
+    if (plan.baseline.isPresent()) {
+      measureBuild("baseline", plan.baseline.get(), workloads);
+    }
+    measureBuild("Parley", plan.home, workloads);
+  }
+
+  private void measureBuild(String server, Path build, Set<Workload> workloads)
+      throws IOException, InterruptedException {
     cluster.start(build);
     int host = hosts.awaitPrimary() % LocalCluster.COUNT + 1;
     warmUp(host);
-    for (Workload workload : Workload.values()) {
+    for (Workload workload : workloads) {
+      if (workload == Workload.CATCH_UP) {
+        hosts.awaitServing();
+        cluster.burst(data, Math.min(BURST_POSTS_MAX, data.posts()));
+      }
       if (workload != Workload.KILL) {
-        read(host, workload, CONNECTIONS, 1);
+        read(host, workload, CONNECTIONS, (plan.seconds + 1) / 2);
       }
       measureWorkload(server, host, workload);
     }
+    measureSearch(server, host);
     hosts.stop();
+  }
+
+  /** Searches once, beside the readers, for a word that no post has. */
+  private void measureSearch(String server, int host) throws IOException, InterruptedException {
+    HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    // Without a lag, the index has caught up too early for these rows to show anything.
+    client
+        .send(request(host, "/metrics"), HttpResponse.BodyHandlers.ofString())
+        .body()
+        .lines()
+        .filter(line -> line.startsWith("parley_search_lag_commands"))
+        .forEach(line -> progress.say("%s", line));
+    long startNanos = System.nanoTime();
+    CompletableFuture<Pages> search =
+        client
+            .sendAsync(
+                request(host, "/api/v2/search?type=statuses&q=zeppelin"),
+                HttpResponse.BodyHandlers.ofString())
+            .handle(
+                (response, failure) -> {
+                  List<Long> us =
+                      List.of(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - startNanos));
+                  if (failure != null) {
+                    return new Pages(Double.NaN, us, 0, List.of(failure.toString()));
+                  }
+                  return new Pages(
+                      Double.NaN,
+                      us,
+                      response.body().length(),
+                      response.statusCode() == 200
+                          ? List.of()
+                          : List.of(response.statusCode() + " " + response.body()));
+                });
+    while (!search.isDone()) {
+      read(host, Workload.HOME, CONNECTIONS, 1);
+    }
+    Pages result = search.join();
+    row(server, "one search meanwhile", result, Double.NaN, Double.NaN, Double.NaN);
+    progress.say("the search took %,.0f ms; errors: %s", result.latencyMs(1), result.errors());
+  }
+
+  private HttpRequest request(int host, String path) {
+    return HttpRequest.newBuilder(URI.create("http://" + hosts.web(host) + path))
+        .header("Authorization", "Bearer " + Dataset.token(0))
+        .timeout(SEARCH_TIMEOUT)
+        .build();
   }
 
   private void measureWorkload(String server, int host, Workload workload)
@@ -234,10 +325,11 @@ public final class Reading {
     cluster.awaitIdle();
   }
 
-  private void measurePostgres(Path programs) throws IOException, InterruptedException {
+  private void measurePostgres(Path programs, List<String> queries)
+      throws IOException, InterruptedException {
     try (Postgres postgres = new Postgres(programs, data)) {
       postgres.start();
-      for (String query : Postgres.QUERIES) {
+      for (String query : queries) {
         postgres.read(query, CONNECTIONS, 1);
         double before = postgres.processorMs();
         Pages pages = postgres.read(query, CONNECTIONS, plan.seconds);
@@ -265,7 +357,9 @@ public final class Reading {
             plan.people,
             firstId,
             data.profilePostsMin(),
-            nextSeed++);
+            nextSeed++,
+            data.olderPageIndexMin(),
+            data.lastIndex());
     if (workload == Workload.KILL) {
       TimeUnit.MILLISECONDS.sleep(TimeUnit.SECONDS.toMillis(seconds) / 3);
       hosts.killPrimary();
@@ -294,6 +388,8 @@ public final class Reading {
         pages.latencyMs(1),
         pages.bytes(),
         pages.errors().size());
-    progress.say("%s, %s: %,.0f a second", server, label, pages.perSecond());
+    if (!Double.isNaN(pages.perSecond())) {
+      progress.say("%s, %s: %,.0f a second", server, label, pages.perSecond());
+    }
   }
 }

@@ -1,5 +1,6 @@
 -- Random readers for wrk, which must run one thread for each connection: a page may take several dependent requests.
--- Arguments: mastodon|page, home|mix, the number of users, the id of reader0, the fewest posts of a profile, a seed.
+-- Arguments: mastodon|page, home|older|profile|post|mix, the number of users, the id of reader0, the fewest posts of a
+-- profile, a seed, the lowest and the highest index before which an older page begins.
 -- Prints "page MICROSECONDS BYTES" for each complete page or post, and "error WHAT" for each failure.
 local ffi = require('ffi')
 ffi.cdef [[
@@ -10,7 +11,7 @@ ffi.cdef [[
 local CLOCK_MONOTONIC = 1
 local TEXT = 'We had coffee in the garden today after a long walk through town with friends, and it was quiet #topic1'
 local time = ffi.new('timespec')
-local people, first_id, profile_posts, reader, bytes, failure, session, pending
+local people, first_id, profile_posts, older_min, older_max, reader, bytes, failure, session, pending
 
 local function micros()
   ffi.C.clock_gettime(CLOCK_MONOTONIC, time)
@@ -32,23 +33,30 @@ local function call(path, body)
   return answer
 end
 
--- Gets a list, in which each item has `field` once. Lua's own search would take much time from the servers.
-local function list(path, field, expected)
-  local answer = call(path)
+-- Checks a list, in which each item has `field` once. Lua's own search would take much time from the servers.
+local function expect(answer, field, expected)
   local found, at = 0, ffi.C.strstr(answer, field)
   while at ~= nil do
     found, at = found + 1, ffi.C.strstr(at + 1, field)
   end
   if found < expected then
-    failure = failure or string.format('%d of %d items for %s', found, expected, path)
+    failure = failure or string.format('%d of %d items with %s for %s', found, expected, field, reader)
   end
   return answer
+end
+
+local function list(path, field, expected)
+  return expect(call(path), field, expected)
 end
 
 local mastodon, page = {}, {}
 
 function mastodon.home()
   list('/api/v1/timelines/home', '"favourites_count"', 20)
+end
+
+function mastodon.older()
+  list('/api/v1/timelines/home?max_id=' .. math.random(older_min, older_max), '"favourites_count"', 20)
 end
 
 function mastodon.profile(user)
@@ -59,23 +67,16 @@ function mastodon.post()
   call('/api/v1/statuses', '{"status":"' .. TEXT .. '"}')
 end
 
--- The timeline of home.js in a new tab, which knows no author yet.
+-- The timeline of home.js.
 function page.home()
-  local query = '?withOwn=true&withBoosts=true&fewerReplies=true&pageSize=30'
-  local names, seen = {}, {}
-  for name in list('/v1/users/' .. reader .. '/home' .. query, '"text"', 30):gmatch('"author":%s*"(%w+)"') do
-    if not seen[name] then
-      seen[name] = true
-      names[#names + 1] = name
-    end
-  end
-  list('/v1/users:batchGet?names=' .. table.concat(names, '&names='), '"displayName"', math.max(1, #names))
+  local query = '?withOwn=true&withBoosts=true&fewerReplies=true&pageSize=30&withUsers=true'
+  expect(list('/v1/users/' .. reader .. '/home' .. query, '"text"', 30), '"displayName"', 1)
 end
 
 function page.profile(user)
   local path, viewer = '/v1/users/reader' .. user, '?viewer=' .. reader
   call(path .. viewer)
-  local query = viewer .. '&withBoosts=true&withoutReplies=true&pageSize=30'
+  local query = viewer .. '&withBoosts=true&withoutReplies=true&pageSize=30&withUsers=true'
   list(path .. '/posts' .. query, '"text"', math.min(30, profile_posts))
 end
 
@@ -83,11 +84,11 @@ function page.post()
   call('/v1/users/' .. reader .. '/posts', '{"text":"' .. TEXT .. '"}')
 end
 
-local function browse(api, mixed)
+local function browse(api, requests)
   while true do
     reader, bytes, failure = 'reader' .. math.random(0, people - 1), 0, nil
-    local start, choice = micros(), mixed and math.random() or 0
-    local action = choice < 0.6 and api.home or choice < 0.9 and api.profile or api.post
+    local start, choice = micros(), math.random()
+    local action = api[requests] or choice < 0.6 and api.home or choice < 0.9 and api.profile or api.post
     action(math.random(0, people - 1))
     io.write(failure and 'error ' .. failure .. '\n' or string.format('page %d %d\n', micros() - start, bytes))
   end
@@ -102,9 +103,10 @@ end
 
 function init(args)
   people, first_id, profile_posts = tonumber(args[3]), tonumber(args[4]), tonumber(args[5])
+  older_min, older_max = tonumber(args[7]), tonumber(args[8])
   math.randomseed(tonumber(args[6]) * 1000 + number)
   session = coroutine.wrap(browse)
-  pending = session(args[1] == 'page' and page or mastodon, args[2] == 'mix')
+  pending = session(args[1] == 'page' and page or mastodon, args[2])
 end
 
 function request()
