@@ -12,7 +12,7 @@ import { rich, t } from './i18n/translate.js';
 import { linked } from './links.js';
 import { removePost, report } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
-import { avatar, introduce, nameLabel, nameLink, userLink } from './people.js';
+import { avatar, introduce, meet, nameLabel, nameLink, userLink } from './people.js';
 import { filterWarnings, isFilteredOut } from './personal/matches.js';
 import { pictureGrid } from './pictures.js';
 import { learnPins, pinButton } from './pin/button.js';
@@ -256,19 +256,14 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
  */
 export function postsFrom(address, more = {}, extra = () => {}) {
   return async ({ before, after, oldest, size = 30 }) => {
-    const answer = await call(
-      'GET',
-      address +
-        query({
-          ...more,
-          pageSize: size,
-          'range.before': before,
-          'range.after': after,
-          'range.oldest': oldest,
-        }),
-      { patience: Infinity },
+    const range = { 'range.before': before, 'range.after': after, 'range.oldest': oldest };
+    const plain = address + query({ ...more, pageSize: size, ...range });
+    // Hosts up to release 0.3 cannot add the authors.
+    const answer = await call('GET', `${plain}&withUsers=true`, { patience: Infinity, optional: true }).catch(error =>
+      error.outdated ? call('GET', plain, { patience: Infinity }) : Promise.reject(error),
     );
-    const { posts = [], nextPageToken } = answer;
+    const { posts = [], users, nextPageToken } = answer;
+    meet(users);
     await meetPosts(posts);
     extra(answer);
     return { items: posts, next: nextPageToken };
