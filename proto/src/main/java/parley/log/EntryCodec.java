@@ -201,6 +201,11 @@ public final class EntryCodec {
     return decode(part(bytes, position, position + 1)).get(0);
   }
 
+  /** Returns the offset of each entry in a batch, and then the length of the batch. */
+  public static int[] bounds(byte[] bytes) {
+    return EntryBounds.of(bytes);
+  }
+
   /** Returns the entries of a batch from one position on, and before another. */
   public static byte[] part(byte[] bytes, int from, int before) {
     int start = EntryBounds.skip(bytes, 0, from);

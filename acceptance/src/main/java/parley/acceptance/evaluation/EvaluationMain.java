@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
       "  writes     writes per second, against etcd",
       "  growth     what hosts hold, by number of posts",
       "  reading    pages per second, against PostgreSQL, and at an observer",
-      "  pages      the main rows of reading, in a third of the time",
+      "  pages      the main rows of reading, at one size",
       "  streams    15,000 live streams at one frontend, which is then killed",
       "  costs      what a post costs, beside the least that is possible here",
       "  replay     a real trace, and the primary killed in the middle",
@@ -166,9 +166,11 @@ final class EvaluationMain implements Callable<Integer> {
         continue;
       }
       try (LocalCluster hosts = LocalCluster.create(home)) {
-        hosts.start();
-        hosts.awaitServing();
-        Fanout.warmUp(hosts::frontend);
+        if (!name.equals("pages")) { // It starts its own builds.
+          hosts.start();
+          hosts.awaitServing();
+          Fanout.warmUp(hosts::frontend);
+        }
         experiments.get(name).run(hosts, report);
       }
     }

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -100,6 +101,14 @@ final class TimelineEndpoints {
     PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
 
     long id = request.id();
+    if (!request.flag("pinned") && request.value("tagged").isEmpty()) {
+      return ofAuthor(pageLinks, id)
+          .exceptionallyCompose(
+              why ->
+                  AppErrors.hasCode(why, Status.Code.NOT_FOUND)
+                      ? ofGroupAccount(pageLinks, id)
+                      : CompletableFuture.failedStage(why));
+    }
     // Reading only the name takes one call to a replica less than reading the account.
     return request
         .callAsync(
@@ -108,7 +117,7 @@ final class TimelineEndpoints {
         .thenCompose(
             found ->
                 found.getUsersCount() > 0
-                    ? ofAuthor(pageLinks, found.getUsers(0).getName())
+                    ? pinnedOrTagged(pageLinks, found.getUsers(0).getName())
                     : ofGroupAccount(pageLinks, id));
   }
 
@@ -168,20 +177,22 @@ final class TimelineEndpoints {
         ListPostsResponse::getUsersList);
   }
 
-  private static CompletionStage<Response> ofAuthor(PageLinks pageLinks, String author) {
+  private static CompletionStage<Response> pinnedOrTagged(PageLinks pageLinks, String author) {
     AppRequest request = pageLinks.request();
-    if (request.flag("pinned")) {
-      return pinned(pageLinks, author);
-    }
-    String tag = request.value("tagged");
-    if (!tag.isEmpty()) {
-      return search(pageLinks, SearchPostsRequest.newBuilder().setTag(tag).setAuthor(author));
-    }
+    return request.flag("pinned")
+        ? pinned(pageLinks, author)
+        : search(
+            pageLinks,
+            SearchPostsRequest.newBuilder().setTag(request.value("tagged")).setAuthor(author));
+  }
+
+  private static CompletionStage<Response> ofAuthor(PageLinks pageLinks, long id) {
+    AppRequest request = pageLinks.request();
     return page(
         pageLinks,
         ParleyGrpc.getListPostsMethod(),
         ListPostsRequest.newBuilder()
-            .setAuthor(author)
+            .setAuthorId(id)
             .setPageSize(pageLinks.limit())
             .setRange(pageLinks.range())
             .setViewer(request.viewer())

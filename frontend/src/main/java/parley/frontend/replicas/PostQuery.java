@@ -78,6 +78,9 @@ public record PostQuery(
   /** One user. */
   public record Author(String name) implements Whose {}
 
+  /** One user, by an id from 0. Only for {@link ReaderQuestions#page}. */
+  public record AuthorId(int id) implements Whose {}
+
   /**
    * All users whom a reader follows.
    *
@@ -114,6 +117,10 @@ public record PostQuery(
         : new PostQuery(whose, behindIndex, index, oldest, filter);
   }
 
+  PostQuery of(Whose others) {
+    return new PostQuery(others, behindIndex, upToIndex, oldest, filter);
+  }
+
   HistoryRequest.Builder request(Reader reader, int limit, long nowMs) {
     HistoryRequest.Builder request =
         HistoryRequest.newBuilder()
@@ -133,6 +140,8 @@ public record PostQuery(
             .setListed(filter.listed());
     if (whose instanceof Author author) {
       request.setAuthor(author.name());
+    } else if (whose instanceof AuthorId author) {
+      request.setAuthorId(author.id());
     } else if (whose instanceof InGroup in) {
       request.setGroup(in.group().id()).setTag(in.tag());
     } else if (whose instanceof Followees followees) {

@@ -64,6 +64,36 @@ public final class ReaderQuestions {
   /** Reads from 1 to 1,024 posts with their details. */
   public void page(
       PostQuery query, int limit, PostQuery.Details details, ReplicaCallback<FoundPosts> callback) {
+    if (!(query.whose() instanceof PostQuery.AuthorId author)) {
+      askPage(query, limit, details, callback);
+      return;
+    }
+    // A replica of release 0.4 or older finds authors only by name.
+    Consumer<List<PublicProfile>> byName =
+        found -> {
+          if (found.isEmpty()) {
+            callback.onUnknownUser().run();
+          } else {
+            askPage(query.of(new PostQuery.Author(found.get(0).name())), limit, details, callback);
+          }
+        };
+    Runnable findName =
+        () ->
+            profiles(
+                List.of(),
+                List.of(author.id()),
+                "",
+                details.asOfIndex(),
+                new ReplicaCallback<>(callback.isWanted(), byName));
+    askPage(
+        query,
+        limit,
+        details,
+        new ReplicaCallback<>(callback.isWanted(), callback.onAnswer(), findName));
+  }
+
+  private void askPage(
+      PostQuery query, int limit, PostQuery.Details details, ReplicaCallback<FoundPosts> callback) {
     HistoryRequest request =
         query
             .request(reader, limit, replicas.nowMs())

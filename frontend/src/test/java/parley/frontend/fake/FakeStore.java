@@ -842,7 +842,7 @@ public final class FakeStore implements AutoCloseable {
           request =
               (ignoresDetails || historyCut < Integer.MAX_VALUE)
                       && message instanceof HistoryRequest history
-                  ? (Q) history.toBuilder().clearDetails().build()
+                  ? (Q) history.toBuilder().clearDetails().clearAuthorId().build()
                   : message;
           super.onMessage(request);
         }

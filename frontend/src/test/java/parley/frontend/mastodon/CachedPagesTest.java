@@ -77,6 +77,21 @@ class CachedPagesTest extends MastodonTest {
   }
 
   @Test
+  void aProfilePageTakesOneCallToAReplica() throws Exception {
+    json(alice, "GET /api/v1/timelines/home");
+    String id = post(bob, "Hello @carol");
+    int before = replicaCalls();
+    assertThat(ids(alice, "GET /api/v1/accounts/2/statuses")).containsExactly(id);
+    assertThat(replicaCalls()).isEqualTo(before + 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {5, (1L << 32) + 1})
+  void anUnknownIdHasNoProfilePage(long id) throws Exception {
+    assertThat(as(alice, "GET /api/v1/accounts/" + id + "/statuses").statusCode()).isEqualTo(404);
+  }
+
+  @Test
   void aTokenThatHasJustEndedElsewhereReadsNoHomePage() throws Exception {
     json(alice, "GET /api/v1/timelines/home");
     cluster.store().commit(new Command.SetPassword("alice", "another hash"));

@@ -60,7 +60,10 @@ final class HistoryQuery {
         request.getWords().isBlank()
             ? Optional.empty()
             : Optional.of(SearchQuery.parse(request.getWords(), request.getOperators()));
-    user = graph.id(request.hasReader() ? request.getReader() : request.getAuthor());
+    user =
+        request.hasAuthorId()
+            ? request.getAuthorId()
+            : graph.id(request.hasReader() ? request.getReader() : request.getAuthor());
     settings = new TimelineSettings(user);
   }
 

@@ -2,7 +2,7 @@ package parley.timelineservice.store;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.util.List;
+import java.util.function.LongFunction;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.timelineservice.state.LastingCommands;
@@ -17,11 +17,6 @@ import parley.timelineservice.store.tables.EffectiveSlot;
  */
 final class CommandReader {
 
-  /** Reads applied slots, as {@link RecentSlots#from} does, from memory or disk. */
-  interface Slots {
-    List<EffectiveSlot> from(long index, boolean up, long maxBytes);
-  }
-
   /**
    * A post that was neither removed nor edited when the timeline had so many removals and edits.
    */
@@ -32,7 +27,7 @@ final class CommandReader {
   private static final int ENTRY_BYTES = 350;
 
   private final Cache<Long, CachedPost> posts;
-  private final Slots slots;
+  private final LongFunction<EffectiveSlot> slots;
   private final long changes;
   private final EditedPosts edited;
   private final Removals removals;
@@ -43,10 +38,11 @@ final class CommandReader {
 
   /**
    * @param posts from {@link #newCache}; all readers of a timeline share it
+   * @param slots reads a slot, or a piece of it, that holds an index
    */
   CommandReader(
       Cache<Long, CachedPost> posts,
-      Slots slots,
+      LongFunction<EffectiveSlot> slots,
       EditedPosts edited,
       SocialGraph graph,
       Removals removals) {
@@ -85,7 +81,7 @@ final class CommandReader {
       return cached.entry;
     }
     if (slot == null || index < slot.firstIndex() || index > slot.lastIndex()) {
-      slot = slots.from(index, true, 0).get(0);
+      slot = slots.apply(index);
     }
     Entry entry = newest(slot, index, slot.entryAt(index));
     if (!lasting.has(index, entry)) {

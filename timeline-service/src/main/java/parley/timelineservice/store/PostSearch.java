@@ -32,13 +32,18 @@ final class PostSearch {
   /** How much to read from the disk at a time. Most pages need no more. */
   private static final int BYTES_AT_ONCE = 64 << 10;
 
+  /** Reads applied slots, as {@link RecentSlots#from} does, from memory or disk. */
+  interface Slots {
+    List<EffectiveSlot> from(long index, boolean up, long maxBytes);
+  }
+
   /** Offers the indexes of possible matches after one index, up to another. */
   interface Candidates {
     void offer(long behindIndex, long upToIndex, TopIndexes into);
   }
 
   private final Selection wanted;
-  private final CommandReader.Slots slots;
+  private final Slots slots;
   private final CommandReader commands;
 
   /** Reads boosted posts, which are far from the slots that {@code commands} reads. */
@@ -48,11 +53,7 @@ final class PostSearch {
   private final boolean up;
   private final Deque<IndexedPost> found = new ArrayDeque<>();
 
-  PostSearch(
-      Selection wanted,
-      CommandReader.Slots slots,
-      Supplier<CommandReader> readers,
-      Removals removals) {
+  PostSearch(Selection wanted, Slots slots, Supplier<CommandReader> readers, Removals removals) {
     this.wanted = wanted;
     this.slots = slots;
     this.removals = removals;

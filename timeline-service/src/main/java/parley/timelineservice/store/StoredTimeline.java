@@ -369,7 +369,12 @@ public final class StoredTimeline implements TimelineReads {
   }
 
   private CommandReader newReader() {
-    return new CommandReader(posts, this::slotsFrom, edited, graph, removals);
+    return new CommandReader(posts, this::around, edited, graph, removals);
+  }
+
+  private EffectiveSlot around(long index) {
+    List<EffectiveSlot> found = recent.from(index, true, 0);
+    return found.isEmpty() ? database.around(index) : found.get(0);
   }
 
   private List<EffectiveSlot> slotsFrom(long index, boolean up, long maxBytes) {

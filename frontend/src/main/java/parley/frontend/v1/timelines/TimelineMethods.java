@@ -1,5 +1,6 @@
 package parley.frontend.v1.timelines;
 
+import com.google.common.primitives.Ints;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -67,7 +68,15 @@ public record TimelineMethods(
               TimelineMethods::markRead));
 
   void listPosts(UnaryCall<?, ListPostsResponse> call, ListPostsRequest request) {
-    NamedUser author = NamedUser.checked(services.rules(), "author", request.getAuthor());
+    long id = request.getAuthor().isEmpty() ? request.getAuthorId() : 0;
+    NamedUser author =
+        id == 0
+            ? NamedUser.checked(services.rules(), "author", request.getAuthor())
+            : new NamedUser("author_id", "#" + id);
+    PostQuery.Whose whose =
+        id == 0
+            ? new PostQuery.Author(author.name())
+            : new PostQuery.AuthorId(Ints.saturatedCast(id - 1));
     int size = PageSize.of(request.getPageSize());
     // A reader of one user's posts wants to see them, even if that user is muted.
     PostQuery.Filter filter =
@@ -79,7 +88,7 @@ public record TimelineMethods(
         request.getPageToken(),
         request.getRange(),
         (stretch, viewer) -> {
-          PostQuery query = stretch.query(new PostQuery.Author(author.name()), filter);
+          PostQuery query = stretch.query(whose, filter);
           pages.read(
               call,
               author,

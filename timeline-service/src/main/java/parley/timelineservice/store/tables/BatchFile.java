@@ -115,6 +115,23 @@ final class BatchFile implements AutoCloseable {
   }
 
   /**
+   * Reads the entries' bytes between two offsets. The caller must verify them, because an erasure
+   * may be under way.
+   */
+  byte[] readUnchecked(Extent extent, int from, int to) {
+    Folder.refuseInterrupted();
+    ByteBuffer bytes = ByteBuffer.allocate(to - from);
+    try {
+      if (!Folder.readAll(file, bytes, extent.at() + SUM + from)) {
+        throw lostEnd();
+      }
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+    return bytes.array();
+  }
+
+  /**
    * Reads extents for one thread. If they stand one after another, it reads many at a time. They
    * must have been written before the reader was created.
    */
@@ -149,7 +166,7 @@ final class BatchFile implements AutoCloseable {
       try {
         return readAll(extent, ahead);
       } catch (IOException e) {
-        throw new StorageFailure(NAME + " cannot be read: " + e.getMessage(), e);
+        throw unreadable(e);
       } finally {
         lock.readLock().unlock();
       }
@@ -202,6 +219,10 @@ final class BatchFile implements AutoCloseable {
       }
     }
     return bytes.flip();
+  }
+
+  private static StorageFailure unreadable(IOException e) {
+    return new StorageFailure(NAME + " cannot be read: " + e.getMessage(), e);
   }
 
   private static StorageFailure lostEnd() {

@@ -51,6 +51,7 @@ public final class ReplicaDatabase implements AutoCloseable {
   private final Connection connection;
   private final ReplicaTable replicaTable;
   private final BatchFile entries;
+  private final SlotPieces pieces;
   private final LogTable logTable;
   private final StateTables stateTables;
   private final PreparedStatement sync;
@@ -108,6 +109,7 @@ public final class ReplicaDatabase implements AutoCloseable {
       UpgradeCheck.requireWholeRows(connection, stored);
     }
     entries = BatchFile.open(file.files(), stored.entriesEnd());
+    pieces = new SlotPieces(entries);
     logTable = new LogTable(connection, entries);
     stateTables = new StateTables(connection);
     commit();
@@ -341,6 +343,13 @@ public final class ReplicaDatabase implements AutoCloseable {
    */
   public List<EffectiveSlot> effectiveSlots(long index, boolean up, long maxBytes) {
     return readConnections.read(c -> SlotsTable.read(c, entries, index, up, maxBytes));
+  }
+
+  /** Returns the stored command at an index, with some or all others of its slot. */
+  public EffectiveSlot around(long index) {
+    return pieces
+        .read(index)
+        .orElseGet(() -> readConnections.read(c -> SlotsTable.readOne(c, entries, index, pieces)));
   }
 
   /** Returns the newest stored edit of a post. It has no text if the post was removed. */

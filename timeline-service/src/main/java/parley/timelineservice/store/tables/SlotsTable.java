@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 
 /**
  * Reads the commands that took effect by their indexes, from tables {@code slots} and {@code log}.
@@ -69,6 +70,12 @@ final class SlotsTable {
     }
   }
 
+  /** Returns the slot that holds a stored index, and remembers its pieces. */
+  static EffectiveSlot readOne(Connection connection, BatchFile file, long index, SlotPieces pieces)
+      throws SQLException {
+    return page(connection, file, index, false, 1, pieces::remember).get(0);
+  }
+
   /** The place of an entry in the log. */
   record EntryPosition(long slot, int position) {}
 
@@ -120,6 +127,17 @@ final class SlotsTable {
   private static List<EffectiveSlot> page(
       Connection connection, BatchFile file, long fromIndex, boolean up, int limit)
       throws SQLException {
+    return page(connection, file, fromIndex, up, limit, (slot, extent) -> {});
+  }
+
+  private static List<EffectiveSlot> page(
+      Connection connection,
+      BatchFile file,
+      long fromIndex,
+      boolean up,
+      int limit,
+      BiConsumer<EffectiveSlot, BatchFile.Extent> onRead)
+      throws SQLException {
     try (PreparedStatement select = connection.prepareStatement(up ? PAGE_UP : PAGE_DOWN)) {
       select.setLong(1, fromIndex);
       select.setInt(2, limit);
@@ -127,13 +145,16 @@ final class SlotsTable {
       try (ResultSet rows = select.executeQuery()) {
         BatchFile.Reader reader = file.new Reader();
         while (rows.next()) {
-          page.add(
+          BatchFile.Extent extent = new BatchFile.Extent(rows.getLong(5), rows.getInt(6));
+          EffectiveSlot slot =
               EffectiveSlot.of(
                   rows.getLong(1),
                   rows.getLong(2),
                   rows.getInt(3),
-                  reader.read(new BatchFile.Extent(rows.getLong(5), rows.getInt(6))),
-                  positions(rows.getArray(4))));
+                  reader.read(extent),
+                  positions(rows.getArray(4)));
+          onRead.accept(slot, extent);
+          page.add(slot);
         }
       }
       return page;
