@@ -80,6 +80,8 @@ public final class Channels {
             HostNameResolver.target(address.toString()), trust.credentials())
         .eventLoopGroup(network())
         .channelType(NioSocketChannel.class)
+        // A fixed window turns off the pings with which gRPC measures the bandwidth.
+        .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
         .keepAliveTime(KEEP_ALIVE_S, TimeUnit.SECONDS)
         .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_S, TimeUnit.SECONDS)

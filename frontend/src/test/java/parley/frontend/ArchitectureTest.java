@@ -308,7 +308,8 @@ class ArchitectureTest {
             "NimbusSender.<init>",
             "PublicServer.<init>",
             "HostView.<init>",
-            "Platform.SYSTEM")
+            "SystemPlatform.<init>",
+            "SystemPlatform.now")
         .checkModuleOf(ArchitectureTest.class);
   }
 }

@@ -45,7 +45,7 @@ final class Deliveries {
           List<Double> figures =
               overloaded[i]
                   ? List.of(Double.NaN, Double.NaN, Double.NaN)
-                  : latency(rate, services.get(i), seconds);
+                  : latency("latency" + rate, rate, services.get(i), seconds);
           overloaded[i] |= figures.get(0) < DELIVERED_MIN * rate;
           row.addAll(figures);
         }
@@ -69,14 +69,15 @@ final class Deliveries {
             .line("a naive server, 99 %", table.column(4), table.column(6)));
   }
 
-  private static List<Double> latency(
-      int rate, IntFunction<ServerAddress> frontends, double seconds)
+  /** Returns posts delivered per second, and the median and 99th percentile in milliseconds. */
+  static List<Double> latency(
+      String name, int rate, IntFunction<ServerAddress> frontends, double seconds)
       throws IOException, InterruptedException {
     List<Integer> authorsAt = List.of(1, 2, 3, 1, 2, 3, 1, 2, 3);
     int posts = (int) Math.ceil(rate * seconds / authorsAt.size());
     long interval = 1_000_000_000L * authorsAt.size() / rate;
     PauseMeter delays =
-        new Fanout(authorsAt, List.of(1, 2, 3), posts, interval).run("latency" + rate, frontends);
+        new Fanout(authorsAt, List.of(1, 2, 3), posts, interval).run(name, frontends);
     double delivered = authorsAt.size() * posts / delays.seconds();
     return List.of(delivered, delays.delayMs(0.5), delays.delayMs(0.99));
   }

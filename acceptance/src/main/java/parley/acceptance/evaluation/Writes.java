@@ -69,6 +69,20 @@ final class Writes {
             .line("etcd", table.column(0), table.column(1)));
   }
 
+  /** Adds delivery at 1,000 posts a second, and a burst, to {@link #againstEtcd}. */
+  static void ordinary(LocalCluster hosts, Report report, double seconds)
+      throws IOException, InterruptedException {
+    Table table = new Table("delivered/s", "median, ms", "99 %, ms");
+    for (int i = 0; i < REPETITIONS; i++) {
+      table.row(Deliveries.latency("run" + i, 1_000, hosts::frontend, seconds / 2).toArray());
+    }
+    report.add("delivery", table);
+    againstEtcd(hosts, report, seconds);
+    try (Posting posting = new Posting(hosts, "burst")) {
+      report.say("a burst: %,.0f posts a second", post(posting.outboxes(AUTHORS), SMALLEST));
+    }
+  }
+
   private static double perSecond(List<PauseMeter> runs) {
     return Table.median(runs.stream().map(run -> run.count() / run.seconds()).toList());
   }

@@ -26,6 +26,9 @@ final class StreamOutbox extends ResumableCall implements Outbox {
    */
   private static final int TEXT_CHARS_MAX = 1 << 20;
 
+  /** Each request for answers wakes the network thread. */
+  private static final int ANSWERS_PER_REQUEST = 32;
+
   private final String author;
   private final int capacity;
   private final Consumer<StreamOutbox> onOver;
@@ -258,6 +261,7 @@ final class StreamOutbox extends ResumableCall implements Outbox {
     private final FrontendConnection frontendConnection;
     private ClientCallStreamObserver<StreamPostsRequest> call;
     private boolean abandoned;
+    private long answers;
 
     Stream(FrontendConnection frontendConnection) {
       this.frontendConnection = frontendConnection;
@@ -290,12 +294,16 @@ final class StreamOutbox extends ResumableCall implements Outbox {
     public void beforeStart(ClientCallStreamObserver<StreamPostsRequest> started) {
       call = started;
       started.setOnReadyHandler(this::pump);
+      started.disableAutoRequestWithInitial(2 * ANSWERS_PER_REQUEST);
     }
 
     @Override
     public void onNext(StreamPostsResponse response) {
       if (abandoned) {
         return;
+      }
+      if (++answers % ANSWERS_PER_REQUEST == 0) {
+        call.request(ANSWERS_PER_REQUEST);
       }
       frontendConnection.heard();
       goesWell();

@@ -19,7 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import parley.frontend.call.Connections;
-import parley.frontend.loop.Platform;
+import parley.frontend.loop.SystemPlatform;
 
 /**
  * Counts the memory that this process holds because of one client's connection.
@@ -84,12 +84,12 @@ final class ClientConnection extends ChannelDuplexHandler {
    * Returns how long ago the client sent its last bytes; {@code Long.MAX_VALUE} if it sent none.
    */
   long silentNanos() {
-    return heard ? Platform.SYSTEM.nanoTime() - heardNanos : Long.MAX_VALUE;
+    return heard ? SystemPlatform.now() - heardNanos : Long.MAX_VALUE;
   }
 
   @Override
   public void channelRead(ChannelHandlerContext from, Object bytes) {
-    heardNanos = Platform.SYSTEM.nanoTime();
+    heardNanos = SystemPlatform.now();
     heard = true;
     from.fireChannelRead(bytes);
   }

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.call.Connections;
 import parley.frontend.call.FairQuota;
-import parley.frontend.loop.Platform;
+import parley.frontend.loop.SystemPlatform;
 
 /**
  * Limits the memory and the number of all clients' connections.
@@ -59,7 +59,7 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
    */
   private final AtomicLong spare = new AtomicLong();
 
-  private final AtomicLong toldNanos = new AtomicLong(Platform.SYSTEM.nanoTime() - SILENT_NANOS);
+  private final AtomicLong toldNanos = new AtomicLong(SystemPlatform.now() - SILENT_NANOS);
 
   /**
    * Both ends of a connection. A client may use one port of its own for two ports of this frontend.
@@ -214,7 +214,7 @@ final class ClientMemory extends ChannelInboundHandlerAdapter {
    * Logs at most one line a minute, because clients can cause these lines as often as they like.
    */
   private void tell(String what) {
-    long now = Platform.SYSTEM.nanoTime();
+    long now = SystemPlatform.now();
     long told = toldNanos.get();
     if (now - told >= SILENT_NANOS && toldNanos.compareAndSet(told, now)) {
       LOG.warn(what);

@@ -1,9 +1,17 @@
 package parley.frontend.app;
 
+import com.google.common.collect.Maps;
 import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import parley.frontend.loop.Platform;
+import parley.frontend.loop.SystemPlatform;
+import parley.frontend.outbound.Network;
+import parley.frontend.outbound.NimbusSender;
+import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
 import parley.frontend.replicas.ReplicaChannels;
@@ -22,4 +30,33 @@ public record Environment(
     ReplicaChannels replicas,
     ReplicaChannels otherFrontends,
     Function<PushSettings, PushTransport> push,
-    Supplier<HTTPRequestSender> provider) {}
+    Supplier<HTTPRequestSender> provider) {
+  /**
+   * Uses real time, threads and sockets.
+   *
+   * @param port of all frontends. If the kernel chooses it (0), the others cannot be reached
+   */
+  static Environment ofThisMachine(
+      int host, Map<Integer, InetSocketAddress> stores, int port, Tls tls) {
+    EventLoopGroup thread = ReplicaChannels.newThread();
+    Map<Integer, InetSocketAddress> frontends =
+        Maps.transformValues(
+            Maps.filterKeys(stores, id -> id != host && port != 0),
+            store -> InetSocketAddress.createUnresolved(store.getHostString(), port));
+    return new Environment(
+        new SystemPlatform(thread),
+        new ReplicaChannels(thread, stores, tls.stores(), tls.hostName()),
+        new ReplicaChannels(thread, frontends, Tls.NONE.stores(), Tls.NONE.hostName()),
+        PushClient::new,
+        () -> new NimbusSender(Network.SYSTEM));
+  }
+
+  void close() {
+    replicas.close();
+    otherFrontends.close();
+    if (platform instanceof SystemPlatform system
+        && system.loopThread() instanceof EventLoopGroup thread) {
+      thread.shutdownGracefully();
+    }
+  }
+}

@@ -44,12 +44,9 @@ import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Platform;
 import parley.frontend.mastodon.MastodonApi;
 import parley.frontend.oidc.SingleSignOn;
-import parley.frontend.outbound.Network;
-import parley.frontend.outbound.NimbusSender;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.presence.LocalPresence;
-import parley.frontend.push.PushClient;
 import parley.frontend.push.PushSettings;
 import parley.frontend.replicas.Availability;
 import parley.frontend.replicas.ClusterTime;
@@ -107,12 +104,12 @@ public final class Frontend implements AutoCloseable {
   private static final int BROKEN_MS_MAX = 1_000;
 
   private final FrontendLoop loop;
-  private final ReplicaChannels channels;
+  private final Environment environment;
   private final AppliedTimeline timeline;
   private final CommandProducer producer;
   private final PrimaryLink primaryLink;
   private final Availability availability;
-  private final ReplicaChannels otherFrontends;
+
   private final Optional<HttpsPorts> httpsPorts;
   private final ServiceSockets serviceSockets;
   private final PushSender pushSender;
@@ -181,12 +178,7 @@ public final class Frontend implements AutoCloseable {
       Listener listener)
       throws IOException {
     this(
-        new Environment(
-            Platform.SYSTEM,
-            new ReplicaChannels(stores, tls.stores(), tls.hostName()),
-            otherFrontends(host, stores, listen.getPort()),
-            PushClient::new,
-            () -> new NimbusSender(Network.SYSTEM)),
+        Environment.ofThisMachine(host, stores, listen.getPort(), tls),
         host,
         stores,
         settings,
@@ -227,7 +219,8 @@ public final class Frontend implements AutoCloseable {
     clients = limits.newMemory();
     // After a post for everybody, each stream has a signal in the mailbox.
     loop = new FrontendLoop(platform, MAILBOX_TASKS + limits.connectionsMax(), listener::onBroken);
-    channels = environment.replicas();
+    this.environment = environment;
+    ReplicaChannels channels = environment.replicas();
     HostPictures pictures =
         new HostPictures(
             platform,
@@ -238,7 +231,7 @@ public final class Frontend implements AutoCloseable {
     EventDecoder decoder = new EventDecoder(new OutgoingMessages(), new HomeTimelineMessages());
     Replicas replicas = new Replicas(loop, host, channels.byHost(), silentMs);
     availability = new Availability(stores.size());
-    otherFrontends = environment.otherFrontends();
+
     httpsPorts = tls.ports();
     // This listener is the first, so that clients get a reset before any error, and retry
     // elsewhere.
@@ -404,21 +397,10 @@ public final class Frontend implements AutoCloseable {
     // Do this after the flush. A waiting client goes to the first frontend that says that it
     // serves.
     loop.atEndOfEachTurn(this::tellState);
-    OtherHosts others = new OtherHosts(loop, replicas, otherFrontends, availability);
+    OtherHosts others = new OtherHosts(loop, replicas, environment.otherFrontends(), availability);
     loop.every(Availability.TICK_MS, () -> others.tick(hasPrimary()));
     loop.every(RETRY_MS, channels::retryBroken);
     loop.every(TOKENS_MS, access::endExpired);
-  }
-
-  /** All frontends have the same port. If the kernel chooses it (0), the others' are unknown. */
-  private static ReplicaChannels otherFrontends(
-      int host, Map<Integer, InetSocketAddress> stores, int port) {
-    return new ReplicaChannels(
-        Maps.transformValues(
-            Maps.filterKeys(stores, id -> id != host && port != 0),
-            store -> InetSocketAddress.createUnresolved(store.getHostString(), port)),
-        Tls.NONE.stores(),
-        Tls.NONE.hostName());
   }
 
   private void listen(
@@ -623,8 +605,7 @@ public final class Frontend implements AutoCloseable {
     pushSender.close();
     signOn.ifPresent(SingleSignOn::close);
 
-    channels.close();
-    otherFrontends.close();
+    environment.close();
   }
 
   private void closePorts() {

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 import parley.common.Backoff;
 import parley.common.config.Settings;
 import parley.common.terminal.FileProblem;
-import parley.frontend.loop.Platform;
+import parley.frontend.loop.SystemPlatform;
 
 /**
  * Gets a certificate for this host, and renews it in time. The key never leaves the host. Clients
@@ -128,7 +128,7 @@ public final class CertificateRenewal {
       Challenges challenges,
       LongSupplier clusterMs) {
     Authority authority = new AcmeAuthority(settings, certificate.file().getParent(), challenges);
-    LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(Platform.SYSTEM.nanoTime());
+    LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(SystemPlatform.now());
     PublicCertificate.every(
         LOOK_S,
         new CertificateRenewal(certificate, authority, challenges, clusterMs, clockMs)::look);

@@ -7,12 +7,13 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import parley.concurrent.TurnScheduler;
 
 /**
  * Runs everything that touches the frontend's state on one thread. So this state needs no locks.
@@ -20,7 +21,7 @@ import java.util.random.RandomGenerator;
  * <p>One turn runs, in this order:
  *
  * <ol>
- *   <li>at most 1,024 waiting tasks;
+ *   <li>at most 1,024 waiting tasks, for about 10 ms;
  *   <li>the timers that are due;
  *   <li>each work ({@link #addWork}) once;
  *   <li>the tasks for the end of this turn ({@link #atEndOfTurn});
@@ -38,10 +39,13 @@ import java.util.random.RandomGenerator;
 public final class FrontendLoop implements Executor, AutoCloseable {
   private static final int TASKS_PER_TURN = 1_024;
 
+  /** The connections to the replicas are served between turns, and must not look silent. */
+  private static final long TASKS_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
+
   private final Platform platform;
   private final RandomGenerator random;
   private final int capacity;
-  private final Thread thread;
+  private final TurnScheduler turns = new TurnScheduler(this::scheduledTurn);
   private final Consumer<Throwable> onBroken;
   private final ConcurrentLinkedQueue<Runnable> mailbox = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waiting = new AtomicInteger();
@@ -50,7 +54,10 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   private final Set<Runnable> lastTasks = new LinkedHashSet<>();
   private final List<Runnable> flushes = new ArrayList<>();
   private long timersSet;
-  private volatile boolean parked;
+
+  /** The timer for which the next wake-up is set. */
+  private Timer awaited;
+
   private volatile boolean closed;
 
   /**
@@ -62,7 +69,6 @@ public final class FrontendLoop implements Executor, AutoCloseable {
     this.random = platform.newRandom();
     this.capacity = capacity;
     this.onBroken = onBroken;
-    this.thread = new Thread(this::run, "frontend-loop");
   }
 
   /** Hands the loop to its platform, which runs it from now on. */
@@ -71,8 +77,8 @@ public final class FrontendLoop implements Executor, AutoCloseable {
     platform.drive(this);
   }
 
-  void startThread() {
-    thread.start();
+  void runOn(ScheduledExecutorService thread) {
+    turns.start(thread);
   }
 
   /** Returns the monotonic time of the loop's timers. Any thread may call. */
@@ -93,14 +99,9 @@ public final class FrontendLoop implements Executor, AutoCloseable {
    */
   public boolean runUntilIdle() {
     boolean wasBusy = !closed && (!mailbox.isEmpty() || nanosToNextTimer() <= 0);
-    try {
-      boolean isBusy = wasBusy;
-      while (isBusy && !closed) {
-        isBusy = turn();
-      }
-    } catch (Throwable e) {
-      closed = true;
-      onBroken.accept(e);
+    boolean isBusy = wasBusy;
+    while (isBusy) {
+      isBusy = guardedTurn();
     }
     return wasBusy;
   }
@@ -109,15 +110,7 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    LockSupport.unpark(thread);
-    if (Thread.currentThread() == thread) {
-      return;
-    }
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    turns.close();
   }
 
   /** Adds a task. Tasks of one thread run in the order in which it added them. */
@@ -125,9 +118,7 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   public void execute(Runnable task) {
     waiting.incrementAndGet();
     mailbox.add(task);
-    if (parked) {
-      LockSupport.unpark(thread);
-    }
+    turns.wake();
   }
 
   /** Adds a task like {@link #execute}, or returns false if too many tasks wait. */
@@ -181,10 +172,23 @@ public final class FrontendLoop implements Executor, AutoCloseable {
     flushes.add(flush);
   }
 
-  private void run() {
-    while (!closed) {
-      runUntilIdle();
-      park();
+  private boolean scheduledTurn() {
+    boolean more = guardedTurn();
+    Timer next = timers.peek();
+    if (!more && !closed && next != null && next != awaited) {
+      awaited = next;
+      turns.wakeAfter(nanosToNextTimer());
+    }
+    return more;
+  }
+
+  private boolean guardedTurn() {
+    try {
+      return !closed && turn();
+    } catch (Throwable e) {
+      closed = true;
+      onBroken.accept(e);
+      return false;
     }
   }
 
@@ -205,7 +209,8 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   }
 
   private boolean runTasks() {
-    for (int i = 0; i < TASKS_PER_TURN; i++) {
+    long end = nanoTime() + TASKS_NANOS_MAX;
+    for (int i = 0; i < TASKS_PER_TURN && nanoTime() - end < 0; i++) {
       Runnable task = mailbox.poll();
       if (task == null) {
         return false;
@@ -226,16 +231,6 @@ public final class FrontendLoop implements Executor, AutoCloseable {
   private long nanosToNextTimer() {
     Timer next = timers.peek();
     return next == null ? Long.MAX_VALUE : next.due - nanoTime();
-  }
-
-  private void park() {
-    long pause = nanosToNextTimer();
-    parked = true;
-    // A thread that adds a task before it sees `parked` does not wake the loop. So look once more.
-    if (mailbox.isEmpty() && !closed && pause > 0) {
-      LockSupport.parkNanos(this, pause);
-    }
-    parked = false;
   }
 
   private record Timer(long due, long order, Runnable task) implements Comparable<Timer> {

@@ -9,8 +9,6 @@ import java.util.random.RandomGenerator;
  * work runs on their own thread, and time passes only when they say so. Any thread may call.
  */
 public interface Platform {
-  /** The clock and the threads of this JVM. */
-  Platform SYSTEM = new SystemPlatform();
 
   /** Returns monotonic time in nanoseconds. Only differences have a meaning. */
   long nanoTime();

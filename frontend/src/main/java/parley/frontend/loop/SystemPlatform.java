@@ -4,18 +4,40 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** The only class of the frontend that reads the JVM's clock. */
-final class SystemPlatform implements Platform {
+/**
+ * The clock and the threads of this JVM. No other class of the frontend reads that clock.
+ *
+ * <p>Any thread may call.
+ */
+public final class SystemPlatform implements Platform {
   private static final int IDLE_S = 10;
+
+  private final ScheduledExecutorService loopThread;
+
+  /** Takes the single thread on which the loop will run. */
+  public SystemPlatform(ScheduledExecutorService loopThread) {
+    this.loopThread = loopThread;
+  }
+
+  /** Returns that thread, which the caller shuts down after the loop. */
+  public ScheduledExecutorService loopThread() {
+    return loopThread;
+  }
+
+  /** Returns monotonic nanoseconds, for code that only runs with real sockets. */
+  public static long now() {
+    return System.nanoTime();
+  }
 
   @Override
   public long nanoTime() {
-    return System.nanoTime();
+    return now();
   }
 
   @Override
@@ -49,7 +71,7 @@ final class SystemPlatform implements Platform {
 
   @Override
   public void drive(FrontendLoop loop) {
-    loop.startThread();
+    loop.runOn(loopThread);
   }
 
   static ThreadFactory daemons(String name) {

@@ -6,6 +6,14 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.Map;
@@ -21,22 +29,38 @@ import parley.common.HostNameResolver;
 public final class ReplicaChannels implements AutoCloseable {
   private static final int CONNECT_TIMEOUT_MS = 1_000;
   private static final int MESSAGE_BYTES_MAX = 16 << 20;
+  private static final int WINDOW_BYTES = 4 << 20;
 
   private final SortedMap<Integer, ManagedChannel> channels = new TreeMap<>();
 
   /**
+   * @param thread from {@link #newThread}
    * @param addresses by host id; host names are resolved again at each connection attempt
    * @param credentials this host's certificate, and the authority that it trusts
    * @param name the name in the certificates of all hosts
    */
   public ReplicaChannels(
-      Map<Integer, InetSocketAddress> addresses, ChannelCredentials credentials, String name) {
-    this(Maps.transformValues(addresses, address -> open(address, credentials, name)));
+      EventLoopGroup thread,
+      Map<Integer, InetSocketAddress> addresses,
+      ChannelCredentials credentials,
+      String name) {
+    this(Maps.transformValues(addresses, address -> open(thread, address, credentials, name)));
   }
 
   /** Takes over channels that are open, by host id. */
   public ReplicaChannels(Map<Integer, ManagedChannel> open) {
     channels.putAll(open);
+  }
+
+  /**
+   * Creates the thread for channels. The frontend's loop shares it, so that commands and their
+   * answers need no handover.
+   */
+  public static EventLoopGroup newThread() {
+    return new MultiThreadIoEventLoopGroup(
+        1,
+        new DefaultThreadFactory("frontend-loop"),
+        Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   }
 
   /** Returns the channels by host id. */
@@ -62,10 +86,17 @@ public final class ReplicaChannels implements AutoCloseable {
   }
 
   private static ManagedChannel open(
-      InetSocketAddress address, ChannelCredentials credentials, String name) {
+      EventLoopGroup thread,
+      InetSocketAddress address,
+      ChannelCredentials credentials,
+      String name) {
     return NettyChannelBuilder.forTarget(
             HostNameResolver.target(address.getHostString() + ":" + address.getPort()), credentials)
         .overrideAuthority(name)
+        .eventLoopGroup(thread)
+        .channelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
+        // A fixed window turns off the pings with which gRPC measures the bandwidth.
+        .flowControlWindow(WINDOW_BYTES)
         .directExecutor()
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
         .keepAliveTime(10, TimeUnit.SECONDS)

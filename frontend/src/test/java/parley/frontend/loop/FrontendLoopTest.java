@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -111,13 +113,17 @@ class FrontendLoopTest {
   @Test
   @Tag("system")
   void itsOwnThreadWakesForTasksAndTimers() {
-    try (FrontendLoop real = new FrontendLoop(Platform.SYSTEM, 10, broken::add)) {
+    ScheduledExecutorService own =
+        Executors.newSingleThreadScheduledExecutor(SystemPlatform.daemons("frontend-loop"));
+    try (FrontendLoop real = new FrontendLoop(new SystemPlatform(own), 10, broken::add)) {
       real.start();
       for (int i = 0; i < 100; i++) {
         CompletableFuture<String> thread = new CompletableFuture<>();
         real.execute(() -> real.after(1, () -> thread.complete(Thread.currentThread().getName())));
         assertThat(thread.join()).isEqualTo("frontend-loop");
       }
+    } finally {
+      own.shutdown();
     }
   }
 }

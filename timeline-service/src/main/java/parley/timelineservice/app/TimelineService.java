@@ -202,7 +202,7 @@ final class TimelineService {
         readers,
         clock,
         access);
-    loop.start();
+    loop.start(rpcThreads.io());
     storage.reads().indexIn(process.folder().search(), Machine.LOCAL).start();
     keepPictures(
         pictures, storage, new PeerPictures(rpcThreads, peerAddresses, access), loop::status);

@@ -73,8 +73,8 @@ final class DiskThread implements AutoCloseable {
     try {
       queue.add(waiting);
       urgent += isUrgent ? 1 : 0;
-      // The thread wakes by itself for writes that are not urgent, once it knows of the first.
-      if (isUrgent || queue.size() == 1) {
+      // The thread wakes by itself for writes that are not urgent.
+      if (isUrgent) {
         changed.signal();
       }
     } finally {
@@ -142,12 +142,9 @@ final class DiskThread implements AutoCloseable {
 
   private void awaitWork() {
     try {
-      while (urgent == 0 && !closing && queue.isEmpty()) {
-        changed.await();
-      }
       long left = LAZY_NANOS;
-      while (urgent == 0 && !closing && left > 0) {
-        left = changed.awaitNanos(left);
+      while (urgent == 0 && !closing && (left > 0 || queue.isEmpty())) {
+        left = changed.awaitNanos(left > 0 ? left : LAZY_NANOS);
       }
     } catch (InterruptedException e) {
       throw new IllegalStateException("the disk thread is never interrupted", e);

@@ -58,6 +58,14 @@ public final class ReplicaDriver {
       return 0;
     }
 
+    /**
+     * Returns whether the newest commit should still wait for a proposal to announce it. To the
+     * others, that is a delayed heartbeat. The owner runs the effects again when the wait is over.
+     */
+    default boolean delaysCommitNotice() {
+      return false;
+    }
+
     /** Takes a message that had no effect, for a debug line. */
     default void ignored(Effect.Ignored ignored) {}
   }
@@ -160,7 +168,10 @@ public final class ReplicaDriver {
       List<Effect> effects = core.drain();
       effects.forEach(this::carryOut);
       openOrCloseService();
-      busy = proposeWaiting() || core.maybeTellCommitted() || !effects.isEmpty();
+      busy =
+          proposeWaiting()
+              || (!environment.delaysCommitNotice() && core.maybeTellCommitted())
+              || !effects.isEmpty();
     }
   }
 

@@ -2,14 +2,19 @@ package parley.timelineservice.replica;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.concurrent.TurnScheduler;
 import parley.log.Entry;
 import parley.timelineservice.paxos.AcceptedBatch;
 import parley.timelineservice.paxos.Effect;
@@ -23,9 +28,9 @@ import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.StateMachine;
 
 /**
- * Runs a replica on one thread. It takes the tasks of other threads, counts ticks, and lets the
- * {@link ReplicaDriver} carry out the effects. It halts the process if an invariant is broken or
- * the disk fails.
+ * Runs a replica on its network thread. It takes queued inputs, counts ticks, and lets the {@link
+ * ReplicaDriver} carry out the effects. It halts the process if an invariant is broken or the disk
+ * fails.
  */
 public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, AutoCloseable {
 
@@ -36,6 +41,8 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
    * small that it delays no heartbeat.
    */
   private static final int CHUNK_BYTES = 2 << 20;
+
+  private static final int INPUTS_PER_TURN = 256;
 
   private final ReplicaSettings settings;
   private final PeerCheck peerCheck;
@@ -48,10 +55,15 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
   private final ElectionLatch electionLatch;
   private final Executor readers;
   private final Halt halt;
-  private final Mailbox mailbox = new Mailbox();
+
+  /** Bounded by flow control: a stream requests further messages only as the loop takes them. */
+  private final Queue<Runnable> inputs = new ConcurrentLinkedQueue<>();
+
   private final ReplicaMetrics metrics = new ReplicaMetrics();
   private final CopyOnWriteArrayList<Runnable> statusListeners = new CopyOnWriteArrayList<>();
-  private final Thread thread = new Thread(this::run, "replica");
+  private final TurnScheduler turns = new TurnScheduler(this::takeTurn);
+
+  private final CommitNotices notices = new CommitNotices(System.nanoTime());
 
   private int logFormat;
   private boolean inLatchQueue;
@@ -66,7 +78,8 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
   private int lostPrimary;
 
   private final Set<Integer> copyingTo = new HashSet<>();
-  private boolean closing;
+  private Future<?> ticks;
+  private long noticeInNanos;
   private volatile ReplicaStatus status;
   private volatile long onlineNames;
 
@@ -101,41 +114,51 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
     this.halt = halt;
     diskThread =
         new DiskThread(
-            disk, writeNumber -> mailbox.put(() -> driver.onDurable(writeNumber)), metrics, halt);
+            disk, writeNumber -> add(() -> driver.onDurable(writeNumber)), metrics, halt);
     status = currentStatus();
     logFormat = timeline.format();
   }
 
-  /** Starts the loop and the disk thread. */
-  public void start() {
+  /** Starts the disk thread, and the loop on this single thread. */
+  public void start(ScheduledExecutorService thread) {
     peerCheck.requireKnown(logFormat);
     diskThread.start();
-    thread.start();
+    turns.start(thread);
+    // A late tick counts once. This replica's own pause must not look like silence of the others.
+    ticks =
+        thread.scheduleWithFixedDelay(
+            () -> add(() -> driver.tick(System.nanoTime())),
+            settings.tickMillis(),
+            settings.tickMillis(),
+            TimeUnit.MILLISECONDS);
   }
 
-  private void run() {
+  private boolean takeTurn() {
     try {
-      long tickNanos = TimeUnit.MILLISECONDS.toNanos(settings.tickMillis());
-      long nextTick = System.nanoTime() + tickNanos;
-      while (!closing) {
-        mailbox.take(nextTick - System.nanoTime()).forEach(Runnable::run);
-        long now = System.nanoTime();
-        if (now - nextTick >= 0) {
-          // Count one tick, however late it is. This replica's own pause must not look like silence
-          // of the others.
-          nextTick = now + tickNanos;
-          driver.tick(now);
-        }
-        settle();
+      for (int taken = 0; taken < INPUTS_PER_TURN && !inputs.isEmpty(); taken++) {
+        inputs.remove().run();
       }
+      settle();
     } catch (RuntimeException | Error e) {
+      turns.close();
       halt.halt("Host " + settings.host() + " stops: its replica broke a rule", e);
     }
+    return !inputs.isEmpty();
+  }
+
+  private void add(Runnable input) {
+    inputs.add(input);
+    turns.wake();
   }
 
   /** Carries out the effects of all inputs, then publishes the changes. */
   private void settle() {
     driver.runEffects();
+    if (noticeInNanos > 0) {
+      turns.wakeAfter(noticeInNanos);
+    } else {
+      turns.cancelAlarm();
+    }
     onlineNames = driver.onlineNames();
     queueOrLeave();
     advertise();
@@ -167,6 +190,15 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
     metrics.applied(chosen, System.nanoTime());
     sink.applied(applied, chosen.batch());
     diskThread.applied(applied);
+  }
+
+  @Override
+  public boolean delaysCommitNotice() {
+    long waitNanos =
+        core.isPrimary() ? notices.waitNanos(core.committedSlot(), System.nanoTime()) : 0;
+    // With a slot in flight, a proposal has just told the commit, or the pipeline is busy anyway.
+    noticeInNanos = core.underWay() == 0 ? waitNanos : 0;
+    return noticeInNanos > 0;
   }
 
   @Override
@@ -208,7 +240,7 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
     } catch (RuntimeException | Error e) {
       halt.halt("Cannot read the log", e);
     }
-    mailbox.put(() -> copyingTo.remove(request.to()));
+    add(() -> copyingTo.remove(request.to()));
   }
 
   // ------------------------------------------------------------------ leading
@@ -333,7 +365,7 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
 
   @Override
   public void onPeerLost(int host) {
-    mailbox.put(
+    add(
         () -> {
           if (host == lastPrimary) {
             lostPrimary = host;
@@ -344,31 +376,25 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
 
   @Override
   public void onStreamOpened(FrontendStream stream) {
-    mailbox.put(() -> driver.opened(stream));
+    add(() -> driver.opened(stream));
   }
 
   @Override
   public CompletableFuture<Void> onStreamMessage(FrontendStream stream, FromFrontend message) {
-    CompletableFuture<Void> taken = new CompletableFuture<>();
-    mailbox.put(
-        () -> {
-          driver.onMessage(stream, message);
-          taken.complete(null);
-        });
-    return taken;
+    return handIn(() -> driver.onMessage(stream, message));
   }
 
   @Override
   public void onStreamClosed(FrontendStream stream) {
-    mailbox.put(() -> driver.closed(stream));
+    add(() -> driver.closed(stream));
   }
 
   /**
    * Notes whether this host holds the latch, as far as ZooKeeper has told it. Any thread may call
-   * this, except the loop's own.
+   * this.
    */
   public void onLatch(boolean held) {
-    mailbox.put(() -> core.onLatch(held && inLatchQueue));
+    add(() -> core.onLatch(held && inLatchQueue));
   }
 
   /**
@@ -376,26 +402,17 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
    * alive. A hanging loop never completes it.
    */
   public CompletableFuture<Void> turn() {
-    CompletableFuture<Void> turned = new CompletableFuture<>();
-    mailbox.offer(() -> turned.complete(null));
-    return turned;
+    return handIn(() -> {});
   }
 
-  /**
-   * Hands a task to the loop. Drops it if the mailbox is full, since messages between replicas may
-   * be lost.
-   */
+  /** Returns a future that completes when the loop has run the task. */
   private CompletableFuture<Void> handIn(Runnable task) {
     CompletableFuture<Void> taken = new CompletableFuture<>();
-    boolean accepted =
-        mailbox.offer(
-            () -> {
-              task.run();
-              taken.complete(null);
-            });
-    if (!accepted) {
-      taken.complete(null);
-    }
+    add(
+        () -> {
+          task.run();
+          taken.complete(null);
+        });
     return taken;
   }
 
@@ -428,12 +445,8 @@ public final class ReplicaLoop implements Replica, ReplicaDriver.Environment, Au
   /** Ends the loop, writes what the disk thread still has, and waits for both. */
   @Override
   public void close() {
-    mailbox.put(() -> closing = true);
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("closing the replica is never interrupted", e);
-    }
+    ticks.cancel(false);
+    turns.close();
     diskThread.close();
   }
 }

@@ -7,15 +7,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sends the messages of a source, never faster than the receiver takes them. It reads from the
- * source only on threads that may block, one message at a time. While there is nothing to send, the
- * stream needs no thread.
+ * Sends the messages of a source, never faster than the receiver takes them. It reads one message
+ * at a time, on a reader thread if the source may block. While there is nothing to send, the stream
+ * needs no thread.
  */
 final class PacedStream<T> implements Runnable {
 
-  /**
-   * Yields the messages of a stream. May block on the disk. One reader thread at a time calls it.
-   */
+  /** Yields the messages of a stream. May block on the disk. One thread at a time calls it. */
   interface Source<T> {
 
     /** Returns the next message; empty if there is none now. */
@@ -23,6 +21,11 @@ final class PacedStream<T> implements Runnable {
 
     /** Returns whether {@link #next} will be empty for ever. The stream then ends. */
     boolean ended();
+
+    /** Returns whether all remaining messages are few, and in memory. */
+    default boolean isInMemory() {
+      return false;
+    }
   }
 
   /** How many messages to send in a row. Then other streams get the reader threads. */
@@ -49,6 +52,21 @@ final class PacedStream<T> implements Runnable {
     }
   }
 
+  /**
+   * Like {@link #wake}, but sends on this thread if the source will not block. Only the thread that
+   * adds to the source may call it.
+   */
+  void onAppended() {
+    if (wakes.getAndIncrement() != 0) {
+      return;
+    }
+    if (source.isInMemory()) {
+      run();
+    } else {
+      queue();
+    }
+  }
+
   private void queue() {
     try {
       readers.execute(this);
@@ -57,7 +75,7 @@ final class PacedStream<T> implements Runnable {
     }
   }
 
-  /** Takes one turn, on a reader thread. */
+  /** Takes one turn. */
   @Override
   public void run() {
     int seen = wakes.get();

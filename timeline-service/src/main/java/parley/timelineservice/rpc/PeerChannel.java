@@ -35,6 +35,7 @@ final class PeerChannel implements AutoCloseable {
             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
             .maxInboundMessageSize(maxMessageBytes)
+            .flowControlWindow(RpcSettings.WINDOW_BYTES)
             .directExecutor()
             .disableRetry()
             .build();

@@ -46,6 +46,7 @@ public final class RpcServer implements AutoCloseable {
             .bossEventLoopGroup(threads.io())
             .workerEventLoopGroup(threads.io())
             .channelFactory(() -> threads.listening(new ConnectionFilter(access)))
+            .flowControlWindow(RpcSettings.WINDOW_BYTES)
             .directExecutor()
             .maxInboundMessageSize(settings.maxMessageBytes())
             // If the network was cut, no packet ever tells that a peer has given up. So ask it.

@@ -36,6 +36,9 @@ public record RpcSettings(
    */
   public static final int KEEP_ALIVE_MILLIS = 15_000;
 
+  /** A fixed flow control window turns off the pings with which gRPC measures the bandwidth. */
+  static final int WINDOW_BYTES = 4 << 20;
+
   private static final int OTHER_BYTES = 4 << 20;
 
   public RpcSettings {

@@ -19,17 +19,17 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The threads for the network traffic of a process. {@code rpc-io} moves the bytes of all
- * connections, and {@code rpc-timer} runs short timed tasks. Nothing may block on either.
+ * connections and runs the replica's loop. {@code rpc-timer} runs short timed tasks. Nothing may
+ * block on either.
  */
 public final class RpcThreads implements AutoCloseable {
 
-  private static final int IO_THREADS = 2;
   private static final long SHUTDOWN_MILLIS = 1_000;
 
   private final boolean epoll = Epoll.isAvailable();
   private final EventLoopGroup io =
       new MultiThreadIoEventLoopGroup(
-          IO_THREADS,
+          1,
           new DefaultThreadFactory("rpc-io", true),
           epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
   private final ScheduledThreadPoolExecutor timer =
@@ -42,7 +42,8 @@ public final class RpcThreads implements AutoCloseable {
     timer.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
   }
 
-  EventLoopGroup io() {
+  /** Returns the single network thread. */
+  public EventLoopGroup io() {
     return io;
   }
 

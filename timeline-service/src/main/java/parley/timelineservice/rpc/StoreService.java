@@ -154,7 +154,7 @@ final class StoreService extends QueryService implements AutoCloseable {
             receiver,
             new TimelineSource(reads, runs, request.getFromIndex(), request.getFormat()),
             readers);
-    Runnable onChange = stream::wake;
+    Runnable onChange = stream::onAppended;
     Runnable leave = () -> publisher.removeChangeListener(onChange);
     receiver.setOnReadyHandler(stream::wake);
     receiver.setOnCancelHandler(leave);

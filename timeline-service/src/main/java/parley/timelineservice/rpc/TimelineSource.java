@@ -7,6 +7,9 @@ import parley.timelineservice.state.TimelineReads;
 /** Yields the applied timeline from an index on, without gaps and without end. */
 final class TimelineSource implements PacedStream.Source<Applied> {
 
+  /** Encoding more commands takes longer than waking a reader thread. */
+  private static final int INLINE_COMMANDS_MAX = 128;
+
   private final TimelineReads reads;
   private final EncodedRunCache runs;
   private final int frontendFormat;
@@ -46,5 +49,10 @@ final class TimelineSource implements PacedStream.Source<Applied> {
   @Override
   public boolean ended() {
     return false;
+  }
+
+  @Override
+  public boolean isInMemory() {
+    return reads.appliedIndex() - nextIndex < INLINE_COMMANDS_MAX && reads.isInMemory(nextIndex);
   }
 }

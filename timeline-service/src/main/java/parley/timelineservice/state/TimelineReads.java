@@ -47,6 +47,13 @@ public interface TimelineReads {
   Run run(long fromIndex, int maxBytes);
 
   /**
+   * Returns whether {@link #run} needs no disk from this index on, until the next slot is applied.
+   */
+  default boolean isInMemory(long fromIndex) {
+    return false;
+  }
+
+  /**
    * A post and its index in the timeline.
    *
    * @param boost the boost at this index, if the post itself is elsewhere

@@ -166,6 +166,11 @@ public final class StoredTimeline implements TimelineReads {
     return run(fromIndex, run.toByteArray());
   }
 
+  @Override
+  public boolean isInMemory(long fromIndex) {
+    return fromIndex > database.stored().progress().appliedIndex();
+  }
+
   /** Puts in the texts of edits. Ends early if they add too much. */
   private Run run(long firstIndex, byte[] stored) {
     List<Entry> entries = EntryCodec.decode(stored);

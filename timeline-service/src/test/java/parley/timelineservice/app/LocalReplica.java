@@ -151,7 +151,7 @@ final class LocalReplica implements AutoCloseable {
             readers,
             clock,
             EVERYBODY);
-    loop.start();
+    loop.start(threads.io());
     keeper.start();
   }
 

@@ -59,6 +59,12 @@ public final class SearchIndexer implements AutoCloseable {
   private static final long LONG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long SHORT_PAUSE_NANOS = TICK_NANOS;
 
+  /**
+   * A shorter gap does not end a burst. The indexer would be at full speed when the next wave
+   * arrives.
+   */
+  private static final long LULL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private static final int NOTABLE_LAG = 10_000;
 
   private final Path folder;
@@ -91,6 +97,7 @@ public final class SearchIndexer implements AutoCloseable {
   private long sampledIndex;
   private long addedNanos;
   private long pauseNanos;
+  private long calmNanos;
 
   /** Creates an indexer that touches no file before its first step. */
   public SearchIndexer(
@@ -107,6 +114,7 @@ public final class SearchIndexer implements AutoCloseable {
     retryNanos = machine.nanoTime();
     sampledNanos = retryNanos;
     addedNanos = retryNanos;
+    calmNanos = retryNanos;
     cleanNanos = retryNanos;
     sampledIndex = reads.appliedIndex();
   }
@@ -188,16 +196,19 @@ public final class SearchIndexer implements AutoCloseable {
     long nanos = machine.nanoTime() - sampledNanos;
     if (nanos >= TICK_NANOS) {
       long commands = reads.appliedIndex() - sampledIndex;
-      pauseNanos = pauseFor(commands * 1e9 / nanos, machine.idleProcessors());
       sampledNanos += nanos;
+      pauseNanos = pauseFor(commands * 1e9 / nanos, machine.idleProcessors());
       sampledIndex += commands;
       requireFree(FREE_BYTES_MIN);
     }
   }
 
   /** The machine's load stands for reads, because they may run in any of its processes. */
-  private static long pauseFor(double commandRate, double idleProcessors) {
+  private long pauseFor(double commandRate, double idleProcessors) {
     if (commandRate > BUSY_RATE && idleProcessors < 1) {
+      calmNanos = sampledNanos + LULL_NANOS;
+    }
+    if (sampledNanos - calmNanos < 0) {
       return LONG_PAUSE_NANOS;
     }
     return idleProcessors < IDLE_PROCESSORS_MIN ? SHORT_PAUSE_NANOS : 0;

@@ -70,12 +70,18 @@ public final class RollbackGuard implements AutoCloseable {
     records.merge(incarnation, durable, Math::max);
   }
 
-  public synchronized void save() throws IOException {
+  /** Writes the numbers. A disk that hangs here does not block {@link #heard}. */
+  public void save() throws IOException {
+    synchronized (file) {
+      file.write(encode(), 0);
+    }
+  }
+
+  private synchronized ByteBuffer encode() {
     ByteBuffer buffer = ByteBuffer.allocate(size(records.size()));
     buffer.putInt(records.size());
     records.forEach((incarnation, durable) -> buffer.putLong(incarnation).putLong(durable));
-    buffer.putInt(crc(buffer)).flip();
-    file.write(buffer, 0);
+    return buffer.putInt(crc(buffer)).flip();
   }
 
   private void read() throws IOException {

@@ -411,10 +411,11 @@ class SearchIndexerTest {
     idleProcessors = 0.5;
     postMany(8_000);
     pass(10);
+    // The first four seconds still belong to the burst.
     for (int second = 0; second < 10; second++) {
       passSecond();
     }
-    assertThat(onDisk("FILLE")).isEqualTo(10 * 256);
+    assertThat(onDisk("FILLE")).isEqualTo(6 * 256);
 
     idleProcessors = 0.9;
     passSecond();
@@ -429,5 +430,17 @@ class SearchIndexerTest {
       pass(10);
     }
     assertThat(onDisk("FILLE")).isEqualTo(2 * 256);
+  }
+
+  @Test
+  void aLullDoesNotEndABurst() throws IOException {
+    idleProcessors = 0;
+    postMany(3_000);
+    pass(10);
+    idleProcessors = 2;
+    passSecond();
+    assertThat(onDisk("FILLE")).isZero();
+    pass(10);
+    assertThat(onDisk("FILLE")).isEqualTo(3_000);
   }
 }

@@ -1,0 +1,2 @@
+/** Runs the loops of replicas and frontends. Depends only on the JDK. */
+package parley.concurrent;
