@@ -11,6 +11,7 @@ import parley.acceptance.cluster.HostProbe;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.ServiceProcess;
+import parley.common.config.ProcessKind;
 
 /**
  * Hosts that hold a {@link Dataset}. Each start begins from a copy of the loaded data, so no build
@@ -33,26 +34,31 @@ final class LoadedCluster {
   }
 
   /**
-   * Stops the hosts, announces an observer, and deletes the data, whose format may be too new for a
-   * baseline.
+   * Founds the cluster anew in a build's log format, stops it, and announces an observer.
    *
    * @param indexes false to build no search index before a {@link #burst}
    */
-  void configure(boolean indexes) throws IOException, InterruptedException {
+  void configure(Path build, boolean indexes) throws IOException, InterruptedException {
     hosts.stop();
-
-    Files.writeString(
-        hosts.conf().resolve("zoo.cfg"),
-        "server.%s=%s:2888:3888:observer\n".formatted(OBSERVER, hosts.address(OBSERVER)),
-        StandardOpenOption.APPEND);
     for (int host = 1; host <= LocalCluster.COUNT; host++) {
       hosts.loseDisk(host);
+      hosts.install(host, build);
       if (!indexes) {
         // A host retries each second while a file is in the folder's place.
         Files.createDirectories(searchFolder(host).getParent());
         Files.createFile(searchFolder(host));
       }
     }
+    // The format rises only while all announced hosts run.
+    hosts.start();
+    Path log = hosts.log(ProcessKind.TIMELINE_SERVICE, hosts.awaitPrimary());
+    PATIENCE.await(
+        "the log has its format", () -> Files.readString(log).contains("The log is of format"));
+    hosts.stop();
+    Files.writeString(
+        hosts.conf().resolve("zoo.cfg"),
+        "server.%s=%s:2888:3888:observer\n".formatted(OBSERVER, hosts.address(OBSERVER)),
+        StandardOpenOption.APPEND);
     save();
   }
 

@@ -171,7 +171,7 @@ public final class Reading {
 
   private Table measureBriefly() throws IOException, InterruptedException {
     Path postgres = findPostgres();
-    cluster.configure(false);
+    cluster.configure(plan.baseline.orElse(plan.home), false);
     measureBuilds(plan.posts, EnumSet.complementOf(EnumSet.of(Workload.PAGE_MIX, Workload.KILL)));
     measurePostgres(postgres, List.of("merge"));
     return pageTable;
@@ -179,7 +179,7 @@ public final class Reading {
 
   private Result measure() throws IOException, InterruptedException {
     Path postgres = findPostgres();
-    cluster.configure(true);
+    cluster.configure(plan.baseline.orElse(plan.home), true);
     for (int posts : List.of(plan.posts / GROWTH, plan.posts)) {
       measureBuilds(posts, EnumSet.allOf(Workload.class));
       measurePostgres(postgres, Postgres.QUERIES);
