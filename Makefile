@@ -62,7 +62,7 @@ target/keycloak:
 	  -DoutputDirectory=target -Dmdep.overWriteReleases
 	mv target/keycloak-$(KEYCLOAK) $@
 
-evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,reading,streams (the default) for design/evaluation.md in under an hour; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder also measures another build
+evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,reading,streams (the default) for design/evaluation.md in under an hour; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages or ordinary with another build
 	@$(if $(findstring reading,$(or $(EXPERIMENTS),reading))$(findstring pages,$(EXPERIMENTS)),scripts/install_tools.sh evaluation)
 	@$(if $(findstring faults,$(EXPERIMENTS)),scripts/install_tools.sh faults)
 	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \

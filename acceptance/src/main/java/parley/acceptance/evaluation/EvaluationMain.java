@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
       "  followers  when the last follower has the last post, by number and interval",
       "  kills      the same while a process is killed",
       "  writes     writes per second, against etcd",
-      "  ordinary   writes, delivery at 1,000 posts a second, and a burst",
+      "  ordinary   writes, delivery and a burst, in turn with the baseline",
       "  growth     what hosts hold, by number of posts",
       "  reading    pages per second, against PostgreSQL, and at an observer",
       "  pages      the main rows of reading, at one size",
@@ -99,7 +99,9 @@ final class EvaluationMain implements Callable<Integer> {
   @Option(
       names = "--baseline",
       paramLabel = "DIR",
-      description = "Another built Parley, which is measured too; of the faults, only clients-*.")
+      description =
+          "Another built Parley, which reading, pages, ordinary and the faults clients-* also"
+              + " measure.")
   private Path baseline;
 
   @Option(names = "--trace", paramLabel = "FILE", description = "What is replayed.")
@@ -133,7 +135,10 @@ final class EvaluationMain implements Callable<Integer> {
     experiments.put("followers", (hosts, report) -> Deliveries.followers(hosts, report, seconds));
     experiments.put("kills", (hosts, report) -> Kills.run(hosts, report, seconds));
     experiments.put("writes", (hosts, report) -> Writes.againstEtcd(hosts, report, seconds));
-    experiments.put("ordinary", (hosts, report) -> Writes.ordinary(hosts, report, seconds));
+    experiments.put(
+        "ordinary",
+        (hosts, report) ->
+            OrdinaryLoads.run(hosts, baseline == null ? home : baseline, report, seconds));
     experiments.put("growth", (hosts, report) -> Writes.growth(hosts, report, largest));
     experiments.put("reading", this::reading);
     experiments.put(
@@ -167,31 +172,16 @@ final class EvaluationMain implements Callable<Integer> {
         good &= faults.measure(home, Optional.ofNullable(baseline), spec.commandLine());
         continue;
       }
-      if (baseline != null
-          && !List.of("reading", "pages").contains(name)) { // Those share their data.
-        report.say("the baseline");
-        run(
-            name,
-            experiments.get(name),
-            baseline,
-            new Report(folder.resolve("baseline"), report.progress()));
-        report.say("this build");
+      try (LocalCluster hosts = LocalCluster.create(home)) {
+        if (!List.of("pages", "ordinary").contains(name)) { // They start their own builds.
+          hosts.start();
+          hosts.awaitServing();
+          Fanout.warmUp(hosts::frontend);
+        }
+        experiments.get(name).run(hosts, report);
       }
-      run(name, experiments.get(name), home, report);
     }
     return good ? 0 : 1;
-  }
-
-  private static void run(String name, Experiment experiment, Path build, Report report)
-      throws IOException, InterruptedException {
-    try (LocalCluster hosts = LocalCluster.create(build)) {
-      if (!name.equals("pages")) { // It starts its own builds.
-        hosts.start();
-        hosts.awaitServing();
-        Fanout.warmUp(hosts::frontend);
-      }
-      experiment.run(hosts, report);
-    }
   }
 
   private Reading.Plan readingPlan() {

@@ -18,9 +18,9 @@ import parley.common.config.ProcessKind;
 final class Writes {
   static final int SMALLEST = 100_000;
 
-  private static final List<Integer> CLIENTS = List.of(1, 10, 100, 1_000);
+  static final List<Integer> CLIENTS = List.of(1, 10, 100, 1_000);
   private static final int REPETITIONS = 5;
-  private static final int AUTHORS = 6;
+  static final int AUTHORS = 6;
 
   private Writes() {}
 
@@ -67,20 +67,6 @@ final class Writes {
                 "writes per second")
             .line("Parley", table.column(0), table.column(2))
             .line("etcd", table.column(0), table.column(1)));
-  }
-
-  /** Adds delivery at 1,000 posts a second, and a burst, to {@link #againstEtcd}. */
-  static void ordinary(LocalCluster hosts, Report report, double seconds)
-      throws IOException, InterruptedException {
-    Table table = new Table("delivered/s", "median, ms", "99 %, ms");
-    for (int i = 0; i < REPETITIONS; i++) {
-      table.row(Deliveries.latency("run" + i, 1_000, hosts::frontend, seconds / 2).toArray());
-    }
-    report.add("delivery", table);
-    againstEtcd(hosts, report, seconds);
-    try (Posting posting = new Posting(hosts, "burst")) {
-      report.say("a burst: %,.0f posts a second", post(posting.outboxes(AUTHORS), SMALLEST));
-    }
   }
 
   private static double perSecond(List<PauseMeter> runs) {
@@ -139,8 +125,7 @@ final class Writes {
   }
 
   /** Posts as fast as possible, and returns how many posts a second that was. */
-  private static double post(List<Outbox> outboxes, int posts)
-      throws IOException, InterruptedException {
+  static double post(List<Outbox> outboxes, int posts) throws IOException, InterruptedException {
     long startedAt = System.nanoTime();
     try {
       for (int number = 0; number < posts; number++) {
