@@ -181,6 +181,9 @@ final class PeerLink implements AutoCloseable {
 
   /** Plans the next introduction, in place of the one planned before. */
   private void introduceIn(long millis) {
+    if (closed) {
+      return; // the timer may have ended too
+    }
     if (planned != null) {
       planned.cancel();
     }

@@ -168,6 +168,28 @@ class PeerLinksTest {
   }
 
   @Test
+  void aClosedLinkPlansNothingAfterALateAnswer() throws IOException {
+    Map<Integer, String> peers = Map.of(2, address + ":" + startPeer(0));
+    ClusterClock clock = FakeHost.clock(1);
+    CompletableFuture<Runnable> answer = new CompletableFuture<>();
+    links =
+        new PeerLinks(
+            threads,
+            FakePast.history(1),
+            answer::complete,
+            peers,
+            MAX_MESSAGE,
+            clock,
+            FakeHost.EVERYBODY);
+    soon().until(answer::isDone);
+
+    links.close();
+    answer.join().run();
+
+    assertThat(threads.timer().shutdownNow()).isEmpty();
+  }
+
+  @Test
   void hostThatIsNoPeerIsRefused() {
     links = links(Map.of());
     assertThatThrownBy(() -> links.send(9, fetch(1))).hasMessageContaining("Host 9");
