@@ -170,7 +170,6 @@ class PeerLinksTest {
   @Test
   void aClosedLinkPlansNothingAfterALateAnswer() throws IOException {
     Map<Integer, String> peers = Map.of(2, address + ":" + startPeer(0));
-    ClusterClock clock = FakeHost.clock(1);
     CompletableFuture<Runnable> answer = new CompletableFuture<>();
     links =
         new PeerLinks(
