@@ -10,7 +10,7 @@ const REFRESH_MS = 60_000;
 /** The standings of a user whose token works. */
 const STANDINGS = ['MEMBER', 'WAITING', 'ADMINISTRATOR'];
 
-/** The last answer of GetCommunity. It is empty before the first one. */
+/** @type {Record<string, any>} The last answer of GetCommunity. It is empty before the first one. */
 export let community = {};
 
 let asked = 0;

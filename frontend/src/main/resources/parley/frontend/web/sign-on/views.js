@@ -30,7 +30,7 @@ export function signOnButton(destination) {
       const link = {
         class: 'button primary',
         href: recall(SIGNED_OUT) ? '/oidc/start?prompt=login' : '/oidc/start',
-        target: '_self', // app.js leaves such links to the browser
+        target: '_self', // the router leaves such links to the browser
         'data-action': 'sign-on',
         onclick: () => setDestination(destination),
       };

@@ -1,0 +1,138 @@
+/** Draws everything around the view: the title, the navigation with its counts, the connection notice and the theme. */
+import { access, administers, community, isClosed, maySignUp, publicTitle, toDecide } from '../community.js';
+import { badge, drawCount, h, icon } from '../dom.js';
+import { drawGroups } from '../group/labels.js';
+import { t } from '../i18n/translate.js';
+import { inbox } from '../inbox.js';
+import { connection } from '../net.js';
+import { hear, me } from '../session.js';
+import { recall } from '../storage.js';
+
+/** @type {import('./routes.js').View | undefined} */
+let shown;
+/** @type {((name: string) => Element) | undefined} */
+let avatar;
+let waiting = 0;
+
+/** Returns an element of index.html. @param {string} selector */
+const part = selector => /** @type {HTMLElement} */ (document.querySelector(selector));
+
+/** @param {import('./routes.js').View} view the view that has entered the page */
+export function drawAround(view) {
+  shown = view;
+  drawCommunity();
+}
+
+/** Shows the reader's avatar from now on. Its module loads later than this one. @param {typeof avatar} create */
+export function useAvatars(create) {
+  avatar = create;
+  drawSession();
+}
+
+/** @param {number} count the posts that wait to be shown on Home */
+export function drawWaiting(count) {
+  waiting = count;
+  drawNavigation();
+}
+
+function drawNavigation() {
+  const here = location.pathname === '/' && !me() ? '/public' : location.pathname.replace(/^(\/messages)\/.*/, '$1');
+  document.title = `${waiting ? `(${waiting}) ` : ''}${shown?.title ?? 'Parley'} · ${community.name || 'Parley'}`;
+  for (const link of document.querySelectorAll('#navigation a, .bar a')) {
+    const current = link.getAttribute('href') === here;
+    link.toggleAttribute('aria-current', current);
+    if (current) {
+      link.setAttribute('aria-current', 'page');
+    }
+  }
+  part('#waiting').textContent = badge(waiting);
+}
+
+/** @param {string} attribute @param {number} number @param {'open'} [kind] */
+function drawNumber(attribute, number, kind) {
+  for (const element of document.querySelectorAll(`[${attribute}]`)) {
+    element.setAttribute(attribute, String(number));
+    drawCount(element, number, kind);
+  }
+}
+
+function drawInbox() {
+  drawNumber('data-unread', inbox.unread);
+  drawNumber('data-unread-talks', inbox.unreadTalks);
+}
+
+/** Updates all that depends on the community. The classes of the body show and hide buttons, also in kept views. */
+function drawCommunity() {
+  const { classList } = document.body;
+  classList.toggle('outside', access() !== 'reader');
+  classList.toggle('closed', isClosed());
+  classList.toggle('no-sign-up', !maySignUp());
+  classList.toggle('starting', !shown);
+  classList.toggle('administers', administers());
+  classList.toggle('administered', community.administrators?.length > 0);
+  part('.brand bdi').textContent = community.name || 'Parley';
+  for (const line of document.querySelectorAll('[data-audience]')) {
+    Reflect.get(line, 'draw')();
+  }
+  const everyone = part('#navigation [href="/public"]');
+  if (everyone.textContent !== publicTitle()) {
+    everyone.replaceChildren(icon(isClosed() ? 'everyone' : 'public'), h('span', {}, publicTitle()));
+  }
+  drawGroups();
+  drawNumber('data-to-decide', toDecide(), 'open');
+  drawNavigation();
+}
+
+/** Shows a notice only when no host answers. A switch to another host needs nobody's attention. */
+function drawConnection() {
+  const notice = part('#connection');
+  if (notice.dataset.state !== connection.state) {
+    notice.dataset.state = connection.state;
+    notice.textContent = connection.state === 'cut' ? t('No connection, retrying…') : '';
+  }
+}
+
+/** Applies the reader's theme, or the system's. */
+function applyTheme() {
+  const theme = recall('theme');
+  if (theme) {
+    document.documentElement.dataset.theme = theme;
+  } else {
+    delete document.documentElement.dataset.theme;
+  }
+}
+
+function drawSession() {
+  const name = me();
+  document.body.classList.toggle('signed-in', Boolean(name));
+  const you = part('#you');
+  you.setAttribute('href', name ? `/@${name}` : '/login');
+  you.replaceChildren(
+    name && avatar ? avatar(name) : icon('you'),
+    h('span', { dir: name ? 'ltr' : null }, name ? h('bdi', {}, name) : t('Sign in')),
+  );
+}
+
+part('.skip').addEventListener('click', event => {
+  event.preventDefault();
+  event.stopPropagation();
+  part('main').querySelector('h1')?.focus();
+});
+
+hear({
+  theme: applyTheme,
+  connection: drawConnection,
+  inbox: drawInbox,
+  groups: drawCommunity,
+  community: drawCommunity,
+  session: () => {
+    waiting = 0;
+    queueMicrotask(drawSession); // after people.js has forgotten what the previous reader knew
+    drawCommunity();
+  },
+});
+
+applyTheme();
+drawSession();
+drawInbox();
+drawConnection();

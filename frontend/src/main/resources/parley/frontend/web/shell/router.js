@@ -1,0 +1,275 @@
+/** Shows the view for the page's address, follows links, and restores the reader's position after the back button. */
+import { access, communityKnown } from '../community.js';
+import { h, say, soon } from '../dom.js';
+import { groupsKnown } from '../group/memberships.js';
+import { t } from '../i18n/translate.js';
+import { listen } from '../inbox.js';
+import { hear, isNewcomer, me, setNewcomer, tell } from '../session.js';
+import { LoadError, load, loadAll, restart } from './modules.js';
+import { drawAround, drawWaiting, useAvatars } from './navigation.js';
+import { isEntrance, routeOf } from './routes.js';
+
+/** @typedef {import('./routes.js').View & {address?: string, y?: number}} View */
+
+const KEPT_VIEWS = 8;
+const RESTING_MS = 200;
+
+export const main = /** @type {HTMLElement} */ (document.querySelector('main'));
+/** @type {Map<string, View>} by address, for the back button. The last one shown is at the end */
+const views = new Map();
+/** @type {View | undefined} */
+export let shown;
+let going = 0;
+/** @type {string | undefined} the reader's access to the community when the last view was made */
+export let madeFor;
+/** @type {typeof import('./reading.js') | undefined} set once a view has needed it */
+export let reading;
+/** @type {string | undefined} the address at which a new member is being welcomed. The welcome outlasts a redraw */
+let welcomedAt;
+
+/** @param {string} address */
+function drop(address) {
+  views.get(address)?.end?.();
+  views.delete(address);
+}
+
+/** @param {URL | Location} url */
+const addressOf = url => url.pathname + url.search;
+
+/** Stores the reader's position in the browser's history, for the back button and for a reload. */
+function leaveMark() {
+  if (shown?.address === addressOf(location)) {
+    history.replaceState({ y: scrollY, place: scrollY > 200 ? shown.feed?.place : null }, '');
+  }
+}
+
+async function loadReading() {
+  if (!reading) {
+    reading = await load('reading');
+    useAvatars(reading.avatar);
+  }
+}
+
+/**
+ * Waits for the community and the reader's groups. They decide which view a visitor or a new member gets. Other views
+ * wait only briefly, and so does the cluster's status, which matters most when hosts do not answer.
+ *
+ * @param {URL} url
+ */
+function settingsKnown(url) {
+  const known = Promise.all([communityKnown(), groupsKnown()]);
+  return (me() && !isNewcomer()) || url.pathname === '/cluster' ? Promise.race([known, soon()]) : known;
+}
+
+/** Shows the welcome above a new member's first view. @param {View} view */
+function drawWelcome(view) {
+  const isFirst = isNewcomer() && madeFor === 'reader' && !isEntrance(location) && !document.hidden;
+  if (!reading || (!isFirst && welcomedAt !== view.address)) {
+    welcomedAt = undefined;
+    return;
+  }
+  setNewcomer(false);
+  welcomedAt = view.address;
+  const card = reading.welcome(view.element, () => {
+    welcomedAt = undefined;
+  });
+  main.prepend(card);
+  card.querySelector('h2').focus({ preventScroll: true });
+}
+
+/**
+ * @param {Error & {status?: number}} error
+ * @param {() => void} retry
+ * @returns {View}
+ */
+function errorView(error, retry) {
+  const missing = error.status === 404;
+  const title = missing ? t('Page not found') : t('Something went wrong');
+  const element = h(
+    'div',
+    {},
+    h('h1', { tabindex: '-1' }, title),
+    h('p', {}, missing ? t('The link may be wrong, or what it led to was deleted.') : error.message),
+    missing ? h('a', { class: 'button', href: '/' }, t('Go to Home')) : h('button', { onclick: retry }, t('Try again')),
+  );
+  return { title, element, passing: true };
+}
+
+/**
+ * Shows the view of an address. With `back`, the view is as the reader left it, if it is still kept.
+ *
+ * @param {URL} url
+ * @param {{back?: boolean, place?: unknown}} [options]
+ * @returns {Promise<void>}
+ */
+export async function show(url, { back = false, place } = {}) {
+  const address = addressOf(url);
+  const turn = ++going;
+  if (!back && address !== '/') {
+    drop(address);
+  }
+  let view = views.get(address);
+  const y = view?.y ?? 0;
+  if (!view) {
+    main.setAttribute('aria-busy', 'true');
+    try {
+      await Promise.all([settingsKnown(url), me() && loadReading()]);
+      if (turn !== going) {
+        return;
+      }
+      if (reading && address === '/' && isNewcomer() && access() === 'reader') {
+        listen(); // in place of the home timeline
+        return go(reading.landingAddress(), { replace: true });
+      }
+      madeFor = access();
+      const [name, create] = routeOf(url, { place, go, onwaiting: drawWaiting });
+      const [module] = await Promise.all([load(name), name !== 'entrance' && loadReading()]);
+      if (turn !== going) {
+        return;
+      }
+      view = await create(module);
+      await Promise.race([view.ready ?? view.feed?.ready, soon()]);
+    } catch (error) {
+      const retry = () =>
+        error instanceof LoadError ? restart().catch(({ message }) => say(message)) : show(url, { place });
+      // The first view never restarts the page by itself, because a broken module would do so without end.
+      if (error instanceof LoadError && shown && turn === going) {
+        retry();
+      }
+      view = errorView(/** @type {Error} */ (error), retry);
+    }
+    if (turn !== going) {
+      view.end?.();
+      return;
+    }
+  }
+  views.delete(address);
+  if (!view.passing) {
+    views.set(address, view);
+  }
+  [...views.keys()]
+    .filter(key => key !== '/')
+    .slice(0, -KEPT_VIEWS)
+    .forEach(drop);
+  if (shown) {
+    shown.y = scrollY;
+  }
+  shown = Object.assign(view, { address });
+  reading?.refresh(view.element);
+  main.removeAttribute('aria-busy');
+  main.replaceChildren(view.element);
+  scrollTo({ top: y, behavior: 'instant' });
+  view.element.querySelector('h1')?.focus({ preventScroll: true });
+  drawWelcome(view);
+  view.shown?.();
+  drawAround(view);
+  if (me()) {
+    loadAll()
+      .then(() => load('offline'))
+      .then(({ savePage }) => savePage())
+      .catch(error => console.info('The page is not saved for outages.', error));
+  }
+}
+
+/** Makes the view again, and all others when the reader returns to them. */
+function redraw() {
+  [...views.keys()].forEach(drop);
+  show(new URL(location.href));
+}
+
+/** Takes away all that was shown to the previous reader, or under the previous access. */
+export function changeReader() {
+  welcomedAt = undefined;
+  madeFor = access();
+  for (const dialog of document.querySelectorAll('dialog')) {
+    dialog.close();
+  }
+  if (me() && isEntrance(location)) {
+    [...views.keys()].forEach(drop);
+  } else {
+    main.replaceChildren();
+    redraw();
+  }
+}
+
+/** Goes to an address of this page. With `replace`, the back button skips the present one. @param {string} address */
+export function go(address, { replace = false } = {}) {
+  const url = new URL(address, location.href);
+  if (url.href === location.href && shown) {
+    shown.feed?.reveal();
+    scrollTo({ top: 0 });
+    return;
+  }
+  leaveMark();
+  history[replace ? 'replaceState' : 'pushState'](null, '', url);
+  show(url);
+}
+
+/** Opens the post or person of an article. @param {Element | null} article */
+export function openArticle(article) {
+  const address = article?.getAttribute('data-opens');
+  if (address && address !== location.pathname) {
+    go(address);
+  }
+}
+
+addEventListener('click', event => {
+  if (event.button !== 0 || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) {
+    return;
+  }
+  const target = /** @type {Element} */ (event.target);
+  const link = /** @type {HTMLAnchorElement | null} */ (target.closest('a[href]'));
+  if (link?.origin === location.origin && !link.target) {
+    event.preventDefault();
+    go(link.href);
+  } else if (!link && !target.closest('button, form') && getSelection()?.isCollapsed) {
+    openArticle(target.closest('article')); // no text is selected
+  }
+});
+addEventListener('submit', event => {
+  const form = /** @type {HTMLFormElement} */ (event.target);
+  if (form.matches('form.search')) {
+    event.preventDefault();
+    go(`${form.action}?${new URLSearchParams(/** @type {string[][]} */ ([...new FormData(form)]))}`);
+  }
+});
+addEventListener('popstate', event => show(new URL(location.href), { back: true, place: event.state?.place }));
+// Store the position while the reader rests. When the page is left, some browsers store nothing more.
+let resting = 0;
+addEventListener(
+  'scroll',
+  () => {
+    clearTimeout(resting);
+    resting = setTimeout(leaveMark, RESTING_MS);
+  },
+  { passive: true },
+);
+history.scrollRestoration = 'manual';
+
+/** @type {Record<string, (event: CustomEvent) => void>} */
+const listeners = {
+  open: ({ detail: address }) => go(address), // the reader has tapped a notification
+  home: () => drop('/'), // the home timeline has other posts now
+  membership: ({ detail: group }) => {
+    if (shown && shown.group === group && shown.address === addressOf(location)) {
+      redraw();
+    } else {
+      tell('outdated');
+    }
+  },
+  outdated: () => [...views.keys()].filter(address => address !== shown?.address).forEach(drop),
+  redraw: ({ detail: address }) => (address ? go(address, { replace: true }) : redraw()),
+  removed: ({ detail }) => {
+    if (location.pathname === `/@${detail.author}/${detail.index}`) {
+      history.replaceState(null, '', `/@${detail.author}`);
+      show(new URL(location.href));
+    }
+  },
+  stale: () => {
+    drop('/');
+    if (location.pathname === '/') {
+      show(new URL(location.href));
+    }
+  },
+};
+hear(listeners);

@@ -1,0 +1,37 @@
+/** Replaces the view when the reader signs in or out, or when their access to the community changes. */
+import { access, community } from '../community.js';
+import { say } from '../dom.js';
+import { t } from '../i18n/translate.js';
+import { hear, me, setSession, tell } from '../session.js';
+import { changeReader, go, madeFor } from './router.js';
+import { DOCUMENT } from './routes.js';
+
+/** Signs the reader out, because the token has expired or was revoked, or because the name has got a password. */
+function expired() {
+  const name = me();
+  if (name) {
+    const waited = community.standing === 'WAITING';
+    setSession();
+    say(
+      waited
+        ? t('You were signed out. Your request may have been declined.')
+        : t('You were signed out. Please sign in again.'),
+    );
+    tell('login', name);
+  }
+}
+
+/** @param {CustomEvent<string>} event has the username to fill in */
+function askToSignIn({ detail: name }) {
+  // A document's view asks for the sign-in itself, so that its link survives an expired token.
+  if (!DOCUMENT.test(location.pathname)) {
+    go(`/login?name=${encodeURIComponent(name)}`);
+  }
+}
+
+hear({
+  unproven: expired,
+  login: askToSignIn,
+  session: changeReader,
+  community: () => madeFor && madeFor !== access() && changeReader(),
+});
