@@ -72,18 +72,18 @@ interface AttachmentsOnThePage extends Operated {
 
   /** The poll survives a reload as a draft, and another one in the outbox. */
   private static void writePoll(Reader author) throws IOException {
-    author.fill("main textarea", "Which day suits you?");
-    author.choose("[data-action=poll]");
+    author.compose("Which day suits you?");
+    author.choose("dialog [data-action=poll]");
     author.press("Monday\n<b>Tuesday</b>\nFriday, after the rehearsal\nMonday");
     author.awaitShown("Two options are the same.");
-    author.await("[data-action=post]:disabled");
+    author.await("dialog [data-action=post]:disabled");
     author.assertAccessible();
     author.choose("[aria-label='Remove option 4']");
-    author.fill("[name=duration]", Keys.ARROW_DOWN.toString());
+    author.fill("dialog [name=duration]", Keys.ARROW_DOWN.toString());
     author.reload();
     author.await("[name=option][value=Monday]");
     author.setOffline(true);
-    author.fill("main textarea", Messages.SEND);
+    author.compose(Messages.SEND);
     author.await(".outbox .poll");
     author.leave();
     author.setOffline(false);
@@ -93,11 +93,12 @@ interface AttachmentsOnThePage extends Operated {
   }
 
   private static void voteForSeveralWithHiddenResults(Reader author) throws IOException {
-    author.choose("[data-action=poll]");
+    author.composer();
+    author.choose("dialog [data-action=poll]");
     author.press("Cake\nJuice");
-    author.fill("[name=multiple]", " " + Keys.TAB + " ");
+    author.fill("dialog [name=multiple]", " " + Keys.TAB + " ");
     author.awaitShown("Write your question above the options.");
-    author.fill("main textarea", "What do you bring?" + Messages.SEND);
+    author.compose("What do you bring?" + Messages.SEND);
     author.fill(".poll [type=checkbox]", " " + Keys.TAB + " \n");
     String voted = ".poll:has([type=checkbox]):not(:has([aria-label='Your choice'][hidden]))";
     assertThat(author.await(voted).getText())

@@ -757,7 +757,7 @@ return arguments[0]
               reader.runAsync(
                   """
                   const { Feed } = await import('/feed.js');
-                  const { postElement } = await import('/post.js');
+                  const { postElement } = await import('/post/post.js');
                   const post = index =>
                       ({ index, author: 'a', text: String(index), createTime: new Date(index * 6e4).toISOString() });
                   const shown = feed => [...feed.element.querySelectorAll('.text, .line')]

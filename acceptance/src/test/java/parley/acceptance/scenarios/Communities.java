@@ -143,7 +143,7 @@ return performance.getEntriesByType('resource')
     carol.choose("#navigation [href='/']");
     carol.fill("[data-composer] textarea", INSULT + Keys.chord(Keys.CONTROL, Keys.ENTER));
     carol.awaitRead(List.of(INSULT));
-    carol.awaitShown("Only members of Class 3b can read this.");
+    assertThat(carol.await("[data-audience]").getText()).matches("All \\d+ members can read this.");
   }
 
   private static void reportAndBlock(Reader dora, Reader carol) {
@@ -152,7 +152,7 @@ return performance.getEntriesByType('resource')
     dora.choose("[data-action=report]");
     dora.fill("dialog textarea", "That hurts");
     dora.choose(CONFIRM);
-    dora.awaitFocus("[data-action=report]");
+    dora.awaitFocus(Reader.menuOf("[data-action=report]"));
     dora.runAsync(
         """
         const body = { people: ['carol'], text: arguments[0], requestId: '1' };

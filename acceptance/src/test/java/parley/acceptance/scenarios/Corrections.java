@@ -47,12 +47,12 @@ interface Corrections extends Operated {
       typist.press("e");
       typist.awaitFocus("[data-edit] [name=text]");
       typist.press(Keys.ESCAPE.toString());
-      typist.awaitFocus("[data-action=edit]");
+      typist.awaitFocus(Reader.menuOf("[data-action=edit]"));
       typist.press("e");
       typist.press(Keys.BACK_SPACE + "ur, @listener ");
       typist.awaitShown("To be sure that listener sees it, write a reply.");
       typist.press(save);
-      typist.awaitFocus("[data-action=edit]");
+      typist.awaitFocus(Reader.menuOf("[data-action=edit]"));
       assertThat((Long) typist.run("return hostsOfEdit.size")).isGreaterThan(1L);
       for (Reader reader : List.of(typist, listener)) {
         reader.awaitRead(List.of("Tea at four, @listener "));
@@ -97,7 +97,7 @@ interface Corrections extends Operated {
       asker.awaitShown("This post was edited in the meantime.");
       assertThat(operate("GET", "/v1/posts/" + thanks, "")).contains("From the phone");
       asker.press(save);
-      asker.awaitFocus("[data-action=edit]");
+      asker.awaitFocus(Reader.menuOf("[data-action=edit]"));
       assertThat(operate("GET", "/v1/posts/" + thanks, "")).contains("Thanks a lot");
     }
   }

@@ -57,7 +57,7 @@ interface FindingPeople extends Operated {
   }
 
   private static void mentionAndTag(Reader parent) throws IOException {
-    parent.type("[data-composer=zfans] textarea", "Dear @Frau Zö");
+    parent.compose("Dear @Frau Zö");
     parent.await(".names [data-name=kz][aria-selected=true] + [data-name=prankster]");
     parent.assertAccessible();
     parent.press("\n#obesu");

@@ -40,7 +40,8 @@ import parley.acceptance.cluster.RealHosts;
 @ExtendWith(SoftAssertionsExtension.class)
 class FirstWeekIT implements Operated {
   private static final String PASSWORD = "violet kettle 83 moon";
-  private static final String COMPOSER = "main [data-composer] textarea";
+  private static final String COMPOSER = "dialog [name=text]";
+  private static final String MORE = "#navigation [data-menu]";
   private static final int FAMILIES = 30;
   private static final int FIRST_VISIT_REQUESTS_MAX = 30;
 
@@ -193,6 +194,7 @@ class FirstWeekIT implements Operated {
     useAndWithdrawLinks(links);
     announce();
     readAndCorrect();
+    chooseTheAudienceOnce();
     imitateTheTeacher();
     completeAndPostAPicture();
     search();
@@ -294,9 +296,12 @@ class FirstWeekIT implements Operated {
     mother
         .shows("h1", words.group())
         .says("[data-welcome] [data-push]", "Notify me on this device");
+    mother.check("welcome").has("#navigation > *", 5).tap(MORE);
     mother
-        .says("#navigation [href='/public']:not(:has([href='#icon-public']))", "timeline|Everyone")
-        .check("welcome");
+        .says("#more [href='/public']:not(:has([href='#icon-public']))", "timeline|Everyone")
+        .says("#more a", "Settings")
+        .lacks("[href='/cluster']")
+        .check("more");
     mother.load("/groups/" + group).shows("h1", words.group()).lacks("[data-welcome]");
   }
 
@@ -315,23 +320,30 @@ class FirstWeekIT implements Operated {
 
   private void announce() throws IOException {
     mother.open("/@" + teacher.username()).tap("[data-follow]").has("[data-following=true]");
-    teacher.fill(COMPOSER, words.tuesday()).tap("[name=announce]").act("post");
+    teacher.write(words.tuesday()).tap("[name=announce]").act("post");
 
-    mother.has("[data-unread-announcements='1']").tap("a:has([data-unread='1'])");
+    mother.has("#navigation:has([data-unread-announcements='1'])").tap("a:has([data-unread='1'])");
     mother.says(".post.new .why", "Announcement by {user}", Map.of("user", teacherLabel()));
     mother.says(".post .announced", "Announcement").check("announcement-notification");
-    father.open("/").shows(".announcement", words.tuesday());
-    father.open("/groups/" + group).says(".post .announced", "Announcement");
+    father.open("/").shows(".announcement", words.tuesday()).shows(".group-mark", words.group());
+    String background =
+        "[getComputedStyle(document.querySelector('main article')).backgroundColor]";
+    List<String> onHome = father.strings(background);
+    father.open("/groups/" + group).says(".post .announced", "Announcement").lacks(".group-mark");
+    assertThat(father.strings(background)).isEqualTo(onHome);
     mother
         .open("/")
         .shows(".announcement", words.tuesday())
         .lacks("main .gap")
         .has("main article", 1);
     mother.says(".receipt", "The author sees who has marked this as read.").check("home");
+    mother.lacks("[data-composer]").until("document.querySelector('main article').offsetTop < 80");
   }
 
   private void readAndCorrect() throws IOException {
-    mother.act("mark-read").lacks(".announcement, [data-unread-announcements='1']");
+    mother
+        .act("mark-read")
+        .lacks(".announcement, #navigation:has([data-unread-announcements='1'])");
     mother
         .tap("[href='/announcements']")
         .shows(".post:has([data-read])", words.tuesday())
@@ -347,8 +359,27 @@ class FirstWeekIT implements Operated {
         .check("correction")
         .act("save");
     mother.shows(".post:has([data-action=mark-read])", words.wednesday());
-    mother.has("[data-unread-announcements='1']").tap("a:has([data-unread='1'])");
+    mother.has("#navigation:has([data-unread-announcements='1'])").tap("a:has([data-unread='1'])");
     mother.says(".post.new .why", "{user} updated an announcement", Map.of("user", teacherLabel()));
+  }
+
+  private void chooseTheAudienceOnce() throws IOException {
+    for (Phone author : List.of(teacher, father)) {
+      author
+          .load("/")
+          .has("main article")
+          .write(words.rule())
+          .act("post")
+          .has("select[aria-invalid]:focus");
+      author.says("[data-audience]", "Choose who can read this.").postTo("");
+    }
+    Object members = father.call("GET", "/v1/community", "null").get("memberCount");
+    father.says(
+        "[data-audience]",
+        "{count, plural, one {# member can read this.} other {All # members can read this.}}",
+        Map.of("count", members));
+    father.check("audience").act("close").lacks("dialog");
+    teacher.load("/").has("main article");
   }
 
   private void imitateTheTeacher() throws IOException {
@@ -359,7 +390,7 @@ class FirstWeekIT implements Operated {
         .shows(".own-picture .avatar", impostor().substring(0, 1));
     for (Phone author : List.of(head, teacher, father)) {
       String text = author == father ? words.remark() : words.teacher() + " #" + words.tag();
-      author.open("/").fill(COMPOSER, text).act("post").shows("[data-post]", text);
+      author.open("/").write(text).act("post").shows("[data-post]", text);
     }
     mother
         .open("/groups/" + group)
@@ -372,6 +403,7 @@ class FirstWeekIT implements Operated {
     mother
         .lacks(":is(%s, %s) [data-badge]".formatted(postBy(teacher), postBy(father)))
         .check("everyone");
+    mother.until("[...document.querySelectorAll('.byline')].every(line => line.offsetHeight < 32)");
 
     String account = "/api/v1/accounts/lookup?acct=";
     assertThat((List<?>) mother.call("GET", account + head.username(), "null").get("roles"))
@@ -381,14 +413,14 @@ class FirstWeekIT implements Operated {
   }
 
   private void completeAndPostAPicture() throws IOException {
-    mother.open("/groups/" + group).hasPageDirection(COMPOSER).fill(COMPOSER, " !");
+    mother.open("/groups/" + group).act("write").hasPageDirection(COMPOSER).fill(COMPOSER, " !");
     mother.reader().press(Keys.HOME + "@" + words.surname().substring(1, 4));
     String suggestion = ".names [data-name=" + teacher.username() + "]";
     mother.shows(suggestion, teacherLabel()).check("completion").tap(suggestion);
     mother.reader().press("#" + words.tag().substring(1, 4));
     mother.tap(".names [data-tag='" + words.tag() + "']").hasPageDirection(COMPOSER);
 
-    mother.reader().type("main .attachments [type=file]", whitePicture().toString());
+    mother.reader().type("dialog .attachments [type=file]", whitePicture().toString());
     mother.has(".attachments li:has(progress[hidden])").check("attachment").act("post");
     mother
         .shows(postBy(mother), "@%s #%s !".formatted(teacher.username(), words.tag()))
@@ -449,6 +481,8 @@ class FirstWeekIT implements Operated {
     String about = impostor() + " @" + father.username();
     mother
         .open("/public")
+        .tap(postBy(father) + " [data-menu]")
+        .check("post-menu")
         .tap(postBy(father) + " [data-action=report]")
         .shows("dialog fieldset", words.rule());
     mother.tap("[name=rule-1]").act("also-block").check("report").confirm();
@@ -490,12 +524,12 @@ class FirstWeekIT implements Operated {
   }
 
   private void loseTheConnection() throws IOException {
-    head.has("[href='/cluster']");
+    head.tap(MORE).has("[href='/cluster']");
     String isSilent = "!document.getElementById('connection').textContent";
-    father.open("/").lacks("[href='/cluster']").until(isSilent);
+    father.open("/").has("main article").until(isSilent);
     father.reader().setOffline(true);
     father
-        .fill(COMPOSER, words.rule())
+        .write(words.rule())
         .act("post")
         .says("#connection", "No connection, retrying…")
         .check("offline");

@@ -53,12 +53,14 @@ interface GroupsOnThePage extends Operated {
     tutor.await("[data-action=approve]");
     tutor.assertAccessible();
     tutor.choose("[data-action=approve]");
+    father.composer();
     father.awaitShown("Only members of Class 5b (@class5b) can read this.");
+    father.choose("dialog [data-action=close]");
   }
 
   private static void announceAndReply(Reader tutor, Reader father) throws IOException {
     father.choose("#navigation [href='/']");
-    father.await(".group-chips a");
+    father.await("[aria-label='Home timeline']");
     tutor.choose("main [href='/groups/class5b']");
     tutor.fill(
         "[data-composer=class5b] textarea", "We hike on Monday" + Keys.TAB + " " + SUBMIT_POST);
@@ -66,7 +68,8 @@ interface GroupsOnThePage extends Operated {
     father.await("[data-unread-groups]:not(:empty)");
     father.assertAccessible();
     confirmAndCorrect(tutor, father);
-    father.choose(".group-chips a");
+    father.choose("#navigation [href='/groups']");
+    father.choose("section [data-group=class5b] a");
     father.await("[data-unread-groups]:empty");
     father.await("main .post:has([data-group-mark]):not(:has([data-action=boost]))");
     father.press("j");
@@ -85,8 +88,8 @@ interface GroupsOnThePage extends Operated {
     father.awaitShown("The author sees who has marked this as read.");
     father.click(".announcement [data-action=mark-read]");
     father.await(".post:has(.announced) [data-read]");
-    father.click(".bar [href='/announcements']");
-    father.await(".bar [aria-current] [data-unread-announcements='0']");
+    father.click("#navigation [href='/announcements']");
+    father.await("#navigation [aria-current] [data-unread-announcements='0']");
     tutor.click("[data-action=receipts]");
     tutor.awaitShown("Everyone has marked it as read.");
     tutor.click("dialog [data-action=close]");
@@ -94,14 +97,14 @@ interface GroupsOnThePage extends Operated {
     tutor.choose("main [data-action=edit]");
     tutor.type(
         "[data-edit] textarea", Keys.chord(Keys.CONTROL, "a") + "We hike on Friday" + SUBMIT_POST);
-    father.await(".bar:has([data-unread-announcements='1']) [data-unread='1']");
+    father.await("#navigation:has([data-unread-announcements='1']) [data-unread='1']");
     father.awaitRead(List.of("We hike on Friday"));
     tutor.awaitShown("Read by 0 of 1");
     tutor.click("[data-action=receipts]");
     tutor.await("dialog [data-user=father]");
     tutor.assertAccessible();
     tutor.click("dialog [data-action=close]");
-    father.click(".bar [href='/notifications']");
+    father.click("#navigation [href='/notifications']");
     father.click(".post.new [data-action=mark-read]");
     father.await("[data-unread-announcements='0']");
     father.click("#navigation [href='/']");
@@ -110,18 +113,22 @@ interface GroupsOnThePage extends Operated {
   /** The audience stays with the text: in a draft, in the outbox, and for the next post. */
   private static void chooseTheAudience(Reader tutor, Reader father) {
     father.goTo("/");
+    father.compose("Hello, all" + SUBMIT_POST);
+    father.awaitFocus("dialog select[aria-invalid]");
+    father.press(Keys.END.toString());
     father.awaitShown("Everybody can read this.");
-    father.fill("main textarea", "Hello, all" + SUBMIT_POST);
+    father.compose(SUBMIT_POST);
     father.await("[data-state=safe], [data-author=father]:not(:has(.group-mark))");
-    father.press("I bring cake");
-    father.fill(".post-to:not([hidden]) select", Keys.ARROW_DOWN.toString());
+    father.compose("I bring cake");
+    father.awaitShown("Everybody can read this.");
+    father.fill("dialog .post-to select", Keys.ARROW_UP.toString());
     assertThat(father.run("return localStorage['parley.draft.father']"))
         .as("the draft that older tabs read")
         .isNull();
     father.reload();
     father.await("[data-audience=class5b]");
     father.setOffline(true);
-    father.fill("main textarea", SUBMIT_POST);
+    father.compose(SUBMIT_POST);
     father.await(".outbox [data-group-mark=class5b]");
     father.leave();
     father.setOffline(false);
@@ -178,13 +185,13 @@ interface GroupsOnThePage extends Operated {
     father.awaitShown("Only members can read the posts of this group.");
     assertThat(father.shown()).isEmpty();
     father.choose("#navigation [href='/']");
-    father.fill("main textarea", "Too late" + SUBMIT_POST);
+    father.compose("Too late" + SUBMIT_POST);
     father.await("[data-state=refused] [data-group-mark=class5b]");
 
     tutor.fill("[name=members]", "no-such-user, @father " + Keys.TAB + Keys.ENTER);
     tutor.awaitShown("Couldn’t add no-such-user");
     tutor.assertAccessible();
-    father.await(".group-chips a");
+    father.await("[data-my-groups] a");
   }
 
   @Test
@@ -272,7 +279,7 @@ interface GroupsOnThePage extends Operated {
       skipper.choose(".pins [data-action=pin]");
       skipper.awaitRead(List.of("Good morning", "About me"));
       skipper.awaitFocus(".block article");
-      skipper.await("main:not(:has([data-pin][aria-pressed=true]))");
+      skipper.await("main:not(:has([data-pinned]))");
 
       createGroup(skipper, "crew", "Crew");
       postTwo(skipper, "Safety rules", "Wind today");
@@ -290,16 +297,16 @@ interface GroupsOnThePage extends Operated {
   }
 
   private static void postTwo(Reader author, String older, String newer) {
-    author.fill("main textarea", older + SUBMIT_POST);
+    author.compose(older + SUBMIT_POST);
     author.awaitRead(List.of(older));
-    author.fill("main textarea", newer + SUBMIT_POST);
+    author.compose(newer + SUBMIT_POST);
     author.awaitRead(List.of(newer, older));
   }
 
   private static void pinTheOlder(Reader reader, String older, String newer) throws IOException {
     reader.choose(".block:last-child article:last-child [data-action=pin]");
     reader.awaitRead(List.of(older, newer, older));
-    reader.awaitFocus(".block [data-action=pin][aria-pressed=true]");
+    reader.awaitFocus(Reader.menuOf(".block [data-pinned]"));
     assertThat(
             reader.run(
                 "return document.activeElement.getBoundingClientRect().bottom < innerHeight"))

@@ -105,6 +105,16 @@ final class Phone implements AutoCloseable {
     return until("phone.fill(...arguments)", selector, text);
   }
 
+  /** Opens the composer, and replaces its text. */
+  Phone write(String text) {
+    return until("!document.querySelector('dialog')").act("write").fill("dialog [name=text]", text);
+  }
+
+  /** Chooses the open composer's audience: a group, or everybody if the name is empty. */
+  Phone postTo(String group) {
+    return until("phone.select(...arguments)", "dialog .post-to select", group);
+  }
+
   Phone submit() {
     return tap("main form button.primary");
   }

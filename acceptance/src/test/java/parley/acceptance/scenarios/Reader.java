@@ -291,10 +291,30 @@ final class Reader implements AutoCloseable {
     runAsync("await (await import('/shell/modules.js')).loadAll();");
   }
 
-  /** Writes a post, on whatever view there is. */
+  /**
+   * Returns the selector of the view's composer. On a phone, it opens the composer's dialog first.
+   */
+  String composer() {
+    await("body:not(:has(dialog:not([open]))) main:not([aria-busy]) [data-composer]");
+    if (!await(".bar [data-action=write]").isDisplayed()) {
+      return "main [data-composer]";
+    }
+    if (driver.findElements(By.cssSelector("dialog [data-composer]")).isEmpty()) {
+      click(".bar [data-action=write]");
+    }
+    return "dialog [data-composer]";
+  }
+
+  /** Goes to the composer's text with Tab, and presses these keys. */
+  void compose(String keys) {
+    fill(composer() + " [name=text]", keys);
+  }
+
+  /** Writes a post on Home or in a group. */
   void write(String text) {
-    type("main [data-composer] textarea", text);
-    click("main [data-action=post]");
+    String composer = composer();
+    type(composer + " textarea", text);
+    click(composer + " [data-action=post]");
   }
 
   void type(String selector, String text) {
@@ -333,8 +353,30 @@ final class Reader implements AutoCloseable {
         .equals(true);
   }
 
-  /** Waits for a button or link, goes there with Tab, and presses Enter. */
+  /** Returns the selector of the button whose menu has this item. */
+  static String menuOf(String item) {
+    return "[data-menu]:has(+ * :is(%s))".formatted(item);
+  }
+
+  private boolean isInClosedMenu(String selector) {
+    return run(
+"""
+const menu = document.querySelector(arguments[0])?.closest('[data-menu] + *');
+return Boolean(menu) && getComputedStyle(menu).display === 'none';
+""",
+            selector)
+        .equals(true);
+  }
+
+  /**
+   * Waits for a button or link, opens its menu if it has one, goes there with Tab, and presses
+   * Enter.
+   */
   void choose(String selector) {
+    await(selector);
+    if (isInClosedMenu(selector)) {
+      fill(menuOf(selector), Keys.ENTER.toString());
+    }
     fill(selector, Keys.ENTER.toString());
   }
 
@@ -360,6 +402,9 @@ final class Reader implements AutoCloseable {
           try {
             WebElement element = driver.findElement(By.cssSelector(selector));
             if (!element.isDisplayed() || !element.isEnabled()) {
+              if (isInClosedMenu(selector)) {
+                click(menuOf(selector));
+              }
               return false;
             }
             element.click();

@@ -34,10 +34,15 @@
       : [...document.querySelectorAll(selector)].filter(element => element.checkVisibility());
 
   /**
-   * Scrolls to a control, and focuses and returns it unless it is disabled or covered.
+   * Opens a control's menu, scrolls to the control, and focuses and returns it unless it is disabled or covered.
    * @param {string} selector
    */
   function reach(selector) {
+    if (!shown(selector).length) {
+      shown('[data-menu][aria-expanded=false]')
+        .find(button => button.nextElementSibling.querySelector(selector))
+        ?.click();
+    }
     const [element] = shown(selector);
     if (!element || element.disabled) {
       return undefined;
@@ -107,6 +112,13 @@
       const element = reach(selector);
       element?.click();
       return Boolean(element);
+    },
+    select(selector, value) {
+      const element = reach(selector);
+      if (element) {
+        element.value = value;
+      }
+      return element?.value === value && element.dispatchEvent(new Event('input', { bubbles: true }));
     },
     fill(selector, text) {
       const element = reach(selector);

@@ -8,10 +8,11 @@ import parley.proto.store.CommunityReply;
 
 /**
  * The community as one reader may know it. Only administrators and hosts get the invitations, the
- * reports and the numbers.
+ * reports and the numbers of waiting and suspended users.
  *
  * @param settingsIndex the index of the command that made the settings; 0 if there is none
  * @param administrators in order of creation; none for a reader who may not read
+ * @param members how many users can read a closed community; 0 for a reader who may not
  * @param ofLink the invitation of the link in the question; empty unless the link works
  * @param linkUsedUp whether that link has admitted as many people as it may
  * @param invitations all that have a link that works, newest first, unless the question selects
@@ -26,6 +27,7 @@ public record CommunityView(
     CommunitySettings settings,
     long settingsIndex,
     List<String> administrators,
+    int members,
     Optional<Invitation> ofLink,
     boolean linkUsedUp,
     List<Invitation> invitations,
@@ -80,6 +82,7 @@ public record CommunityView(
         CommunitySettings.of(reply.getSettings()),
         reply.getSettings().getReplaces(),
         reply.getAdministratorsList(),
+        reply.getMembers(),
         reply.hasOfLink() ? Optional.of(invitation(reply.getOfLink())) : Optional.empty(),
         reply.getLinkUsedUp(),
         reply.getInvitationsList().stream().map(CommunityView::invitation).toList(),

@@ -20,7 +20,7 @@ import { linksPart } from './invitations.js';
 import { manageButton, removeAccount, removeMessage, removePost, setStanding, standingTag } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
 import { avatar, called, meet, nameLink, userLink } from './people.js';
-import { contentOf } from './post.js';
+import { contentOf } from './post/post.js';
 import { auditRow, JOINERS } from './report/audit.js';
 import { closeReport } from './report/close.js';
 import { ruleList } from './report/rules.js';

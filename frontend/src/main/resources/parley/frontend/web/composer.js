@@ -87,11 +87,12 @@ function attachmentsOf(stored) {
  * @param buttons further buttons
  * @param footer an element below the buttons that describes the field
  * @param onchange called when the reader has changed something
+ * @param validate returns whether the post may be sent, and tells the reader if not
  * @param submit takes what was written, once its pictures are uploaded. The form waits if it returns a promise
  */
 export function postForm(options) {
   const { label, placeholder, action, verb, beginning = '', attachments, onchange, submit } = options;
-  const { notes, buttons, footer, poll, mayBeEmpty, enterSends } = options;
+  const { notes, buttons, footer, poll, mayBeEmpty, enterSends, validate = () => true } = options;
   const left = h('output', {
     'aria-live': 'off',
     id: `left-${++forms}`,
@@ -226,7 +227,7 @@ export function postForm(options) {
       },
       onsubmit: event => {
         event.preventDefault();
-        if (!button.disabled) {
+        if (!button.disabled && validate()) {
           isWaiting = true;
           proceed();
         }
@@ -247,6 +248,7 @@ export function postForm(options) {
 /**
  * Creates a form for a new post.
  *
+ * @param {{answered?: Record<string, any>, group?: string, done?: () => void}} [options]
  * @param answered the post to which this one replies, if any
  * @param group the name of the group that gets the post. Without it, the writer of a new post chooses
  * @param done called when a post has gone to the outbox
@@ -297,6 +299,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     notes: !answered && audience.announceBox,
     footer: audience.line,
     onchange: keep,
+    validate: () => audience.validate(),
     submit: post,
   });
   form.setAttribute(...(answered ? ['data-answer', answered.index] : ['data-composer', group ?? '']));
@@ -312,7 +315,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
  * Opens a form wherever the reader is, and returns it. This is the page's own form if it is on the screen, or else a
  * dialog.
  *
- * @param post a refused post to change, which replaces the draft
+ * @param {Record<string, any>} [post] a refused post to change, which replaces the draft
  */
 export function write(post) {
   const answered = post?.replyTo && { index: post.replyTo, author: post.replyToAuthor };
@@ -329,7 +332,10 @@ export function write(post) {
     return here;
   }
   const form = composer({ answered, group, done: () => dialog.close() });
-  const { dialog, closed } = openDialog(answered ? t('verb|Reply') : t('New post'), form);
+  const title = answered ? t('verb|Reply') : t('New post');
+  const close = { class: 'quiet', 'data-action': 'close', 'aria-label': t('Close'), onclick: () => dialog.close() };
+  const header = h('div', { class: 'dialog-title' }, h('h2', {}, title), h('button', close, icon('close')));
+  const { dialog, closed } = openDialog(title, header, form);
   form.elements.text.focus();
   closed.then(() => here?.refresh());
   return form;

@@ -1,6 +1,6 @@
 /** The home timeline: posts of the reader and of followed users. New posts appear by themselves. */
 import { refreshAnnouncements } from './announcement/unread.js';
-import { Announcements } from './announcements.js';
+import { Announcements } from './announcement/section.js';
 import { composer } from './composer.js';
 import { h } from './dom.js';
 import { Feed, placeOf } from './feed.js';
@@ -10,7 +10,7 @@ import { listen, wanted } from './inbox.js';
 import { call, path, query } from './net.js';
 import { recognize } from './outbox.js';
 import { isFilteredOut } from './personal/matches.js';
-import { postElement, postsFrom, refreshNumbers } from './post.js';
+import { postElement, postsFrom, refreshNumbers } from './post/post.js';
 import { bus, me } from './session.js';
 import { recall, remember } from './storage.js';
 import { moment } from './text.js';
@@ -171,11 +171,10 @@ export function homeView({ place, onwaiting }) {
       h('h1', { tabindex: '-1', class: 'unseen' }, t('Home')),
       h(
         'nav',
-        { class: 'views timelines', 'aria-label': t('Your timelines') },
+        { class: 'views timelines large-only', 'aria-label': t('Your timelines') },
         h('a', { href: '/lists' }, t('Lists')),
         h('a', { href: '/tags' }, t('Followed hashtags')),
       ),
-      h('nav', { class: 'group-chips', 'aria-label': t('Your groups'), 'data-my-groups': true }),
       form,
       announcements.element,
       notice,

@@ -5,8 +5,9 @@ import { report } from './moderation.js';
 import { call, isCut, path, query, unlessGone } from './net.js';
 import { discard, unsentMessages } from './outbox.js';
 import { avatar, displayName, nameLabel, nameLink } from './people.js';
-import { contentOf } from './post.js';
+import { contentOf } from './post/post.js';
 import { me, tell } from './session.js';
+import { actionMenu, menuItem } from './shell/menu.js';
 import { exactly, moment } from './text.js';
 
 const FACES_MAX = 3;
@@ -83,17 +84,7 @@ export function messageElement(message) {
     !isOwn && avatar(author),
     h('header', {}, isOwn ? h('span', { class: 'unseen' }, t('You')) : nameLink(author), time),
     bubbleOf(message, referenceOf(message)),
-    h(
-      'button',
-      {
-        class: isOwn ? 'quiet rare' : 'quiet rare if-administered',
-        'data-action': action,
-        'aria-label': label,
-        title: label,
-        onclick,
-      },
-      icon(action),
-    ),
+    actionMenu(menuItem(action, action, label, onclick, { class: isOwn ? 'danger' : 'if-administered' })),
   );
 }
 

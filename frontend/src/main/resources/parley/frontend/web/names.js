@@ -29,7 +29,6 @@ export function nameCompletion(text, { plain = false, pick, without = () => [] }
   const list = h('ul', {
     class: 'names',
     role: 'listbox',
-    popover: 'manual', // a post or a dialog would clip it
     'aria-label': t('Suggestions'),
     id: `names-${++lists}`,
     hidden: true,
@@ -71,7 +70,6 @@ export function nameCompletion(text, { plain = false, pick, without = () => [] }
     }
     list.hidden = !count;
     if (count) {
-      list.togglePopover(true);
       list.place();
     }
     choose(Math.max(0, shown.indexOf(kept)));

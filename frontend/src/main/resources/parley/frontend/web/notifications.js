@@ -10,7 +10,7 @@ import { list, rich, t } from './i18n/translate.js';
 import { inbox, markSeen } from './inbox.js';
 import { call, path, query } from './net.js';
 import { avatar, introduce, nameLabel, userLink } from './people.js';
-import { meetPosts, postElement } from './post.js';
+import { meetPosts, postElement } from './post/post.js';
 import { reportClosedText } from './report/notice.js';
 import { bus, me } from './session.js';
 import { dayOf, timeOf } from './text.js';

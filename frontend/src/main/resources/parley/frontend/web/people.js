@@ -1,9 +1,10 @@
 /** Shows people: avatar, display name, username, and a button to follow them. */
+import { initialsOf, toneOf } from './avatar/letters.js';
 import { community, isClosed } from './community.js';
 import { ask, h, icon, say, soon } from './dom.js';
 import { Feed } from './feed.js';
 import { groupNamed } from './group/memberships.js';
-import { locale, rich, t } from './i18n/translate.js';
+import { rich, t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
 import { image } from './pictures.js';
 import { bus, me, tell } from './session.js';
@@ -12,16 +13,12 @@ import { exactly } from './text.js';
 const known = new Map();
 const asked = new Map();
 
-/** Creates a person's avatar: a picture, or a letter on a colour that depends on the name. */
+/** Creates a person's avatar: a picture, or initials on a colour that depends on the name. */
 export function avatar(name, large) {
-  let tone = 7;
-  for (const letter of name.toLowerCase()) {
-    tone = (tone * 31 + letter.codePointAt(0)) % 9973;
-  }
   const element = h(
     'span',
     {
-      class: `avatar tone-${tone % 12}${large ? ' large' : ''}`,
+      class: `avatar ${toneOf(name)}${large ? ' large' : ''}`,
       'data-avatar': name,
       'aria-hidden': 'true',
       translate: 'no',
@@ -29,12 +26,6 @@ export function avatar(name, large) {
     h('span'),
   );
   return keepCurrent(element, name, drawAvatar);
-}
-
-/** Skips emoji and punctuation, with which an avatar could look like a badge. @param {string} name */
-function initialOf(name) {
-  const [letter] = displayName(name).match(/(?!\p{DI})[\p{L}\p{Nd}]\p{M}{0,2}/u) ?? name;
-  return letter.toLocaleUpperCase(locale);
 }
 
 /**
@@ -55,7 +46,7 @@ function keepCurrent(element, name, draw) {
 }
 
 function drawAvatar(element) {
-  element.firstChild.textContent = initialOf(element.dataset.avatar);
+  element.firstChild.textContent = initialsOf(displayName(element.dataset.avatar), element.dataset.avatar);
   const { picture } = known.get(element.dataset.avatar) ?? {};
   const shown = element.querySelector('img');
   if (shown?.dataset.name !== picture?.name) {

@@ -4,7 +4,7 @@
  */
 import { h } from './dom.js';
 import { t } from './i18n/translate.js';
-import { postElement } from './post.js';
+import { postElement } from './post/post.js';
 
 const DRAWN_AT_ONCE = 200;
 

@@ -9,6 +9,7 @@ import { call, inTurn, path, query, unlessGone } from './net.js';
 import { discard, unsentMessages } from './outbox.js';
 import { introduce, nameLink, userLink } from './people.js';
 import { hear, me, tell } from './session.js';
+import { actionMenu, menuItem } from './shell/menu.js';
 
 const PAGE = 50;
 
@@ -108,11 +109,7 @@ export async function talkView(index, go) {
       faces,
       heading,
       h('button', { class: 'skip', onclick: write }, t('Skip to writing')),
-      h(
-        'button',
-        { 'data-action': 'leave', 'aria-label': t('Leave conversation'), onclick: () => leave(id) },
-        t('Leave'),
-      ),
+      actionMenu(menuItem('leave', 'close', t('Leave conversation'), () => leave(id), { class: 'danger' })),
     ),
     h('div', { class: 'messages' }, log.element, remarks, unsent),
     footer,

@@ -4,7 +4,7 @@ import { rich, t } from './i18n/translate.js';
 import { call, path, query } from './net.js';
 import { displayName } from './people.js';
 import { threadMuteChoice } from './personal/controls.js';
-import { meetPosts, postElement } from './post.js';
+import { meetPosts, postElement } from './post/post.js';
 import { drawReactions, numbersOf } from './reactions.js';
 import { missingPost, Replies, showMissing } from './replies.js';
 import { bus, me } from './session.js';

@@ -25,7 +25,7 @@ import {
 } from './people.js';
 import { relationshipControls } from './personal/controls.js';
 import { withPins } from './pin/list.js';
-import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post.js';
+import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post/post.js';
 import { hear, me, tell } from './session.js';
 import { dayOf } from './text.js';
 import { listsButton } from './user-lists/dialogs.js';

@@ -6,7 +6,7 @@ import { t } from './i18n/translate.js';
 import { isCut } from './net.js';
 import { discard, unsent } from './outbox.js';
 import { avatar, nameLink } from './people.js';
-import { contentOf } from './post.js';
+import { contentOf } from './post/post.js';
 
 /**
  * Creates a list of the unsent posts that `belongs` accepts, newest first. Its `draw` updates it.
@@ -39,8 +39,8 @@ function unsentPost(entry) {
         entry.state === 'refused' ? t('not posted') : isCut() ? t('waiting for connection') : t('sending'),
       ),
     ),
-    groupMark(entry.group),
     contentOf(entry),
+    groupMark(entry.group),
     entry.state === 'refused' &&
       h(
         'p',

@@ -399,6 +399,12 @@ final class TimelineQueries {
           .filter(visibility::knows)
           .sorted()
           .forEach(id -> reply.addAdministrators(graph.name(id)));
+      if (inForce.settings().closed()) {
+        reply.setMembers(
+            graph.presentUsers()
+                - community.users(Standing.WAITING).size()
+                - community.users(Standing.SUSPENDED).size());
+      }
     }
     Set<String> managed = managedGroups(request.getCaller());
     if (visibility.administers() || !managed.isEmpty()) {

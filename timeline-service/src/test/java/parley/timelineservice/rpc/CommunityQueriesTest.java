@@ -298,7 +298,8 @@ class CommunityQueriesTest {
     for (String caller : List.of(STRANGER, "wes", "sue")) {
       assertThat(community(caller, 0, 0)).isEqualTo(forAnybody);
     }
-    CommunityReply forMembers = forAnybody.toBuilder().addAdministrators("ann").build();
+    CommunityReply forMembers =
+        forAnybody.toBuilder().addAdministrators("ann").setMembers(5).build();
     assertThat(community("bob", 0, 0)).isEqualTo(forMembers);
     CommunityReply.Builder all =
         forMembers.toBuilder().addReports(REPORT).setWaiting(1).setSuspended(1);

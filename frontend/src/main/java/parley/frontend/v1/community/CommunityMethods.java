@@ -89,6 +89,7 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
             .addAllRules(settings.rules())
             .setContact(settings.contact())
             .addAllAdministrators(view.administrators())
+            .setMemberCount(view.members())
             .setPushKey(pushKeys.shown(view))
             .setSignOnProvider(
                 services.knows(EntryCodec.SIGN_ON_FORMAT)

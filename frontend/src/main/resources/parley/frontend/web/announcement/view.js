@@ -3,7 +3,7 @@ import { h } from '../dom.js';
 import { Feed } from '../feed.js';
 import { t } from '../i18n/translate.js';
 import { call, query } from '../net.js';
-import { meetPosts, postElement } from '../post.js';
+import { meetPosts, postElement } from '../post/post.js';
 import { hear, me } from '../session.js';
 import { currentAnnouncements, learnAnnouncements } from './unread.js';
 

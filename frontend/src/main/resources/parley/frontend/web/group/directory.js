@@ -1,5 +1,6 @@
 /** The view in which people find, join and create groups. */
-import { actionButton, choice, field, form, h, icon, openDialog, say, wrong } from '../dom.js';
+import { groupLetters, toneOf } from '../avatar/letters.js';
+import { actionButton, choice, field, form, h, openDialog, say, wrong } from '../dom.js';
 import { pagedFeed } from '../feed.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
@@ -29,7 +30,8 @@ export function signInNotice() {
 }
 
 /** @param {Group} group */
-export const groupIcon = group => h('span', { class: 'group-icon' }, icon(group.closed ? 'lock' : 'group'));
+export const groupIcon = group =>
+  h('span', { class: `group-icon ${toneOf(group.name)}`, 'aria-hidden': 'true', translate: 'no' }, groupLetters(group));
 
 /** @param {Group} group */
 export const groupFacts = group =>

@@ -1,5 +1,6 @@
 /** Shows groups outside their own views: in the navigation, on posts, and below the composer. */
-import { drawCount, h, icon } from '../dom.js';
+import { toneOf } from '../avatar/letters.js';
+import { drawCount, h } from '../dom.js';
 import { isolated, rich } from '../i18n/translate.js';
 import { path } from '../net.js';
 import { groupNamed, isManager, isMember, mayPost, myGroups, titleOf } from './memberships.js';
@@ -26,13 +27,16 @@ export function groupAudience(name) {
       : rich('Only members of {group} can read this.', values);
 }
 
+/** @param {Group} group */
+const swatch = ({ name }) => h('i', { class: `swatch ${toneOf(name)}` });
+
 /** @param {HTMLElement} mark */
 function drawMark(mark) {
   const group = groupNamed(mark.dataset.groupMark ?? '');
   const words = h('span', {}, rich('Only in {group}', { group: titleOf(group) }));
   if (mark.title !== fullName(group)) {
     mark.title = fullName(group);
-    mark.replaceChildren(icon('group'), words);
+    mark.replaceChildren(swatch(group), words);
   }
 }
 
@@ -76,6 +80,7 @@ function drawLinks(list) {
         h(
           'a',
           { href: groupAddress(group.name), title: fullName(group) },
+          swatch(group),
           h('bdi', {}, titleOf(group)),
           unreadBadge(group),
         ),

@@ -8,7 +8,7 @@ import { linksPart } from '../invitations.js';
 import { linked } from '../links.js';
 import { call, noteGroup, path, query, unlessGone } from '../net.js';
 import { withPins } from '../pin/list.js';
-import { contentOf, whileSeen } from '../post.js';
+import { contentOf, whileSeen } from '../post/post.js';
 import { hear, me, token } from '../session.js';
 import { dayOf } from '../text.js';
 import { pollingFeed, searchFeed, searchForm } from '../timelines.js';

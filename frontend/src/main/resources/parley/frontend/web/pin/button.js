@@ -16,8 +16,9 @@ const ownerOf = post => post.group || post.author;
 /** @param {Element} button */
 function draw(button) {
   const isPinned = owners.has(button.getAttribute('data-pin') ?? '');
-  button.setAttribute('aria-pressed', String(isPinned));
-  button.setAttribute('title', isPinned ? t('Unpin') : (button.getAttribute('aria-label') ?? ''));
+  const label = button.hasAttribute('data-for-managers') ? t('Pin in group') : t('Pin to profile');
+  button.toggleAttribute('data-pinned', isPinned);
+  button.replaceChildren(icon('pin'), isPinned ? t('Unpin') : label);
 }
 
 const drawAll = () => document.querySelectorAll('[data-pin]').forEach(draw);
@@ -57,17 +58,15 @@ async function toggle(post, wasPinned) {
   tell('outdated');
 }
 
-/** Creates the button for the author of a public post, or for the managers of a post's group. @param {Post} post */
+/** Creates the menu item for the author of a public post, or for the managers of a post's group. @param {Post} post */
 export function pinButton(post) {
   if (!post.group && post.author !== me()) {
     return null;
   }
   /** @type {HTMLElement} */
-  const button = actionButton('pin', icon('pin'), () => toggle(post, button.matches('[aria-pressed=true]')), {
-    class: 'rare',
+  const button = actionButton('pin', '', () => toggle(post, button.hasAttribute('data-pinned')), {
     'data-pin': post.index,
-    'aria-label': post.group ? t('Pin in group') : t('Pin to profile'),
   });
-  draw(button);
-  return post.group ? forManagers(button, post.group) : button;
+  draw(post.group ? forManagers(button, post.group) : button);
+  return button;
 }

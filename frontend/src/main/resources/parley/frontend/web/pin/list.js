@@ -3,7 +3,7 @@ import { h, icon } from '../dom.js';
 import { steadily } from '../feed.js';
 import { t } from '../i18n/translate.js';
 import { call, inTurn, path, query } from '../net.js';
-import { meetPosts, postElement, whileSeen } from '../post.js';
+import { meetPosts, postElement, whileSeen } from '../post/post.js';
 import { drawReactions } from '../reactions.js';
 import { hear, me } from '../session.js';
 import { replacePins } from './button.js';
@@ -52,7 +52,7 @@ export function withPins({ feed, end }, owner) {
       await meetPosts(posts);
       replacePins(owner, posts);
       // A new pin must not push the button that made it off the screen.
-      const pressed = feed.element.querySelector('[data-pin]:focus');
+      const pressed = feed.element.querySelector('[data-menu]:focus');
       if (pressed) {
         steadily([pressed], () => draw(posts));
       } else {

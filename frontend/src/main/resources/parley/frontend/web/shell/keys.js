@@ -107,4 +107,6 @@ addEventListener('keydown', event => {
   (shown?.keys?.[key] ?? ACTIONS[key])(); // a view may give a key its own meaning
 });
 
-document.querySelector('[data-action=write]')?.addEventListener('click', ACTIONS.n);
+for (const button of document.querySelectorAll('[data-action=write]')) {
+  button.addEventListener('click', ACTIONS.n);
+}

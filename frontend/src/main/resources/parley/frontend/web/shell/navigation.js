@@ -7,6 +7,7 @@ import { inbox } from '../inbox.js';
 import { connection } from '../net.js';
 import { hear, me } from '../session.js';
 import { recall } from '../storage.js';
+import './menu.js';
 
 /** @type {import('./routes.js').View | undefined} */
 let shown;
@@ -23,7 +24,7 @@ export function drawAround(view) {
   drawCommunity();
 }
 
-/** Shows the reader's avatar from now on. Its module loads later than this one. @param {typeof avatar} create */
+/** Supplies avatars, whose module loads later than this one. @param {(name: string) => Element} create */
 export function useAvatars(create) {
   avatar = create;
   drawSession();
@@ -36,9 +37,9 @@ export function drawWaiting(count) {
 }
 
 function drawNavigation() {
-  const here = location.pathname === '/' && !me() ? '/public' : location.pathname.replace(/^(\/messages)\/.*/, '$1');
+  const here = location.pathname.replace(/^(\/messages)\/.*/, '$1');
   document.title = `${waiting ? `(${waiting}) ` : ''}${shown?.title ?? 'Parley'} · ${community.name || 'Parley'}`;
-  for (const link of document.querySelectorAll('#navigation a, .bar a')) {
+  for (const link of document.querySelectorAll('#navigation a')) {
     const current = link.getAttribute('href') === here;
     link.toggleAttribute('aria-current', current);
     if (current) {
@@ -106,11 +107,8 @@ function drawSession() {
   const name = me();
   document.body.classList.toggle('signed-in', Boolean(name));
   const you = part('#you');
-  you.setAttribute('href', name ? `/@${name}` : '/login');
-  you.replaceChildren(
-    name && avatar ? avatar(name) : icon('you'),
-    h('span', { dir: name ? 'ltr' : null }, name ? h('bdi', {}, name) : t('Sign in')),
-  );
+  you.setAttribute('href', name ? `/@${name}` : '/');
+  you.replaceChildren(name && avatar ? avatar(name) : icon('you'), h('span', { dir: 'ltr' }, h('bdi', {}, name)));
 }
 
 part('.skip').addEventListener('click', event => {

@@ -99,7 +99,7 @@ function errorView(error, retry) {
  * Shows the view of an address. With `back`, the view is as the reader left it, if it is still kept.
  *
  * @param {URL} url
- * @param {{back?: boolean, place?: unknown}} [options]
+ * @param {{back?: boolean, place?: object}} [options]
  * @returns {Promise<void>}
  */
 export async function show(url, { back = false, place } = {}) {
@@ -222,7 +222,7 @@ addEventListener('click', event => {
   if (link?.origin === location.origin && !link.target) {
     event.preventDefault();
     go(link.href);
-  } else if (!link && !target.closest('button, form') && getSelection()?.isCollapsed) {
+  } else if (!link && !target.closest('button, form, .action-menu') && getSelection()?.isCollapsed) {
     openArticle(target.closest('article')); // no text is selected
   }
 });

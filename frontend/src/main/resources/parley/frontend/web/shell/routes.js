@@ -33,7 +33,7 @@ const notFound = () => Object.assign(new Error(), { status: 404 });
  * error with the status 404 for an unknown address.
  *
  * @param {URL} url
- * @param {{place?: unknown, go: Function, onwaiting: (count: number) => void}} context `place` is a position in a feed
+ * @param {{place?: object, go: Function, onwaiting: (count: number) => void}} context `place` is a position in a feed
  * @returns {Route}
  */
 export function routeOf(url, { place, go, onwaiting }) {
@@ -66,8 +66,9 @@ export function routeOf(url, { place, go, onwaiting }) {
   } else if (holder) {
     /** @type {Route[1]} */
     const create = async ({ documentView }) => {
-      const { loginView } = await load('entrance');
-      return documentView({ index: holder, position: Number(position), signIn: () => loginView({ go }) });
+      const entrance = await load('entrance');
+      const signIn = () => login[1](entrance);
+      return documentView({ index: holder, position: Number(position), signIn });
     };
     return ['document', create];
   } else if (tag) {

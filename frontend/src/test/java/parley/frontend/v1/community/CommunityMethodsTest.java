@@ -55,10 +55,11 @@ class CommunityMethodsTest {
         "readers: MEMBERS joiners: INVITED name: 'Ours' contact: 'Ann' rules: ['', 'B'] ";
     assertThat(stranger.call(getGetCommunityMethod(), "")).isEqualTo(community(settings));
     assertThat(bob.call(getGetCommunityMethod(), ""))
-        .isEqualTo(community(settings + "administrators: 'ann' standing: MEMBER"));
+        .isEqualTo(community(settings + "administrators: 'ann' member_count: 2 standing: MEMBER"));
     assertThat(changed.getWarningsList()).anyMatch(warning -> warning.contains("cluster key"));
     assertThat(changed.toBuilder().clearWarnings().build())
-        .isEqualTo(community(settings + "administrators: 'ann' standing: ADMINISTRATOR"));
+        .isEqualTo(
+            community(settings + "administrators: 'ann' member_count: 2 standing: ADMINISTRATOR"));
     long index = store.index();
     ann.call(getUpdateCommunityMethod(), "name: 'Ours'");
     assertThat(store.index()).as("nothing has changed").isEqualTo(index);

@@ -1,25 +1,29 @@
 /** Shows one post, and loads posts for lists. */
-import { receiptRow } from './announcement/receipts.js';
-import { publicTitle } from './community.js';
-import { composer } from './composer.js';
-import { documentList } from './document/list.js';
-import { h, icon, say, sure } from './dom.js';
-import { edit } from './editor.js';
-import { followEdits, learnEdit } from './edits.js';
-import { forManagers, groupMark } from './group/labels.js';
-import { groupNamed, isManager } from './group/memberships.js';
-import { rich, t } from './i18n/translate.js';
-import { linked } from './links.js';
-import { removePost, report } from './moderation.js';
-import { call, path, query, unlessGone } from './net.js';
-import { avatar, introduce, meet, nameLabel, nameLink, userLink } from './people.js';
-import { filterWarnings, isFilteredOut } from './personal/matches.js';
-import { pictureGrid } from './pictures.js';
-import { learnPins, pinButton } from './pin/button.js';
-import { pollOf } from './poll/view.js';
-import { drawReactions, learn, reactionsTo } from './reactions.js';
-import { me, tell } from './session.js';
-import { exactly, moment, timeOf } from './text.js';
+
+import { receiptRow } from '../announcement/receipts.js';
+import { composer } from '../composer.js';
+import { documentList } from '../document/list.js';
+import { h, icon, say } from '../dom.js';
+import { followEdits, learnEdit } from '../edits.js';
+import { groupNamed, isManager } from '../group/memberships.js';
+import { rich, t } from '../i18n/translate.js';
+import { linked } from '../links.js';
+import { call, query } from '../net.js';
+import { avatar, introduce, meet, nameLabel, userLink } from '../people.js';
+import { filterWarnings, isFilteredOut } from '../personal/matches.js';
+import { pictureGrid } from '../pictures.js';
+import { learnPins } from '../pin/button.js';
+import { pollOf } from '../poll/view.js';
+import { drawReactions, learn, reactionsTo } from '../reactions.js';
+import { me, tell } from '../session.js';
+import { exactly, moment } from '../text.js';
+import { byline, labels, postAddress } from './labels.js';
+import { postMenu } from './menu.js';
+
+/** @typedef {Record<string, any>} Content the text, files and poll of a post, a message or a draft */
+/** @typedef {Content & {index: string, author: string}} Post a Post of parley.proto */
+/** @typedef {import('../feed.js').Feed} Feed */
+/** @typedef {{before?: number, after?: number, oldest?: boolean, size?: number}} Range */
 
 const LONG_BYTES = 1_500;
 const LONG_LINES = 16;
@@ -29,7 +33,8 @@ const NUMBERS_MS = 20_000;
  * Creates the text, files and poll of a post. A long text shows its beginning and a button, so that it cannot fill
  * others' pages.
  *
- * @param context selects the reader's filters that apply, such as 'HOME'
+ * @param {Content} post
+ * @param {string} [context] selects the reader's filters that apply, such as 'HOME'
  */
 export function contentOf(post, context) {
   const text = post.text ?? '';
@@ -57,14 +62,20 @@ export function contentOf(post, context) {
   const shownGrid = veil ? folded(post, veil, grid) : grid;
   const content = [element, more, shownGrid, documentList(post), pollOf(post)].flat().filter(Boolean);
   const warned = post.warning ? folded(post, post.warning, ...content) : content;
-  return whole ? folded((post.filterFold ??= {}), whole, ...warned) : warned;
+  if (!whole) {
+    return warned;
+  }
+  post.filterFold ??= {};
+  return folded(post.filterFold, whole, ...warned);
 }
 
 /**
  * Creates the content of a post that follows its edits.
  *
- * @param edited an element that gets the words "edited 14:05"
- * @param decorate takes the content each time it is drawn
+ * @param {Post} post
+ * @param {HTMLElement} edited an element that gets the words "edited 14:05"
+ * @param {Function} [decorate] takes the content each time it is drawn
+ * @param {string} [context] see {@link contentOf}
  */
 export function currentContent(post, edited, decorate, context) {
   const element = h('div', { class: 'content' });
@@ -89,7 +100,13 @@ export function currentContent(post, edited, decorate, context) {
   });
 }
 
-/** Hides content behind a warning until the reader opens it. */
+/**
+ * Hides content behind a warning until the reader opens it.
+ *
+ * @param {{unfolded?: boolean}} post
+ * @param {unknown} warning
+ * @param {unknown[]} content
+ */
 function folded(post, warning, ...content) {
   const body = h('div', {}, content);
   const draw = () => {
@@ -108,20 +125,13 @@ function folded(post, warning, ...content) {
   return [h('div', { class: 'warning' }, h('p', { dir: 'auto' }, warning), button), body];
 }
 
-async function remove(post) {
-  if (!(await sure(t('Delete this post?'), t('This deletes the post for everyone. It can’t be undone.'), t('Delete')))) {
-    return;
-  }
-  try {
-    await unlessGone(call('DELETE', path`/v1/users/${post.author}/posts/${post.index}`));
-    tell('removed', { author: post.author, index: Number(post.index) });
-    say(t('Post deleted'));
-  } catch (error) {
-    say(error.message);
-  }
-}
-
-/** Opens a form for a reply below a post, or moves to the open one. Escape leads back to the button. */
+/**
+ * Opens a form for a reply below a post, or moves to the open one. Escape leads back to the button.
+ *
+ * @param {HTMLElement} article
+ * @param {Post} post
+ * @param {HTMLElement} button
+ */
 function answer(article, post, button) {
   if (!me()) {
     return tell('login', '');
@@ -135,10 +145,10 @@ function answer(article, post, button) {
     button.setAttribute('aria-expanded', 'false');
     button.focus();
   };
-  let form = article.querySelector('[data-answer]');
+  let form = /** @type {ReturnType<typeof composer>} */ (article.querySelector('[data-answer]'));
   if (!form) {
     form = composer({ answered: post, done: close });
-    form.addEventListener('keydown', event => {
+    form.addEventListener('keydown', (/** @type {KeyboardEvent} */ event) => {
       if (event.key === 'Escape' && !event.defaultPrevented) {
         close();
       }
@@ -150,21 +160,10 @@ function answer(article, post, button) {
   form.scrollIntoView({ block: 'nearest' });
 }
 
-/** Creates a link to the post that this one answers. */
-function answeredLink({ replyTo, replyToAuthor }) {
-  const words = !replyToAuthor
-    ? t('in reply to a deleted post')
-    : replyToAuthor === me()
-      ? t('in reply to you')
-      : rich('in reply to {user}', { user: nameLabel(replyToAuthor) });
-  const address = replyToAuthor && `/@${replyToAuthor}/${replyTo}`;
-  return h(address ? 'a' : 'span', { class: 'answered', href: address }, icon('reply'), h('span', {}, words));
-}
-
 /**
  * Creates a post with its author, for a {@link Feed}.
  *
- * @param {object} post
+ * @param {Post} post
  * @param {object} [options]
  * @param {unknown} [options.why] a line above the post that explains why it is shown
  * @param {boolean} [options.inThread] whether the page already shows the answered post
@@ -175,9 +174,10 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
   if (isFilteredOut(post, context)) {
     return h('div', { hidden: true });
   }
-  const time = post.createTime ?? post.authorTime;
-  const address = `/@${post.author}/${post.index}`;
-  const boostedBy = post.boost && [icon('boost'), h('span', {}, rich('{user} boosted', { user: userLink(post.boost.user) }))];
+  const boostedBy = post.boost && [
+    icon('boost'),
+    h('span', {}, rich('{user} boosted', { user: userLink(post.boost.user) })),
+  ];
   const edited = h('span', { class: 'edited' });
   const article = h(
     'article',
@@ -187,62 +187,20 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
       'data-post': post.index,
       'data-author': post.author,
       'data-state': post.state,
-      'data-opens': address,
+      'data-opens': postAddress(post),
       tabindex: '-1',
     },
     (why ?? boostedBy) && h('div', { class: 'why' }, why ?? boostedBy),
     h('a', { class: 'face', href: `/@${post.author}`, tabindex: '-1', 'aria-hidden': 'true' }, avatar(post.author)),
-    h(
-      'header',
-      {},
-      h(
-        'div',
-        { class: 'byline' },
-        nameLink(post.author, post),
-        post.announcement && h('span', { class: 'tag announced' }, icon('announce'), t('Announcement')),
-        post.unlisted &&
-          h(
-            'span',
-            { class: 'tag', title: t('Not in “{timeline}”, hashtags or search', { timeline: publicTitle() }) },
-            t('unlisted'),
-          ),
-        edited,
-        post.state === 'safe' && h('span', { class: 'tag safe' }, t('state of a post|posted')),
-      ),
-      pinButton(post),
-      time && h('a', { href: address, class: 'when' }, timeOf(time)),
-    ),
-    groupMark(post.group),
-    Number(post.replyTo) && !inThread ? answeredLink(post) : null,
+    byline(post),
     currentContent(post, edited, decorate, context),
+    labels(post, edited, inThread),
     receiptRow(post),
   );
-  const row = reactionsTo(post, ({ currentTarget }) => answer(article, post, currentTarget));
-  const rare = (action, picture, label, onclick, look = '') =>
-    h(
-      'button',
-      { class: `rare ${look}`, 'data-action': action, 'aria-label': label, title: label, onclick },
-      icon(picture),
-    );
-  if (post.author === me()) {
-    const correct = rare('edit', 'write', t('Edit post'), () => edit(article, post, correct));
-    correct.setAttribute('aria-keyshortcuts', 'e');
-    row.append(
-      correct,
-      rare('remove', 'remove', t('Delete post'), () => remove(post)),
-    );
-  } else if (post.group) {
-    // Administrators can delete a group's post only after a report.
-    const moderate = rare('moderate', 'remove', t('Delete post'), () => removePost(post));
-    row.append(
-      rare('report', 'report', t('Report post'), () => report(post.author, post), 'if-administered'),
-      forManagers(moderate, post.group),
-    );
-  } else if (me()) {
-    row.append(
-      rare('report', 'report', t('Report post'), () => report(post.author, post), 'for-reporters'),
-      rare('moderate', 'remove', t('Delete post'), () => removePost(post), 'for-administrators'),
-    );
+  const reply = (/** @type {{currentTarget: HTMLElement}} */ event) => answer(article, post, event.currentTarget);
+  const row = reactionsTo(post, reply);
+  if (me()) {
+    row.append(postMenu(post, article));
   }
   article.append(row);
   return article;
@@ -251,16 +209,19 @@ export function postElement(post, { why, inThread, decorate, context = 'HOME' } 
 /**
  * Returns a function that loads pages of posts for a {@link Feed}.
  *
- * @param more further parameters of the call
- * @param extra takes each answer
+ * @param {string} address
+ * @param {object} more further parameters of the call
+ * @param {(answer: any) => unknown} extra takes each answer
+ * @returns {(range: Range) => Promise<{items: Post[], next?: string}>}
  */
 export function postsFrom(address, more = {}, extra = () => {}) {
   return async ({ before, after, oldest, size = 30 }) => {
     const range = { 'range.before': before, 'range.after': after, 'range.oldest': oldest };
     const plain = address + query({ ...more, pageSize: size, ...range });
     // Hosts up to release 0.3 cannot add the authors.
-    const answer = await call('GET', `${plain}&withUsers=true`, { patience: Infinity, optional: true }).catch(error =>
-      error.outdated ? call('GET', plain, { patience: Infinity }) : Promise.reject(error),
+    const answer = await call('GET', `${plain}&withUsers=true`, { patience: Infinity, optional: true }).catch(
+      (/** @type {{outdated?: boolean}} */ error) =>
+        error.outdated ? call('GET', plain, { patience: Infinity }) : Promise.reject(error),
     );
     const { posts = [], users, nextPageToken } = answer;
     meet(users);
@@ -270,7 +231,13 @@ export function postsFrom(address, more = {}, extra = () => {}) {
   };
 }
 
-/** Repeats an action while a feed is on the screen, never twice at once. Returns a function that ends it. */
+/**
+ * Repeats an action while a feed is on the screen, never twice at once. Returns a function that ends it.
+ *
+ * @param {Feed} feed
+ * @param {number} pauseMs
+ * @param {() => unknown} action
+ */
 export function whileSeen(feed, pauseMs, action) {
   let busy = false;
   const timer = setInterval(async () => {
@@ -291,7 +258,8 @@ export function whileSeen(feed, pauseMs, action) {
  * Refreshes the numbers of the posts on the screen, with one call for all. The cluster does not report new likes by
  * itself. Returns a function that ends it.
  *
- * @param load from {@link postsFrom}
+ * @param {Feed} feed
+ * @param {ReturnType<typeof postsFrom>} load
  */
 export function refreshNumbers(feed, load) {
   return whileSeen(feed, NUMBERS_MS, async () => {
@@ -303,7 +271,7 @@ export function refreshNumbers(feed, load) {
   });
 }
 
-/** Prepares posts to be shown: stores their numbers and edits, and loads the names of their authors. */
+/** Prepares posts to be shown: stores their numbers and edits, and loads the names of their authors. @param {Post[]} posts */
 export function meetPosts(posts) {
   learn(posts);
   learnPins(posts);

@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Browser, settle } from '../browser.js';
+
+const CHOIR = { name: 'choir', role: 'GROUP_MEMBER' };
+const RESERVED = { onlyStaffStartPosts: true };
+
+/** Opens a tab in a closed community, and returns the audience of a new post. */
+async function open(settings, groups, browser = new Browser()) {
+  const tab = browser.open();
+  const { document } = tab.window;
+  // The test's DOM cannot set the value of a select.
+  Object.defineProperty(Object.getPrototypeOf(document.createElement('select')), 'value', { writable: true });
+  const { Audience } = await tab.load('group/audience.js');
+  (await tab.load('community.js')).learnCommunity();
+  await browser.take().answer({ readers: 'MEMBERS', standing: 'MEMBER', memberCount: 39, ...settings });
+  (await tab.load('group/memberships.js')).refreshGroups();
+  await settle();
+  await browser.take().answer({ groups });
+  const audience = new Audience(undefined, false);
+  audience.show({});
+  const select = audience.picker.lastChild;
+  const choose = value => Object.assign(select, { value }).dispatchEvent(new document.defaultView.Event('input'));
+  return { browser, Audience, audience, choose, options: [...select.children].map(option => option.textContent) };
+}
+
+test('a member of no group has nothing to choose', async () => {
+  const { audience } = await open({}, []);
+  assert.deepEqual([audience.picker.hidden, audience.validate()], [true, true]);
+  assert.equal(audience.line.textContent, 'All 39 members can read this.');
+});
+
+test('a member of a group chooses once', async () => {
+  const { browser, audience, choose, options } = await open({}, [CHOIR]);
+  assert.deepEqual(options, ['Choose…', '@choir', 'All 39 members']);
+  assert.equal(audience.validate(), false);
+  choose('');
+  assert.equal((await open({}, [CHOIR], browser)).audience.validate(), true);
+});
+
+test('a choice in another tab does not change an open composer', async () => {
+  const { browser, audience } = await open({}, [CHOIR]);
+  (await open({}, [CHOIR], browser)).choose('');
+  audience.line.draw();
+  assert.equal(audience.validate(), false);
+});
+
+test('where only staff post to everybody, members write to groups and reply, whatever they chose before', async () => {
+  const before = await open({}, [CHOIR]);
+  before.choose('');
+  const { Audience, audience, choose, options } = await open(RESERVED, [CHOIR], before.browser);
+  assert.deepEqual(options, ['Choose…', '@choir']);
+  assert.equal(audience.validate(), false);
+  assert.match(audience.line.textContent, /Only staff/);
+  choose('choir');
+  assert.deepEqual([audience.validate(), audience.chosen.group], [true, 'choir']);
+  assert.equal(new Audience(undefined, true).validate(), true);
+  for (const role of [{ staff: true }, { standing: 'ADMINISTRATOR' }]) {
+    assert.equal((await open({ ...RESERVED, ...role }, [])).audience.validate(), true);
+  }
+});
+
+test('an older host sends no count', async () => {
+  const { options } = await open({ memberCount: undefined }, [CHOIR]);
+  assert.equal(options.at(-1), 'Everybody');
+});
