@@ -45,6 +45,7 @@ record PageLinks(AppRequest request, int limit) {
         .setBefore(has(OLDER) ? Math.max(1, id(OLDER)) : 0)
         .setAfter(Math.max(id(NEWER), id(NEWEST)))
         .setOldest(has(NEWER))
+        .setAllowIncomplete(has(NEWER))
         .build();
   }
 

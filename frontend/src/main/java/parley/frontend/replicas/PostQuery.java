@@ -24,6 +24,7 @@ public record PostQuery(
    * @param fewerReplies no replies to others; a home timeline still has replies to the reader, and
    *     to users whom the reader follows
    * @param listed no unlisted posts, except the reader's own in a search for words
+   * @param timeLimited whether a search for words may end early, because its caller can continue it
    */
   public record Filter(
       String words,
@@ -31,21 +32,22 @@ public record PostQuery(
       boolean withBoosts,
       boolean withOwn,
       boolean fewerReplies,
-      boolean listed) {
+      boolean listed,
+      boolean timeLimited) {
     /** Accepts all posts, and no boosts. */
     public static final Filter POSTS = of(false, false, false);
 
     /** Accepts the posts that strangers may find. */
-    public static final Filter LISTED = search("", false);
+    public static final Filter LISTED = search("", false, false);
 
     /** Returns the filter for a timeline, which includes unlisted posts. */
     public static Filter of(boolean withBoosts, boolean withOwn, boolean fewerReplies) {
-      return new Filter("", false, withBoosts, withOwn, fewerReplies, false);
+      return new Filter("", false, withBoosts, withOwn, fewerReplies, false, false);
     }
 
     /** Returns the filter for a search. */
-    public static Filter search(String words, boolean operators) {
-      return new Filter(words, operators, false, false, false, true);
+    public static Filter search(String words, boolean operators, boolean timeLimited) {
+      return new Filter(words, operators, false, false, false, true, timeLimited);
     }
 
     /** Returns whether a replica may have to read many posts to find a few. */

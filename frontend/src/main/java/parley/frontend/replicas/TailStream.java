@@ -12,7 +12,7 @@ import parley.proto.store.StoreGrpc;
 
 /**
  * Tails the timeline of one replica. It checks that runs are consecutive, and requests them one by
- * one. gRPC's threads decode them, so that the loop need not.
+ * one.
  */
 final class TailStream extends LoopCall<FollowRequest, Applied> {
   private final EventDecoder decoder;
@@ -53,18 +53,15 @@ final class TailStream extends LoopCall<FollowRequest, Applied> {
   }
 
   @Override
-  public void onNext(Applied message) {
-    try {
-      AppliedRun run = decoder.decode(message);
-      onLoop(() -> onRun(run));
-    } catch (IllegalArgumentException e) {
-      onLoop(() -> reject(e.getMessage()));
-    }
-  }
-
-  @Override
   void onMessage(Applied message) {
-    throw new AssertionError("messages are decoded first");
+    AppliedRun run;
+    try {
+      run = decoder.decode(message);
+    } catch (IllegalArgumentException e) {
+      reject(e.getMessage());
+      return;
+    }
+    onRun(run);
   }
 
   @Override

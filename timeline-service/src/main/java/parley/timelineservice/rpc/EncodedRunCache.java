@@ -9,8 +9,8 @@ import parley.timelineservice.state.TimelineReads;
 /**
  * Keeps the newest runs of the timeline as encoded messages. So each one is read and encoded once
  * for all frontends that tail the timeline near its end. There, a run is the rest of one slot, and
- * all of them ask for the same indexes. Far behind, runs are long and not kept. Any reader thread
- * may call it.
+ * all of them ask for the same indexes. Far behind, runs are long and not kept. Any thread may call
+ * it.
  */
 final class EncodedRunCache {
 

@@ -127,11 +127,7 @@ final class LocalFrontendStream implements FrontendStream, StreamObserver<Fronte
     }
   }
 
-  /**
-   * Tells the replica that the stream has ended. Returns false if that was done before. The timer's
-   * thread tells it, because this thread may be the replica's loop. That must not wait for room in
-   * its own mailbox.
-   */
+  /** Tells the replica that the stream has ended. Returns false if that was done before. */
   private boolean leave() {
     if (gone.getAndSet(true)) {
       return false;

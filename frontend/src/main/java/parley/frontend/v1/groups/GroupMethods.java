@@ -220,7 +220,8 @@ public record GroupMethods(Pages pages) {
             new PostQuery.InGroup(group.ref(), tag),
             request.getQuery().isBlank()
                 ? PostQuery.Filter.POSTS
-                : PostQuery.Filter.search(request.getQuery(), true));
+                : PostQuery.Filter.search(
+                    request.getQuery(), true, Pages.isResumable(request.getRange())));
     TimelinePage page =
         call.await(
             then ->

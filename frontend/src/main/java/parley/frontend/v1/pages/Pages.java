@@ -254,4 +254,12 @@ public final class Pages {
     details.read(
         call, viewer, posts, detailed -> then.accept(posts.stream().map(detailed).toList(), next));
   }
+
+  /**
+   * Returns whether a search may end early. Oldest-first pages have no token, so their caller must
+   * allow it.
+   */
+  public static boolean isResumable(Range range) {
+    return !range.getOldest() || range.getAllowIncomplete();
+  }
 }

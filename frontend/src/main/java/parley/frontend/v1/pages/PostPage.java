@@ -93,9 +93,9 @@ public final class PostPage {
     this.then = then;
   }
 
-  /** Reads the page. A search for words has a time limit. */
+  /** Reads the page. A search for words may have a time limit. */
   void start(PostQuery query, FrontendLoop loop) {
-    if (!query.filter().words().isEmpty()) {
+    if (!query.filter().words().isEmpty() && query.filter().timeLimited()) {
       loop.after(SEARCH_TURN_MS, () -> isTurnOver = !query.oldest());
       loop.after(
           SEARCH_TIMEOUT_MS, () -> stopAt(rest.oldest() ? rest.behindIndex() : rest.upToIndex()));

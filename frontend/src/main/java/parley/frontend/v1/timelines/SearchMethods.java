@@ -74,7 +74,8 @@ public record SearchMethods(FrontendServices services, Pages pages) {
               isFor ? viewer.reader(call) : call.reader(),
               stretch.query(
                   all ? new PostQuery.Everybody() : new PostQuery.Author(author.name()),
-                  PostQuery.Filter.search(words, request.getOperators())),
+                  PostQuery.Filter.search(
+                      words, request.getOperators(), Pages.isResumable(request.getRange()))),
               size,
               false,
               page ->

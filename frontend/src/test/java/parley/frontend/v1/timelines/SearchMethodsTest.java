@@ -194,7 +194,10 @@ class SearchMethodsTest {
     SearchPostsResponse page = SearchPostsResponse.getDefaultInstance();
     do {
       String range =
-          oldest ? "range { oldest: true after: %d }".formatted(page.getResumeAfter()) : "";
+          oldest
+              ? "range { oldest: true allow_incomplete: true after: %d }"
+                  .formatted(page.getResumeAfter())
+              : "";
       page = pageInTime("query: 'needle' " + range, page.getNextPageToken());
       page.getPostsList().forEach(post -> found.add(post.getIndex()));
     } while (page.getIncomplete());
@@ -214,5 +217,13 @@ class SearchMethodsTest {
     SearchPostsResponse rest = pageInTime("query: 'needle'", first.getNextPageToken());
     assertThat(rest.getIncomplete()).isFalse();
     assertThat(rest.getPostsList()).extracting(Post::getIndex).containsExactly(newest);
+  }
+
+  @Test
+  void aSlowOldestFirstSearchIsCompleteForReleasedClients() {
+    IntStream.range(0, 15).forEach(i -> store.post("bob", "needle"));
+    store.lookAtMost(2);
+    store.delaySearches(Duration.ofMillis(400));
+    assertThat(page(ann, "query: 'needle' range { oldest: true }", "").getPostsList()).hasSize(15);
   }
 }
