@@ -51,6 +51,7 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
   [[ -d /usr/lib/python3/dist-packages/requests ]] || missing+=(python3-requests)
   if [[ $target == system ]]; then
     need git git
+    need /usr/bin/curl curl
     need_on_debian dpkg-deb dpkg
     need_on_debian deb-systemd-helper init-system-helpers
     # This package also starts a server, which does not belong on a developer's machine.

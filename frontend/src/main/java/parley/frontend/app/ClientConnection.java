@@ -13,6 +13,7 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameCodec;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2HeadersEncoder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import java.util.concurrent.Future;
@@ -130,7 +131,9 @@ final class ClientConnection extends ChannelDuplexHandler {
   }
 
   private static boolean isGrpc(ChannelHandlerContext own) {
-    return own.pipeline().get(Http2ConnectionHandler.class) != null;
+    Http2ConnectionHandler http2 = own.pipeline().get(Http2ConnectionHandler.class);
+    // Only the HTTPS port uses the frame codec.
+    return http2 != null && !(http2 instanceof Http2FrameCodec);
   }
 
   /**

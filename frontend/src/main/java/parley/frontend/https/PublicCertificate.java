@@ -2,6 +2,8 @@ package parley.frontend.https;
 
 import io.grpc.ServerCredentials;
 import io.grpc.TlsServerCredentials;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolNames;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
@@ -215,10 +217,18 @@ public final class PublicCertificate {
     return TlsServerCredentials.newBuilder().keyManager(current).build();
   }
 
-  /** Returns the TLS settings for HTTP. */
+  /** Returns the TLS settings for HTTP, which offer HTTP/2 and HTTP/1.1. */
   public SslContext forHttp() {
     try {
-      return SslContextBuilder.forServer(current).build();
+      return SslContextBuilder.forServer(current)
+          .applicationProtocolConfig(
+              new ApplicationProtocolConfig(
+                  ApplicationProtocolConfig.Protocol.ALPN,
+                  ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                  ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                  ApplicationProtocolNames.HTTP_2,
+                  ApplicationProtocolNames.HTTP_1_1))
+          .build();
     } catch (SSLException e) {
       throw new IllegalStateException("every Java has TLS, but not this one", e);
     }

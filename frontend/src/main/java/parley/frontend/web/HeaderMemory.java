@@ -46,7 +46,8 @@ final class HeaderMemory implements HttpHeadersFactory {
     hold(-all);
   }
 
-  private void hold(long bytes) {
+  /** Counts further memory, at most until {@link #freeAll}. */
+  void hold(long bytes) {
     all += bytes;
     held.accept(bytes);
   }

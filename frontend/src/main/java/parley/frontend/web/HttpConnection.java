@@ -5,6 +5,7 @@ import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelPipeline;
 import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -28,6 +29,9 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.WebSocketFram
 import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.WebSocketServerHandshakeException;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolNames;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateEvent;
 import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateHandler;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
@@ -44,30 +48,33 @@ import parley.proto.v1.ErrorReason;
  * <p>A client may send several requests at once. The connection reads further bytes only after it
  * has handled all earlier ones. One idle timer implements all timeouts. It fires when the
  * connection has written nothing for 10 s.
+ *
+ * <p>If TLS negotiates HTTP/2, an {@link Http2Session} takes over. Each of its streams is then a
+ * connection with a single request.
  */
-final class HttpConnection extends ChannelInboundHandlerAdapter {
+final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.Drainable {
   private static final int BODY_BYTES_MAX = 128 << 10;
 
   /**
    * Room for the longest description of a picture in a query, where each letter may take 12 bytes.
    */
-  private static final int LINE_BYTES_MAX = 20 << 10;
+  static final int LINE_BYTES_MAX = 20 << 10;
 
-  private static final int HEADERS_BYTES_MAX = 16 << 10;
+  static final int HEADERS_BYTES_MAX = 16 << 10;
 
   /** Memory of a piece of a request beside its bytes. A client may send a request byte by byte. */
   private static final int PIECE_BYTES = 160;
 
-  private static final int IDLE_S = 10;
+  static final int IDLE_S = 10;
 
   /**
    * In an orderly stop, an idle connection stays open this long. Closing it at once could cross a
    * busy client's next request, which would fail. An answer can announce the end safely.
    */
-  private static final int LAST_REQUEST_MS = 1_000;
+  static final int LAST_REQUEST_MS = 1_000;
 
   /** The connection closes when the timer has fired this often in a row, which takes a minute. */
-  private static final int IDLE_TIMES_MAX = 6;
+  static final int IDLE_TIMES_MAX = 6;
 
   /** Clients send next to nothing in a web socket here. */
   private static final int FRAME_BYTES_MAX = 4 << 10;
@@ -113,6 +120,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private final Web web;
   private final HttpPeer peer;
   private final HeaderMemory headers;
+
+  // Both are null for HTTP/1.1.
+  private final Http2Session session;
+  private final Http2StreamCodec http2;
+
   private final Queue<HttpObject> received = new ArrayDeque<>();
   private ChannelHandlerContext context;
   private State state = State.IDLE;
@@ -138,15 +150,18 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   /** How many bytes of the body count as memory of this client. */
   private int held;
 
-  private HttpConnection(Web web, HttpPeer peer) {
+  private HttpConnection(Web web, HttpPeer peer, Http2Session session) {
     this.web = web;
     this.peer = peer;
     this.headers = new HeaderMemory(peer.held());
+    this.session = session;
+    this.http2 = session == null ? null : new Http2StreamCodec(headers, session::onAnswer);
   }
 
   /** Makes a new connection speak HTTP. */
   static void serve(Channel channel, Web web, HttpPeer peer) {
-    HttpConnection connection = new HttpConnection(web, peer);
+    HttpConnection connection = new HttpConnection(web, peer, null);
+    channel.closeFuture().addListener(closed -> peer.leave());
     channel.config().setAutoRead(false);
     channel
         .pipeline()
@@ -161,6 +176,25 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             connection);
   }
 
+  /** Serves a new HTTP/2 stream. */
+  static void serveStream(Channel stream, Web web, HttpPeer peer, Http2Session session) {
+    HttpConnection connection = new HttpConnection(web, peer, session);
+    stream.config().setAutoRead(false);
+    stream.pipeline().addLast(new IdleStateHandler(0, IDLE_S, 0), connection.http2, connection);
+  }
+
+  /** Hands the connection over if the client has chosen HTTP/2. No request has been read yet. */
+  private void onHandshake() {
+    ChannelPipeline pipeline = context.pipeline();
+    if (ApplicationProtocolNames.HTTP_2.equals(
+        pipeline.get(SslHandler.class).applicationProtocol())) {
+      pipeline.remove(HttpServerCodec.class);
+      pipeline.remove(IdleStateHandler.class);
+      Http2Session.serve(context.channel(), web, peer);
+      pipeline.remove(this);
+    }
+  }
+
   /** Changes the state. A closed connection stays closed. */
   private void become(State next) {
     if (state != State.CLOSED) {
@@ -168,7 +202,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       if (next == State.IDLE) {
         web.setAwaited(this, true);
         if (web.isStopping()) {
-          closeSoonIfIdle();
+          drain();
         }
       } else if (next == State.UPGRADING || next == State.LINGERING || next == State.CLOSED) {
         web.setAwaited(this, false);
@@ -177,7 +211,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   }
 
   /** Closes the connection unless a last request arrives soon. Any thread may call. */
-  void closeSoonIfIdle() {
+  @Override
+  public void drain() {
     var unused =
         context
             .executor()
@@ -305,7 +340,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     } else if (why instanceof TooLongHttpHeaderException) {
       refuse(431, "headers may have up to %d KB".formatted(HEADERS_BYTES_MAX >> 10));
     } else {
-      refuse(400, "this is no HTTP/1.1: " + why.getMessage());
+      refuse(
+          400, "this is no HTTP/%s: %s".formatted(http2 == null ? "1.1" : "2", why.getMessage()));
     }
   }
 
@@ -334,6 +370,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     if (StreamAdmission.isStream(current.path())) {
       web.streams()
           .admit(Request.authorization(head), context.executor(), current.ended(), this::handle);
+    } else if (session != null && current.method().equals("GET")) {
+      session.reads().admit(peer, context.executor(), current.ended(), this::handle);
     } else {
       handle();
     }
@@ -420,6 +458,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   /** Returns whether the connection ends with this answer. */
   private boolean isLast() {
     return announcedClose
+        || http2 != null
         || state == State.SENDING_LAST
         || state == State.UPGRADING
         || state == State.WEB_SOCKET
@@ -446,7 +485,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     forget();
     if (state == State.SENDING_LAST) {
       // Do not close yet: the client might lose the part of the answer that it has not read.
-      ((DuplexChannel) context.channel()).shutdownOutput();
+      if (context.channel() instanceof DuplexChannel socket) {
+        socket.shutdownOutput();
+      }
       become(State.LINGERING);
     } else {
       become(State.IDLE);
@@ -485,25 +526,37 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
+  @Override
+  public void userEventTriggered(ChannelHandlerContext from, Object event) {
+    if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
+      onHandshake();
+    } else if (event instanceof IdleStateEvent idle && from.channel().isOpen()) {
+      if (http2 != null && idle.isFirst()) {
+        idleTimes = 0; // a frame was sent since the timer fired last
+      }
+      onIdle();
+    }
+  }
+
   /**
    * Handles the idle timer. A client that is stuck or silent loses its connection. A client that
    * waits for this host gets a heartbeat.
    */
-  @Override
-  public void userEventTriggered(ChannelHandlerContext from, Object event) {
-    if (event instanceof IdleStateEvent && from.channel().isOpen()) {
-      boolean isStuck = from.channel().unsafe().outboundBuffer().totalPendingWriteBytes() > 0;
-      boolean isHostsTurn = state.isAnswering() && !isStuck;
-      idleTimes = isHostsTurn ? 0 : idleTimes + 1;
-      if (idleTimes >= IDLE_TIMES_MAX || state == State.LINGERING && !isTalking) {
-        from.close();
-      } else if (isHostsTurn && live != null) {
-        live.sendHeartbeat();
-      }
-      // Close only once the client is silent. Many clients read no answer before they have sent a
-      // whole file.
-      isTalking = false;
+  private void onIdle() {
+    boolean isStuck =
+        http2 == null
+            ? context.channel().unsafe().outboundBuffer().totalPendingWriteBytes() > 0
+            : http2.hasUnsentBytes();
+    boolean isHostsTurn = state.isAnswering() && !isStuck;
+    idleTimes = isHostsTurn ? 0 : idleTimes + 1;
+    if (idleTimes >= IDLE_TIMES_MAX || state == State.LINGERING && !isTalking) {
+      context.close();
+    } else if (isHostsTurn && live != null) {
+      live.sendHeartbeat();
     }
+    // Close only once the client is silent. Many clients read no answer before they have sent a
+    // whole file.
+    isTalking = false;
   }
 
   @Override
@@ -515,7 +568,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       peer.held().accept(-PIECE_BYTES);
     }
     headers.freeAll();
-    peer.leave();
   }
 
   /** Closes a broken connection. Its client cannot be told why. */

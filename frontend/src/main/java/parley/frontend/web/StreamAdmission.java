@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
 
 /**
  * Opens only a few live streams at a time, so that other requests do not queue behind a crowd that
- * reconnects. The other streams wait, at most one per connection, and their owners take turns. Any
- * thread may call it.
+ * reconnects. The other streams wait, and their owners take turns. Any thread may call it.
+ *
+ * <p>Each {@link Http2Session} has an instance of its own for its other reads.
  */
 final class StreamAdmission {
 
@@ -31,6 +32,16 @@ final class StreamAdmission {
 
   private final Map<Object, Set<Runnable>> waiting = new LinkedHashMap<>();
   private final Set<Runnable> opening = new HashSet<>();
+
+  private final int openingMax;
+
+  StreamAdmission() {
+    this(OPENING_MAX);
+  }
+
+  StreamAdmission(int openingMax) {
+    this.openingMax = openingMax;
+  }
 
   static boolean isStream(String path) {
     return STREAMS.matcher(path).matches();
@@ -77,7 +88,7 @@ final class StreamAdmission {
   }
 
   private void startNext() {
-    if (opening.size() < OPENING_MAX && !waiting.isEmpty()) {
+    if (opening.size() < openingMax && !waiting.isEmpty()) {
       Object owner = waiting.keySet().iterator().next();
       Set<Runnable> own = waiting.remove(owner);
       Runnable next = own.iterator().next();

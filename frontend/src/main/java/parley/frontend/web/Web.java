@@ -93,7 +93,13 @@ public final class Web implements AutoCloseable {
   private volatile boolean stopping;
 
   /** The connections that carry requests, or may do so. Endless answers are not among them. */
-  private final Set<HttpConnection> finite = ConcurrentHashMap.newKeySet();
+  private final Set<Drainable> finite = ConcurrentHashMap.newKeySet();
+
+  /** A connection or stream that an orderly stop may wait for. */
+  interface Drainable {
+    /** Begins to end it without failing a request. Any thread may call. */
+    void drain();
+  }
 
   /**
    * @param connections learns of each client
@@ -179,8 +185,8 @@ public final class Web implements AutoCloseable {
    */
   public BooleanSupplier endKeepAlive() {
     stopping = true;
-    List<HttpConnection> open = List.copyOf(finite);
-    open.forEach(HttpConnection::closeSoonIfIdle);
+    List<Drainable> open = List.copyOf(finite);
+    open.forEach(Drainable::drain);
     return () -> open.stream().noneMatch(finite::contains);
   }
 
@@ -194,7 +200,7 @@ public final class Web implements AutoCloseable {
   }
 
   /** Records whether an orderly stop must wait for a connection. */
-  void setAwaited(HttpConnection connection, boolean isAwaited) {
+  void setAwaited(Drainable connection, boolean isAwaited) {
     if (isAwaited) {
       finite.add(connection);
     } else {
@@ -247,6 +253,7 @@ public final class Web implements AutoCloseable {
       answer = CompletableFuture.failedStage(e);
     }
     return answer
+        .thenApply(found -> Compression.apply(request, found))
         .exceptionally(Errors::answer)
         .thenApply(found -> isLost(request, found) ? files.missing("index.html", request) : found);
   }

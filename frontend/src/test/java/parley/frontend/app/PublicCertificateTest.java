@@ -30,8 +30,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -41,10 +39,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -167,7 +163,9 @@ class PublicCertificateTest {
     HttpsPorts ports = startWithHttps(ANY_PORT);
     int https = port(ports.httpsOpened());
     try (Socket app =
-            trusting(files.certificate()).getSocketFactory().createSocket("127.0.0.1", https);
+            PemFiles.trusting(files.certificate())
+                .getSocketFactory()
+                .createSocket("127.0.0.1", https);
         RawHttp operator = new RawHttp(frontend.webPort())) {
       app.setSoTimeout(1_000 * PATIENCE_S);
       ((SSLSocket) app).startHandshake();
@@ -362,23 +360,10 @@ class PublicCertificateTest {
     return askByHttp(trusted, frontend.webPort(), path);
   }
 
-  private static SSLContext trusting(Path trusted) throws Exception {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    store.setCertificateEntry(
-        "trusted",
-        CertificateFactory.getInstance("X.509").generateCertificate(Files.newInputStream(trusted)));
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(store);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
-    return context;
-  }
-
   private static String askByHttp(Path trusted, int port, String path) throws Exception {
     URI page = URI.create("https://127.0.0.1:%d%s".formatted(port, path));
     return HttpClient.newBuilder()
-        .sslContext(trusting(trusted))
+        .sslContext(PemFiles.trusting(trusted))
         .build()
         .send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString())
         .body();

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** A certificate for 127.0.0.1 that vouches for itself, and its key, as operators have them. */
 public record PemFiles(Path certificate, Path key) {
@@ -53,5 +56,19 @@ public record PemFiles(Path certificate, Path key) {
     String text = Base64.getMimeEncoder().encodeToString(content);
     return Files.writeString(
         file, "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(kind, text));
+  }
+
+  /** Returns TLS settings for a client that trusts only this certificate. */
+  public static SSLContext trusting(Path trusted) throws Exception {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    store.setCertificateEntry(
+        "trusted",
+        CertificateFactory.getInstance("X.509").generateCertificate(Files.newInputStream(trusted)));
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(store);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, trust.getTrustManagers(), null);
+    return context;
   }
 }
