@@ -51,7 +51,7 @@ system: $(TESTED) ## Run the tests with real sockets, processes and time: whole 
 	@scripts/install_tools.sh system
 	$(VERIFY) -Dtest.tags=system
 
-operations: $(TESTED) target/keycloak ## Test the procedures of design/operations.md on real hosts, third-party apps, Keycloak, fresh seeds and the laboratory itself
+operations: $(TESTED) target/keycloak ## Test the procedures of design/operations.md on real hosts, third-party apps, Firefox, WebKitGTK, Keycloak, fresh seeds and the laboratory itself
 	@scripts/install_tools.sh operations
 	$(VERIFY) -Dtest.tags=operations
 
@@ -62,8 +62,9 @@ target/keycloak:
 	  -DoutputDirectory=target -Dmdep.overWriteReleases
 	mv target/keycloak-$(KEYCLOAK) $@
 
-evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,reading,streams (the default) for design/evaluation.md in under an hour; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages or ordinary with another build
+evaluation: build ## Measure EXPERIMENTS=latency,followers,kills,writes,growth,reading,streams,opening (the default) for design/evaluation.md in under an hour; POSTS=1000000 and PEOPLE=2000 reduce the data; BASELINE=folder compares reading, pages, ordinary or opening with another build
 	@$(if $(findstring reading,$(or $(EXPERIMENTS),reading))$(findstring pages,$(EXPERIMENTS)),scripts/install_tools.sh evaluation)
+	@$(if $(findstring opening,$(or $(EXPERIMENTS),opening)),scripts/install_tools.sh opening)
 	@$(if $(findstring faults,$(EXPERIMENTS)),scripts/install_tools.sh faults)
 	$(LAB) parley.acceptance.evaluation.EvaluationMain --home "$(CURDIR)/$(HOME_BUILT)" --trace $(TRACE) \
 	  $(if $(EXPERIMENTS),--experiments '$(EXPERIMENTS)') $(if $(SECONDS),--seconds $(SECONDS)) $(if $(POSTS),--posts $(POSTS)) \

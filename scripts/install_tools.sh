@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Checks that this machine has the tools to build Parley. With the argument test, system, operations, faults or evaluation, also checks
-# the tools of that make target. For root it installs missing packages, and says so. It tells other users what to type. Tests
+# Checks that this machine has the tools to build Parley. With the argument test, system, operations, faults, evaluation or opening, also checks
+# the tools of that make target or experiment. For root it installs missing packages, and says so. It tells other users what to type. Tests
 # that lack a tool are skipped, but with CI=true this script fails. `make` calls this.
 set -euo pipefail
 
@@ -65,7 +65,15 @@ if [[ $target == system || $target == operations || $target == faults ]] && { $c
     [[ -d /usr/lib/python3/dist-packages/mastodon ]] || missing+=(python3-mastodon)
     need_on_debian pebble-challtestsrv pebble
     need_on_debian debootstrap debootstrap
+    need_on_debian /usr/bin/firefox-esr firefox-esr
+    need_on_debian /usr/bin/WebKitWebDriver webkit2gtk-driver
+    need xvfb-run xvfb
+    need xauth xauth
   fi
+fi
+if [[ $target == opening ]]; then
+  need_on_debian /usr/bin/chromium chromium
+  need openssl openssl
 fi
 if [[ $target == evaluation ]]; then
   need wrk wrk

@@ -36,7 +36,7 @@ class Request {
   #stream;
 
   /** @param {string} address @param {RequestInit} options */
-  constructor(address, { method = 'GET', headers, body, signal }) {
+  constructor(address, { method = 'GET', headers = {}, body, signal }) {
     Object.assign(this, { method, headers, signal, url: new URL(address), key: headers['Idempotency-Key'] });
     this.body = body && JSON.parse(body);
     this.response = new Promise((resolve, reject) => {
@@ -48,7 +48,7 @@ class Request {
 
   /** @param {object} json */
   answer(json, status = 200) {
-    this.#resolve({ ok: status === 200, status, json: async () => json });
+    this.#resolve({ ok: status === 200, status, json: async () => json, text: async () => JSON.stringify(json) });
     return settle();
   }
 
@@ -137,7 +137,8 @@ class Tab {
   /** @param {URL} url */
   #module(url) {
     if (!this.#modules.has(url.href)) {
-      const options = { context: this.window, identifier: url.href };
+      const initializeImportMeta = meta => Object.assign(meta, { url: url.href });
+      const options = { context: this.window, identifier: url.href, initializeImportMeta };
       this.#modules.set(url.href, new vm.SourceTextModule(readFileSync(url, 'utf8'), options));
     }
     return this.#modules.get(url.href);
@@ -145,7 +146,7 @@ class Tab {
 
   /** Dispatches an event at the window. @param {string} type */
   fire(type, fields = {}) {
-    this.#events.dispatchEvent(Object.assign(new Event(type), fields));
+    this.#events.dispatchEvent(Object.defineProperties(new Event(type), Object.getOwnPropertyDescriptors(fields)));
     return settle();
   }
 

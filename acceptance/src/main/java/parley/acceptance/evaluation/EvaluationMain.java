@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.ProgressWait;
+import parley.acceptance.evaluation.page.PageLoad;
 import parley.acceptance.evaluation.reading.Reading;
 import parley.acceptance.evaluation.reading.Streams;
 import parley.acceptance.scenarios.FaultCosts;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Spec;
       "  reading    pages per second, against PostgreSQL, and at an observer",
       "  pages      the main rows of reading, at one size",
       "  streams    15,000 live streams at one frontend, which is then killed",
+      "  opening    how fast the web UI opens on a phone's link",
       "  costs      what a post costs, beside the least that is possible here",
       "  replay     a real trace, and the primary killed in the middle",
       "  faults     what every fault costs in every part: this takes hours"
@@ -43,6 +45,7 @@ import picocli.CommandLine.Spec;
     footer = {"", "Example: make evaluation EXPERIMENTS=latency,kills"},
     mixinStandardHelpOptions = true)
 final class EvaluationMain implements Callable<Integer> {
+  private static final String OPENING = "opening";
   private static final String FAULTS = "faults";
   private static final long REPLAYED_BEFORE_KILL = 30_000;
 
@@ -68,7 +71,7 @@ final class EvaluationMain implements Callable<Integer> {
   @Option(
       names = "--experiments",
       split = ",",
-      defaultValue = "latency,followers,kills,writes,growth,reading,streams",
+      defaultValue = "latency,followers,kills,writes,growth,reading,streams,opening",
       paramLabel = "NAME",
       description = "Which of them (${DEFAULT-VALUE}).")
   private List<String> chosen;
@@ -151,6 +154,7 @@ final class EvaluationMain implements Callable<Integer> {
     experiments.put("costs", (hosts, report) -> Costs.run(hosts, report, inARow));
     experiments.put("replay", (hosts, report) -> replay(hosts));
     List<String> names = new ArrayList<>(experiments.keySet());
+    names.add(OPENING);
     names.add(FAULTS);
     if (!names.containsAll(chosen)
         || chosen.contains("growth") && largest < Writes.SMALLEST
@@ -168,6 +172,10 @@ final class EvaluationMain implements Callable<Integer> {
     boolean good = true;
     for (String name : chosen) {
       report.say("%s", name);
+      if (name.equals(OPENING)) {
+        report.add(OPENING, PageLoad.run(home, Optional.ofNullable(baseline)));
+        continue;
+      }
       if (name.equals(FAULTS)) {
         good &= faults.measure(home, Optional.ofNullable(baseline), spec.commandLine());
         continue;

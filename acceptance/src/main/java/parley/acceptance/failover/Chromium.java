@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Calls {@code fetch} without a timeout, in a tab of the service's origin. */
-final class Chromium implements Client {
+public final class Chromium implements Client {
   static final String PROGRAM = "/usr/bin/chromium";
   private static final String FETCH =
       """
@@ -29,7 +29,8 @@ final class Chromium implements Client {
     headers = Map.of("Authorization", "Bearer " + token, "Content-Type", "application/json");
   }
 
-  static List<String> command(Path profile) {
+  /** Returns the command of a headless browser that a {@link ClientProcess} can drive. */
+  public static List<String> command(Path profile) {
     return List.of(
         "sh",
         "-c",

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A child process that answers concurrent commands. Messages are JSON objects with an {@code id},
  * terminated by NUL, as on Chromium's DevTools pipe. Thread-safe.
  */
-final class ClientProcess implements AutoCloseable {
+public final class ClientProcess implements AutoCloseable {
   static final ObjectMapper JSON = new ObjectMapper();
   private static final int REPLY_MINUTES = 10;
 
@@ -32,7 +32,8 @@ final class ClientProcess implements AutoCloseable {
   private final AtomicInteger ids = new AtomicInteger();
   private final Map<Integer, CompletableFuture<JsonNode>> pending = new ConcurrentHashMap<>();
 
-  ClientProcess(List<String> command, Path folder) throws IOException {
+  /** Starts a command, with its home and its log in a folder. */
+  public ClientProcess(List<String> command, Path folder) throws IOException {
     log = Files.createTempFile(folder, "client", ".log");
     ProcessBuilder builder = new ProcessBuilder(command).redirectError(log.toFile());
     // The machine's proxies and certificate authorities must not apply.
@@ -49,7 +50,7 @@ final class ClientProcess implements AutoCloseable {
   }
 
   /** Returns the {@code result} of the reply. */
-  JsonNode call(Map<String, ?> command) throws IOException, InterruptedException {
+  public JsonNode call(Map<String, ?> command) throws IOException, InterruptedException {
     int id = ids.incrementAndGet();
     CompletableFuture<JsonNode> future = new CompletableFuture<>();
     pending.put(id, future);
@@ -72,6 +73,10 @@ final class ClientProcess implements AutoCloseable {
     } finally {
       pending.remove(id);
     }
+  }
+
+  public boolean isRunning() {
+    return process.isAlive();
   }
 
   private void readReplies() {

@@ -183,7 +183,7 @@ interface Browsers extends Scenario {
               member
                   .runAsync(
                       "await navigator.serviceWorker.ready; return !!await"
-                          + " caches.match('/offline/bundle.json');")
+                          + " caches.match('/offline/page');")
                   .equals(true));
 
       hosts().powerOff(Set.of(1, 2, 3));
@@ -203,6 +203,37 @@ interface Browsers extends Scenario {
       member.awaitRead(List.of("unsent", "before the outage"));
       member.click("#navigation [href='/settings']");
       member.await("[data-action=sign-out]");
+    }
+  }
+
+  @Test
+  default void homeNeedsOnlyThePrefetchedResponsesAndOldBrowsersGetANotice() throws Exception {
+    try (Reader member = Reader.open(hosts().web(1), PATIENCE)) {
+      member.signUp("hurried", Communities.PASSWORD);
+      member.goTo("/");
+      member.write("at once");
+      member.awaitRead(List.of("at once"));
+      assertThat(member.run("return document.querySelector('.old-browser')")).isNull();
+
+      member.prepare(
+          """
+          delete Navigator.prototype.userActivation;
+          const direct = fetch;
+          window.unanswered = [];
+          window.fetch = (address, request) => {
+            if (!window.parleyPrefetch) return direct(address, request);
+            if (document.body.matches('.starting')) unanswered.push(address);
+            return new Promise(() => {});
+          };
+          """);
+      member.goTo("/?again");
+      member.awaitRead(List.of("at once"));
+      assertThat(member.run("return unanswered.join()"))
+          .asString()
+          .doesNotContain("/community", "/groups", "/announcements");
+      member.awaitShown("This browser is too old");
+      member.click(".old-browser button");
+      assertThat(member.run("return document.querySelector('.old-browser')")).isNull();
     }
   }
 
@@ -250,7 +281,8 @@ interface Browsers extends Scenario {
 
   @Test
   default void viewsLoadOnDemandAndOpenAfterTheHostOfThePageIsGone() {
-    String hasSettings = "return performance.getEntriesByName(origin + '/account.js').length > 0";
+    String hasSettings =
+        "return performance.getEntries().some(one => one.name.endsWith('/account.js'))";
     String own = hosts().web(1).toString();
     try (Reader visitor = Reader.open(hosts().web(1), PATIENCE)) {
       visitor.await("main h1");

@@ -9,7 +9,8 @@ import org.openqa.selenium.By;
 interface ChoosingLanguage extends Operated {
   String CATALOGUES =
       """
-      return performance.getEntriesByType('resource').flatMap(({ name }) => name.match(/i18n.(..)[.]js/)?.[1] ?? []).join();
+      return performance.getEntriesByType('resource').filter(one => one.initiatorType === 'script')
+          .flatMap(({ name }) => name.match(/i18n.(..)[.]js/)?.[1] ?? []).join();
       """;
 
   String STORED_LOCALE =

@@ -209,7 +209,7 @@ final class Phone implements AutoCloseable {
         .assertThat(requests())
         .as(view)
         .filteredOn(request -> request.matches(".*/i18n/..(-..)?\\.js.*"))
-        .containsExactly("200 /i18n/" + language + ".js");
+        .containsOnly("200 /i18n/" + language + ".js");
     return this;
   }
 

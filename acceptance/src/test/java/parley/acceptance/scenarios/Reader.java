@@ -73,6 +73,9 @@ final class Reader implements AutoCloseable {
       requestAnimationFrame(frame);
       """;
 
+  private static final String FOLDER =
+      "(document.querySelector('script[src$=\"/app.js\"]')?.src.replace('/app.js', '') ?? '')";
+
   /** Each reader can register a service worker at each host. */
   private static final AtomicInteger REGISTRATIONS_MAX = new AtomicInteger();
 
@@ -241,6 +244,10 @@ final class Reader implements AutoCloseable {
   /** Closes the page, as one closes a tab. */
   void leave() {
     driver.get("about:blank");
+  }
+
+  void clearHttpCache() {
+    driver.executeCdpCommand("Network.clearBrowserCache", Map.of());
   }
 
   void back() {
@@ -491,11 +498,14 @@ return Boolean(menu) && getComputedStyle(menu).display === 'none';
     return driver.executeScript(script, arguments);
   }
 
-  /** Runs the body of an async function in the page, which may import the page's modules. */
+  /**
+   * Runs the body of an async function in the page, which may import the page's modules. An import
+   * such as {@code import('/net.js')} gets the page's own instance, from the folder of its version.
+   */
   Object runAsync(String script, Object... arguments) {
     return driver.executeAsyncScript(
         "const done = arguments[arguments.length - 1]; (async () => {"
-            + script
+            + script.replace("import('/", "import(" + FOLDER + " + '/")
             + "})().then(done, error => done(String(error)));",
         arguments);
   }

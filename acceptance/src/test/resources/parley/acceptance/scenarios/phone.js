@@ -100,7 +100,9 @@
     outsideCatalogue,
     isIdle: () => !requests && !document.querySelector('main[aria-busy], body.starting'),
     requests: () =>
-      performance.getEntriesByType('resource').map(entry => `${entry.responseStatus} ${new URL(entry.name).pathname}`),
+      performance
+        .getEntriesByType('resource')
+        .map(entry => `${entry.responseStatus} ${new URL(entry.name).pathname.replace(/^\/static\/\w+/, '')}`),
     // Dialogs and posts scroll or clip their content, so a long word there does not widen the page.
     overflowing: () =>
       shown('html, dialog, article, #navigation')

@@ -1,6 +1,7 @@
 package parley.frontend.web;
 
-import java.io.ByteArrayInputStream;
+import com.google.common.base.Suppliers;
+import com.google.common.io.Resources;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,8 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import parley.common.PictureFormats;
@@ -21,8 +24,8 @@ import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
 
 /**
- * Serves the page's files, which are next to this class. Browsers ask each time whether their copy
- * is still right.
+ * Serves the page's files, which are next to this class. Browsers cache those in the folder of
+ * {@link PageAssets} forever, and revalidate all others.
  */
 final class StaticFiles {
   private static final Map<String, String> TYPES =
@@ -40,7 +43,11 @@ final class StaticFiles {
   private static final Pattern NAME =
       Pattern.compile("(?:[\\w-]+/){0,9}[\\w-]+(?:\\.[\\w-]+){0,9}\\.(\\w+)");
 
-  private static final String PAGE = "index.html";
+  private static final String PAGE = PageAssets.PAGE;
+
+  /** Read on first use, so that a restarted frontend opens its ports sooner. */
+  private static final Supplier<PageAssets> ASSETS =
+      Suppliers.memoize(() -> new PageAssets(StaticFiles::text));
 
   /** Finds the texts of the page's HTML, as src/test/js/i18n/sources.js does. */
   private static final Pattern TEXT =
@@ -69,9 +76,36 @@ final class StaticFiles {
 
   /** Finds a file by its path in the folder, such as {@code index.html}. */
   Optional<Response> find(String path, Request request) {
+    String name = unversioned(path);
+    if (name.equals(PAGE)) {
+      return content(PAGE, request).map(page -> negotiated(answer(page, request), request));
+    }
     return content(path, request)
         .map(file -> answer(file, request))
-        .map(answer -> path.equals(PAGE) ? negotiated(answer, request) : answer);
+        .map(
+            found ->
+                name.equals(path)
+                    ? found
+                    : found.with("cache-control", "public, max-age=31536000, immutable"));
+  }
+
+  /**
+   * Removes the folder of this version from a path. Another version's folder stays, and has no
+   * files.
+   */
+  private static String unversioned(String path) {
+    String folder = ASSETS.get().folder();
+    return path.startsWith(folder) ? path.substring(folder.length()) : path;
+  }
+
+  /** Returns one of the page's source files. */
+  static String text(String path) {
+    try {
+      return Resources.toString(
+          Resources.getResource(StaticFiles.class, path), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + path + " from Parley's own files", e);
+    }
   }
 
   /** Also renews the choice of language, because Safari keeps a script's cookie for only a week. */
@@ -97,10 +131,10 @@ final class StaticFiles {
   }
 
   private Optional<Content> content(String path, Request request) {
-    boolean hasPage = path.equals(PAGE) || path.equals(PageBundle.PATH);
+
     boolean takesPasswords =
-        (hasPage || path.endsWith(".html")) && (settings.takesPlaintext() || request.isSecret());
-    Language language = hasPage ? request.language() : Language.ENGLISH;
+        path.endsWith(".html") && (settings.takesPlaintext() || request.isSecret());
+    Language language = path.equals(PAGE) ? request.language() : Language.ENGLISH;
     return Optional.ofNullable(
         files.computeIfAbsent(new Version(path, takesPasswords, language), this::read));
   }
@@ -125,7 +159,9 @@ final class StaticFiles {
   /** Writes this host's settings into the page, so that a form need not wait for them. */
   private byte[] complete(byte[] html, Version version) {
     String source = new String(html, StandardCharsets.UTF_8);
-    return (version.path.equals(PAGE) ? translate(source, version.language) : source)
+    return (version.path.equals(PAGE)
+            ? ASSETS.get().link(translate(source, version.language))
+            : source)
         .replace("{nameBytesMax}", Integer.toString(settings.nameBytesMax()))
         .replace("{textBytesMax}", Integer.toString(settings.textBytesMax()))
         .replace("{pictureTypes}", String.join(",", PictureFormats.MEDIA_TYPES))
@@ -148,14 +184,11 @@ final class StaticFiles {
         .replaceFirst("<script ", language.scriptElement() + "$0");
   }
 
-  /** Returns null if there is no such file. */
-  private static InputStream open(String path) {
-    for (Language language : Language.values()) {
-      if (path.equals(language.scriptPath())) {
-        return new ByteArrayInputStream(language.script().getBytes(StandardCharsets.UTF_8));
-      }
-    }
-    return StaticFiles.class.getResourceAsStream(path);
+  private static Optional<byte[]> catalogue(String path) {
+    return Stream.of(Language.values())
+        .filter(language -> path.equals(language.scriptPath()))
+        .findFirst()
+        .map(language -> language.script().getBytes(StandardCharsets.UTF_8));
   }
 
   /** Returns null if no file can have this path. */
@@ -167,19 +200,13 @@ final class StaticFiles {
   /** Returns null if there is no such file. */
   private byte[] plain(Version version) {
     String path = version.path;
-    if (path.equals(PageBundle.PATH)) {
-      return PageBundle.pack(
-          PAGE,
-          part ->
-              new PageBundle.File(
-                  type(part),
-                  new String(
-                      plain(new Version(part, version.takesPasswords, version.language)),
-                      StandardCharsets.UTF_8)));
+    String name = unversioned(path);
+    if (!name.equals(path)) {
+      return ASSETS.get().find(name).or(() -> catalogue(name)).orElse(null);
     }
-    try (InputStream file = open(path)) {
+    try (InputStream file = StaticFiles.class.getResourceAsStream(path)) {
       if (file == null) {
-        return null;
+        return catalogue(path).orElse(null);
       }
       byte[] read = file.readAllBytes();
       return path.equals("openapi.json")

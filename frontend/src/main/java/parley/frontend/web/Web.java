@@ -79,6 +79,7 @@ public final class Web implements AutoCloseable {
   private final Connections connections;
   private final InProcessServer services;
   private final StaticFiles files;
+  private final WebManifest manifest = new WebManifest();
   private final StreamAdmission streams = new StreamAdmission();
   private final Router router = new Router(this::file);
   private final HttpHeaders headers = new DefaultHttpHeaders();
@@ -124,7 +125,7 @@ public final class Web implements AutoCloseable {
     Map<String, String> common =
         Map.of(
             POLICY,
-            policy(hosts),
+            policy(" " + PageAssets.bootHash(StaticFiles::text), hosts),
             "x-content-type-options",
             "nosniff",
             // No cache may keep what only members read. Files and pictures say otherwise.
@@ -145,17 +146,19 @@ public final class Web implements AutoCloseable {
     PictureRoutes.addTo(router, pictures, platform);
     router.add(ArchiveRoute.ROUTE, new ArchiveRoute(platform, pictures, clusterMs));
     PAGES.forEach(page -> router.add("GET " + page, request -> done(page("index", request))));
+
     router.addRewrite(ALTERED_LINK, "/invite/$1");
-    router.add("GET /api", request -> done(page("api", request).with(POLICY, policy(List.of()))));
+    router.add(
+        "GET /api", request -> done(page("api", request).with(POLICY, policy("", List.of()))));
   }
 
   /** Returns a policy that lets a page load its own files, and data of these hosts. */
-  private static String policy(Collection<String> hosts) {
+  private static String policy(String inlineScripts, Collection<String> hosts) {
     String others = hosts.stream().map(" "::concat).collect(Collectors.joining());
-    return ("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:%1$s;"
+    return ("default-src 'none'; script-src 'self'%2$s; style-src 'self'; img-src 'self' data:%1$s;"
             + " manifest-src 'self'; form-action 'self'%1$s; base-uri 'none'; frame-ancestors"
             + " 'none'; frame-src 'self'%1$s; connect-src 'self'%1$s")
-        .formatted(others);
+        .formatted(others, inlineScripts);
   }
 
   /** Returns the router, to which other interfaces add their routes before the port is opened. */
@@ -283,6 +286,9 @@ public final class Web implements AutoCloseable {
 
   private CompletionStage<Response> file(Request request) {
     String path = request.path();
+    if (path.equals("/" + WebManifest.PATH) && request.method().equals("GET")) {
+      return manifest.answer(request);
+    }
     return done(
         files
             .find(path.substring(Math.min(1, path.length())), request)

@@ -72,7 +72,7 @@ function request(operation, path, values) {
   const [type, { schema } = {}] = Object.entries(operation.requestBody?.content ?? {})[0] ?? [];
   const given = schema?.properties && Object.keys(schema.properties).filter(name => values[name]);
   return {
-    address: query.size ? `${path}?${query}` : path,
+    address: String(query) ? `${path}?${query}` : path,
     type: values.file ? values.file.type : type,
     body:
       values.file ??

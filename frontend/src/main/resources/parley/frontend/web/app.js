@@ -5,6 +5,7 @@ import './shell/keys.js';
 import { loadAll } from './shell/modules.js';
 import { show } from './shell/router.js';
 import './shell/session.js';
+import { dropPrefetched } from './startup/prefetched.js';
 
 const LEARNING_MS = 5 * 60_000;
 
@@ -16,7 +17,7 @@ for (const type of ['pointerdown', 'keydown', 'input']) {
 if (location.pathname !== '/') {
   listen(); // the home timeline starts this itself
 }
-show(new URL(location.href), { place: history.state?.place });
+show(new URL(location.href), { place: history.state?.place }).finally(() => setTimeout(dropPrefetched));
 const learn = () => cluster().catch(() => {}); // the page keeps the addresses that it knows
 learn();
 setInterval(learn, LEARNING_MS);

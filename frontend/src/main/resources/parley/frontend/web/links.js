@@ -1,5 +1,6 @@
 /** Finds addresses, @names and #tags in texts. `TextLinks.java` explains the rules, and hosts read texts by them. */
 import { h } from './dom.js';
+import { isUrl } from './shell/url.js';
 import { isOwnHost } from './net.js';
 
 const UNSPACED =
@@ -146,5 +147,5 @@ function elementOf({ text, user }) {
     return h('a', { href: user ? `/@${user}` : `/tags/${text.slice(1)}`, dir, translate: 'no' }, text);
   }
   const attributes = { target: '_blank', rel: 'noopener nofollow noreferrer', dir: 'ltr', translate: 'no' };
-  return URL.canParse(text) && h('a', { href: text, ...attributes }, text);
+  return isUrl(text) && h('a', { href: text, ...attributes }, text);
 }

@@ -6,6 +6,8 @@
  */
 import { explain } from './i18n/errors.js';
 import { t } from './i18n/translate.js';
+import { isUrl } from './shell/url.js';
+import { dropPrefetched, prefetched } from './startup/prefetched.js';
 import { recall, remember } from './storage.js';
 import { hasEnded, me, tell, token } from './session.js';
 
@@ -132,6 +134,15 @@ function headers(base, more) {
   return all;
 }
 
+/** Notes that a host has answered, and returns the answer. */
+function accept(answer) {
+  failures = 0;
+  if (connection.state !== 'live') {
+    report('connected');
+  }
+  return answer;
+}
+
 async function refusal(response) {
   return new Refused(response.status, await response.json().catch(() => undefined));
 }
@@ -168,6 +179,9 @@ export async function call(
   { body, key, read, patience = 30_000, proving = false, limited = false, optional = false, isWanted = () => true } = {},
 ) {
   const end = Date.now() + patience;
+  if (method !== 'GET') {
+    dropPrefetched();
+  }
   for (let attempt = 0, unsure = false; ; attempt++) {
     if (!isWanted()) {
       throw new Error('The call is no longer wanted.');
@@ -175,7 +189,13 @@ export async function call(
     const base = bases[0];
     const used = token();
     const idle = read && idleTimeout();
+    const signal = idle?.signal ?? AbortSignal.timeout(ANSWER_MS);
     try {
+      const early = attempt === 0 && prefetched(path, used);
+      const json = early && (await early);
+      if (json) {
+        return accept(JSON.parse(json));
+      }
       const response = await fetch(base + path, {
         method,
         headers: headers(base, {
@@ -185,15 +205,10 @@ export async function call(
         body: body && JSON.stringify(body),
         credentials: 'omit',
         cache: 'no-store',
-        signal: idle?.signal ?? AbortSignal.timeout(ANSWER_MS),
+        signal,
       });
       if (response.ok) {
-        const answer = await (read ? read(response, idle.keepAlive) : response.json());
-        failures = 0;
-        if (connection.state !== 'live') {
-          report('connected');
-        }
-        return answer;
+        return accept(await (read ? read(response, idle.keepAlive) : response.json()));
       }
       const refused = await refusal(response);
       if (
@@ -340,7 +355,7 @@ export async function cluster() {
   for (const host of answer.hosts ?? []) {
     const address = /^https?:/.test(host.webAddress) ? host.webAddress : `${location.protocol}//${host.webAddress}`;
     // Browsers refuse some names that machines can resolve, such as web.1.
-    if (host.webAddress && URL.canParse(address)) {
+    if (host.webAddress && isUrl(address)) {
       const base = new URL(address).origin;
       if (location.protocol === 'http:' || base.startsWith('https:')) {
         learnt.push(base);
@@ -439,6 +454,7 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
         return;
       }
       report('live');
+      dropPrefetched();
       failures = attempt = timeouts = 0;
       take(event);
       cursor = event.id ?? cursor;

@@ -84,8 +84,9 @@ export const metNames = () => [...known.keys()].reverse();
 
 /** Loads display names before posts are shown. Resolves without them if they take long. */
 export function introduce(names) {
-  names.filter(name => !known.has(name)).forEach(name => asked.set(name, asked.get(name) ?? []));
-  return Promise.race([loadAsked(), soon()]);
+  const unknown = names.filter(name => !known.has(name));
+  unknown.forEach(name => asked.set(name, asked.get(name) ?? []));
+  return unknown.length ? Promise.race([loadAsked(), soon()]) : Promise.resolve();
 }
 
 /**

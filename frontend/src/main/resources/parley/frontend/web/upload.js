@@ -61,6 +61,8 @@ async function moves(file) {
 /**
  * Returns the middle picture of an animation, because the first one is often black. Fails where browsers only give the
  * first: without encryption, and in older ones.
+ *
+ * @aboveBaseline the caller then uses the first picture
  */
 async function middleOf(file) {
   const decoder = new ImageDecoder({ type: file.type, data: await file.arrayBuffer() });

@@ -23,7 +23,7 @@ class LanguagesTest extends MastodonTest {
   }
 
   private static String untranslated(String html) {
-    return html.replaceAll("⟦[^⟧]*⟧|<[^>]*>|Parley|\\s", "");
+    return html.replaceAll("(?s)<script>.*?</script>|⟦[^⟧]*⟧|<[^>]*>|Parley|\\s", "");
   }
 
   @Test
@@ -36,11 +36,13 @@ class LanguagesTest extends MastodonTest {
             "ar-EG",
             "if-none-match",
             english.headers().firstValue("etag").orElseThrow());
-    assertThat(english.body()).contains("lang=\"en\" dir=\"ltr\"").doesNotContain("src=\"/i18n/");
+    assertThat(english.body())
+        .contains("lang=\"en\" dir=\"ltr\"")
+        .doesNotContainPattern("/i18n/..\\.js");
     assertThat(arabic.body())
         .contains("lang=\"ar\" dir=\"rtl\"")
-        .containsOnlyOnce("src=\"/i18n/")
-        .containsSubsequence("src=\"/i18n/ar.js", "src=\"/app.js");
+        .doesNotContainPattern("/i18n/(?!ar)..\\.js")
+        .containsSubsequence("/i18n/ar.js\"></script>", "/app.js\" blocking");
     assertThat(arabic.headers().firstValue("vary").orElseThrow())
         .contains("accept-language", "cookie");
     assertThat(arabic.headers().firstValue("set-cookie")).isEmpty();

@@ -62,7 +62,7 @@ class WebTest {
     assertThat(page.statusCode()).isEqualTo(200);
     assertThat(page.headers().firstValue("content-type")).contains("text/html; charset=utf-8");
     assertThat(page.headers().firstValue("content-security-policy").orElseThrow())
-        .startsWith("default-src 'none'; script-src 'self';")
+        .containsPattern("^default-src 'none'; script-src 'self' 'sha256-[^' ]+';")
         .endsWith(" http://localhost:8055");
     assertThat(page.body()).containsIgnoringCase("<!doctype html>");
   }
@@ -154,6 +154,25 @@ class WebTest {
   }
 
   @Test
+  void onlyTheFilesOfThisVersionAreImmutable() throws Exception {
+    String folder = "/" + new PageAssets(StaticFiles::text).folder();
+    assertThat(browser.get("/", "accept-language", "de").body())
+        .contains(folder + "app.js", folder + "i18n/de.js");
+    for (String name : List.of("app.js", "style.css", "i18n/de.js")) {
+      assertThat(caching(folder + name)).isEqualTo("200 public, max-age=31536000, immutable");
+      assertThat(caching("/" + name)).isEqualTo("200 no-cache");
+      assertThat(caching("/static/0123456789abcdef/" + name)).isEqualTo("404 no-store");
+    }
+    assertThat(caching(folder + "index.html")).isEqualTo("200 no-cache");
+    assertThat(caching(folder + "openapi.json")).isEqualTo("404 no-store");
+  }
+
+  private String caching(String path) throws Exception {
+    HttpResponse<String> file = browser.get(path);
+    return file.statusCode() + " " + file.headers().firstValue("cache-control").orElseThrow();
+  }
+
+  @Test
   void aFileIsSentOnceAndZippedWhereAskedFor() throws Exception {
     HttpResponse<String> file = browser.get("/index.html");
     String tag = file.headers().firstValue("etag").orElseThrow();
@@ -185,7 +204,7 @@ class WebTest {
     assertThat(page.statusCode()).isEqualTo(404);
     assertThat(page.headers().firstValue("content-type")).contains("text/html; charset=utf-8");
     assertThat(page.headers().firstValue("etag")).isEmpty();
-    assertThat(page.body()).contains("<script type=\"module\" src=\"/app.js\"");
+    assertThat(page.body()).containsPattern("<script type=\"module\" src=\"/static/\\w+/app.js\"");
     for (String accepted : List.of("*/*", "application/json", "application/json, text/html")) {
       assertThat(browser.json("GET " + path, "", "accept", accepted).has("code")).isTrue();
     }

@@ -86,7 +86,9 @@ export const refreshAnnouncements = inTurn(async () => {
   const asked = session;
   /** @type {Page | undefined} */
   const page = await call('GET', `/v1/announcements${query({ viewer: me() })}`).catch(() => undefined);
-  await introduce(page?.posts?.map(post => post.author) ?? []);
+  // The first view does not wait for these authors. Its timeline usually brings them.
+  const added = current && page?.posts?.filter(post => !known.has(post.index));
+  await introduce(added?.map(post => post.author) ?? []);
   if (page && asked === session) {
     const before = current?.map(versionOf);
     current = learnAnnouncements(page);

@@ -1,7 +1,8 @@
 /** Saves the page's own files, so that `fallback.js` can open the page while no host answers. It saves no posts. */
 import { t } from '../i18n/translate.js';
 
-const BUNDLE = '/offline/bundle.json';
+/** The folder of this version's files. */
+const FOLDER = new URL('..', import.meta.url).href;
 
 /** @type {Promise<void> | undefined} */
 let saving;
@@ -16,22 +17,34 @@ export async function registerWorker() {
   await navigator.serviceWorker.register('/worker.js');
 }
 
-async function save() {
-  await registerWorker();
-  const bundle = await fetch(BUNDLE);
-  if (!bundle.ok) {
-    throw new Error(`${BUNDLE} has status ${bundle.status}`);
+/** @param {string} name */
+async function download(name) {
+  const response = await fetch(FOLDER + name);
+  if (!response.ok) {
+    throw new Error(`${response.url} has status ${response.status}`);
   }
-  const cache = await caches.open('page');
-  const saved = await cache.match(BUNDLE);
-  if (!saved || saved.headers.get('etag') !== bundle.headers.get('etag')) {
-    await cache.put(BUNDLE, bundle);
-  } else {
-    await bundle.body?.cancel();
-  }
+  return response;
 }
 
-/** Saves the host's current version, once for each page load. After a failure, the next call tries again. */
+/** Saves the page after its files, and deletes other versions last. So a saved page always has all its files. */
+async function save() {
+  await registerWorker();
+  const page = await download('index.html');
+  /** @type {string[]} */
+  const names = await (await download('files.json')).json();
+  const scripts = [...document.scripts].map(script => script.src); // includes the language's catalogue
+  const needed = new Set([...names.map(name => FOLDER + name), ...scripts.filter(url => url.startsWith(FOLDER))]);
+  await navigator.locks.request('saved-page', async () => {
+    const cache = await caches.open('page');
+    const present = (await cache.keys()).map(({ url }) => url);
+    await cache.addAll([...needed].filter(url => !present.includes(url))); // from the HTTP cache
+    await cache.put('/offline/page', page);
+    const outdated = present.filter(url => new URL(url).pathname.startsWith('/static/') && !url.startsWith(FOLDER));
+    await Promise.all(outdated.map(url => cache.delete(url, { ignoreVary: true })));
+  });
+}
+
+/** Saves this version, once for each page load. After a failure, the next call tries again. */
 export function savePage() {
   if (navigator.serviceWorker && !saving) {
     saving = save().catch(error => {

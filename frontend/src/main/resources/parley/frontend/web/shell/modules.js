@@ -20,7 +20,11 @@ const MODULES = {
   lists: () => import('../user-lists/views.js'),
   notifications: () => import('../notifications.js'),
   offline: () => import('../offline/save.js'),
-  reading: () => import('./reading.js'),
+  reading: () => {
+    // Requests all imports at once, unless `startup/boot.js` has done so.
+    document.head.append(/** @type {HTMLTemplateElement} */ (document.getElementById('reading-modules')).content);
+    return import('./reading.js');
+  },
   search: () => import('../full-text/view.js'),
   setup: () => import('../setup/view.js'),
   tags: () => import('../followed-tags/views.js'),

@@ -161,6 +161,14 @@ class CommunityMethodsTest {
   }
 
   @Test
+  void theHomeScreenShowsTheNameOfAClosedCommunity() throws Exception {
+    ann.call(
+        getUpdateCommunityMethod(), "name: 'Oak \"School\"' readers: MEMBERS joiners: INVITED");
+    JsonObject manifest = cluster.browser(2).json("GET /parley.webmanifest", "");
+    assertThat(Browser.fields(manifest, "name", "start_url")).isEqualTo("Oak \"School\" /");
+  }
+
+  @Test
   void everyMethodHasItsPathOverHttp() throws Exception {
     Browser browser = cluster.browser(2);
     String[] asAnn = {"authorization", "Bearer " + store.signIn("ann")};

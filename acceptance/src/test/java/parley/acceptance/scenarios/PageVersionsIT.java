@@ -1,0 +1,100 @@
+package parley.acceptance.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.ProgressWait;
+import parley.acceptance.cluster.RealHosts;
+
+/**
+ * Opens the page from the browser's caches, and keeps it open while its host gets another version.
+ */
+@Tag("operations")
+class PageVersionsIT {
+  private static final ProgressWait PATIENCE =
+      new ProgressWait(Duration.ofMinutes(1)).lookingEvery(Duration.ofMillis(100));
+
+  private static final String HAS_SAVED_ONLY_ITSELF =
+      """
+      const folder = new URL('.', document.querySelector('script[src$="/app.js"]').src).href;
+      const saved = (await (await caches.open('page')).keys()).map(({ url }) => url);
+      return saved.includes(`${origin}/offline/page`) && saved.every(url => url.startsWith(folder) || !url.includes('/static/'));
+      """;
+
+  @TempDir private Path folder;
+
+  @AfterAll
+  static void endBrowsers() {
+    Reader.endBrowsers();
+  }
+
+  @Test
+  void openPagesSurviveAnUpgrade() throws Exception {
+    try (LocalCluster host = LocalCluster.create(RealHosts.home())) {
+      host.startSingleHost();
+      try (Reader member = Reader.open(host.web(1), PATIENCE);
+          Reader visitor = Reader.open(host.web(1), PATIENCE)) {
+        member.signUp("ann", Communities.PASSWORD);
+        member.goTo("/");
+        member.write("before");
+        member.awaitRead(List.of("before"));
+        awaitSaved(member);
+        visitor.await("main h1");
+
+        host.stop(1).orThrow();
+        member.clearHttpCache();
+        member.reload();
+        member.awaitShown("No connection");
+        host.install(1, nextVersion());
+        host.start(1).orThrow();
+
+        member.write("after");
+        member.awaitRead(List.of("after", "before"));
+        assertThat(opensSettingsInNextVersion(member)).isFalse();
+        assertThat(opensSettingsInNextVersion(visitor)).isTrue();
+        member.goTo("/");
+        member.awaitRead(List.of("after", "before"));
+        assertThat(opensSettingsInNextVersion(member)).isTrue();
+        awaitSaved(member);
+      }
+    }
+  }
+
+  private static void awaitSaved(Reader reader) {
+    PATIENCE.await(
+        "only this version is saved", () -> reader.runAsync(HAS_SAVED_ONLY_ITSELF).equals(true));
+  }
+
+  private static boolean opensSettingsInNextVersion(Reader reader) {
+    reader.runAsync("(await import('/session.js')).tell('open', '/settings');");
+    reader.await("[name=theme]");
+    return reader.run("return 'isNext' in window").equals(true);
+  }
+
+  /** Copies this build, and changes one module. */
+  private Path nextVersion() throws Exception {
+    String copy = "cd \"$1\" && cp -r scripts zk-conf target/parley/lib \"$2\"";
+    CommandRun.start(
+            List.of("sh", "-c", copy, "sh", RealHosts.home().toString(), folder.toString()), folder)
+        .awaitSuccess(Duration.ofMinutes(1));
+    try (DirectoryStream<Path> jars =
+            Files.newDirectoryStream(folder.resolve("lib"), "parley-frontend-*.jar");
+        FileSystem jar = FileSystems.newFileSystem(jars.iterator().next())) {
+      Path module = jar.getPath("parley/frontend/web/app.js");
+      Files.writeString(module, Files.readString(module) + "window.isNext = true;\n");
+    }
+    return folder;
+  }
+}

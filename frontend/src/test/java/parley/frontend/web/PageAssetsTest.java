@@ -1,0 +1,54 @@
+package parley.frontend.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PageAssetsTest {
+  private static final PageAssets ASSETS = new PageAssets(StaticFiles::text);
+
+  @Test
+  void listsTheModulesThatLoadOnDemand() {
+    assertThat(ASSETS.find("files.json").orElseThrow())
+        .asString(StandardCharsets.UTF_8)
+        .contains("style.css", "app.js", "group/view.js", "offline/save.js");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"index.html", "style.css", "group/view.js", "startup/boot.js", "i18n/ar.json"})
+  void anyChangeIsAnotherVersion(String changed) {
+    PageAssets other =
+        new PageAssets(path -> StaticFiles.text(path) + (path.equals(changed) ? ";" : ""));
+    assertThat(other.folder()).isNotEqualTo(ASSETS.folder());
+  }
+
+  @Test
+  void preloadsEachImportOnceAndPostsOnlyForReaders() {
+    String page = ASSETS.link(StaticFiles.text(PageAssets.PAGE));
+    assertThat(page)
+        .containsOnlyOnce("/net.js")
+        .containsOnlyOnce("/feed.js")
+        .doesNotContain("/group/view.js");
+    assertThat(page.replaceAll("(?s)<template.*?</template>", ""))
+        .contains(ASSETS.folder() + "net.js")
+        .doesNotContain("/feed.js");
+  }
+
+  @Test
+  void compactingKeepsCodeAndLineNumbers() {
+    assertThat(
+            PageAssets.compact(
+                "/**\n * `\n */\n  // why\n  /** @type {A} */ (a)('//', '/*')\n  * 2;\n"))
+        .isEqualTo("\n\n\n\n (a)('//', '/*')\n* 2;\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a = `\n  // text\n`;", "a = '\\\n  // text';"})
+  void compactingKeepsStringsThatSpanLines(String source) {
+    assertThat(PageAssets.compact(source)).isEqualTo(source);
+  }
+}
