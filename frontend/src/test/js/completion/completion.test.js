@@ -35,6 +35,23 @@ test('any part of either name matches, and an administrator precedes her imitato
   );
 });
 
+test('staff come first, then exact matches, and matches inside a word last', async () => {
+  const { meet, PEOPLE, body, nameLink } = await open();
+  meet([{ name: 'reuben', staff: true }, WEBER, { name: 'twin', displayName: 'Frau Weber' }, BEN]);
+  body.append(nameLink(WEBER.name));
+  meet([{ ...WEBER, displayName: 'Frau Weber (3b)', staff: true }, BEN]);
+  assert.equal(PEOPLE.known('Frau Weber').join(), 'a.weber,twin,ben');
+  assert.equal(PEOPLE.known('ben').join(), 'ben,reuben');
+  assert.equal(body.querySelector('[data-badge]').textContent, 'Staff');
+});
+
+test('staff are found although older accounts fill the page', async () => {
+  const page = await open();
+  const full = { users: [BEN], nextPageToken: 'more' };
+  const { users } = await answering(page, page.searchUsers('weber', 1), full, { users: [{ ...WEBER, staff: true }] });
+  assert.equal(users.map(user => user.name).join(), 'ben,a.weber');
+});
+
 test('a search continues past empty pages', async () => {
   const page = await open();
   const found = await answering(page, page.PEOPLE.search('mü'), { nextPageToken: 'more' }, { users: [MUELLER] });

@@ -27,6 +27,16 @@ for (const [entry, expected] of [
     { action: 'INVITE', invitation: { links: 30, people: 1, groups: ['a', 'b'] } },
     'ann made 30 links / Each link is for 1 person. / Groups: a and b',
   ],
+  [
+    {
+      action: 'UPDATE_COMMUNITY',
+      readers: 'MEMBERS',
+      joiners: 'EVERYBODY',
+      changes: { onlyStaffCreateGroups: false, rules: { texts: ['', 'Be kind'] } },
+      changedRules: [1, 3],
+    },
+    'ann changed the settings / All members can create groups. / Rule 1: removed / Rule 3: “Be kind”',
+  ],
   [{ text: 'used an older host', rule: 2 }, 'ann used an older host / Rule 2'],
 ]) {
   test(`the audit log says: ${expected}`, async () => {

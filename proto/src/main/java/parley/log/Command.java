@@ -100,6 +100,8 @@ public sealed interface Command {
     R of(SetMembership set);
 
     R of(Vote vote);
+
+    R of(SetStaff set);
   }
 
   /** Returns the answer for this kind of command. */
@@ -861,6 +863,14 @@ public sealed interface Command {
     }
   }
 
+  /** Makes a member staff, or takes that back. */
+  record SetStaff(String name, boolean staff) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
   /**
    * Adds an invitation: links that are made together.
    *
@@ -1399,7 +1409,7 @@ public sealed interface Command {
    * @param keepsHigher whether a higher role stays. Always so for {@link GroupRole#REQUESTED}
    * @param link the digest of a link that names the group; empty for none
    * @param told the managers who get a notification: of a request, a used link, or a deed that adds
-   *     somebody
+   *     somebody. Also the member whom somebody else adds
    */
   record SetMembership(
       String name,

@@ -4,11 +4,13 @@ import java.util.List;
 import parley.proto.store.SetCommunity;
 
 /**
- * The two switches of a community, and what it says about itself. Each text may be empty.
+ * The switches of a community, and what it says about itself. Each text may be empty.
  *
  * @param closed whether only members read
  * @param rules numbered from 1. A rule that was given up is empty, and keeps its number
  * @param contact how people reach the administrators
+ * @param onlyStaffCreateGroups whether creating a group needs staff or an administrator
+ * @param onlyStaffStartPosts the same for a post outside groups that is no reply
  */
 public record CommunitySettings(
     boolean closed,
@@ -16,7 +18,9 @@ public record CommunitySettings(
     String name,
     String about,
     List<String> rules,
-    String contact) {
+    String contact,
+    boolean onlyStaffCreateGroups,
+    boolean onlyStaffStartPosts) {
 
   /** The settings until somebody changes them: everybody reads, and anybody joins. */
   public static final CommunitySettings OPEN =
@@ -48,9 +52,21 @@ public record CommunitySettings(
     rules = List.copyOf(rules);
   }
 
-  /** Returns the same texts with other switches. */
+  /** Creates settings that reserve nothing for staff. */
+  public CommunitySettings(
+      boolean closed,
+      Joiners joiners,
+      String name,
+      String about,
+      List<String> rules,
+      String contact) {
+    this(closed, joiners, name, about, rules, contact, false, false);
+  }
+
+  /** Returns the same settings with other readers and joiners. */
   public CommunitySettings with(boolean isClosed, Joiners others) {
-    return new CommunitySettings(isClosed, others, name, about, rules, contact);
+    return new CommunitySettings(
+        isClosed, others, name, about, rules, contact, onlyStaffCreateGroups, onlyStaffStartPosts);
   }
 
   /** Returns the text of the rule with this number; empty if there is none, or no longer. */
@@ -71,6 +87,8 @@ public record CommunitySettings(
         .setAbout(about)
         .addAllRules(rules)
         .setContact(contact)
+        .setOnlyStaffCreateGroups(onlyStaffCreateGroups)
+        .setOnlyStaffStartPosts(onlyStaffStartPosts)
         .setReplaces(replaces)
         .build();
   }
@@ -93,6 +111,8 @@ public record CommunitySettings(
         message.getName(),
         message.getAbout(),
         message.getRulesList(),
-        message.getContact());
+        message.getContact(),
+        message.getOnlyStaffCreateGroups(),
+        message.getOnlyStaffStartPosts());
   }
 }

@@ -42,6 +42,7 @@ public enum Lifetime {
           REMOVE_PICTURE,
           SET_COMMUNITY,
           SET_STANDING,
+          SET_STAFF,
           ADD_LINKS,
           REMOVE_LINKS,
           CLOSE_REPORT,

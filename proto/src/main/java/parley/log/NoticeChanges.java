@@ -33,6 +33,7 @@ public final class NoticeChanges {
           REMOVE_PICTURE,
           SET_COMMUNITY,
           SET_STANDING,
+          SET_STAFF,
           ADD_LINKS,
           REMOVE_LINKS,
           REPORT,

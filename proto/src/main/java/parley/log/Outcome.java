@@ -11,8 +11,8 @@ public enum Outcome {
    */
   INVALID_USER,
   /**
-   * Follow, Mute, Block, SetStanding, SetMembership: it was so before. SetJoinReason, UseLink: the
-   * user does not wait.
+   * Follow, Mute, Block, SetStanding, SetStaff, SetMembership: it was so before. SetJoinReason,
+   * UseLink: the user does not wait.
    */
   ALREADY_FOLLOWING,
   /** Unfollow, Drop, and the end of a mute, a block or a push subscription: there is none. */
@@ -69,7 +69,9 @@ public enum Outcome {
   /** CreateUser, SetPassword: an account has this identity already, perhaps the same account. */
   IDENTITY_TAKEN,
   /** SetPassword: the account uses single sign-on, which only an operator or a link can end. */
-  ALREADY_LINKED;
+  ALREADY_LINKED,
+  /** Post, CreateGroup: the community reserves this for staff. */
+  NOT_STAFF;
 
   private static final Outcome[] ALL = values();
 

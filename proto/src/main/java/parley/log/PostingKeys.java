@@ -77,6 +77,7 @@ public final class PostingKeys {
           REMOVE_PICTURE,
           SET_COMMUNITY,
           SET_STANDING,
+          SET_STAFF,
           ADD_LINKS,
           REMOVE_LINKS,
           CLOSE_REPORT,

@@ -308,7 +308,8 @@ class FirstWeekIT implements Operated {
   private void useAndWithdrawLinks(List<String> links) throws IOException {
     head.act("single-links")
         .shows("[data-link='1']", family(1))
-        .says("[data-link='1'][data-state=USED]", "link|used");
+        .says(
+            "[data-link='1'][data-state=USED]", "Used by {users}", Map.of("users", motherLabel()));
     head.tap("[data-link='2'] button")
         .confirm()
         .says("[data-link='2']", "link|withdrawn")

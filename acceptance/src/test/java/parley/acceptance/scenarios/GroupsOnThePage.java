@@ -204,8 +204,8 @@ interface GroupsOnThePage extends Operated {
         cantor.fill("main textarea", "Welcome to the choir" + SUBMIT_POST);
         openTab(cantor, "links");
         cantor.assertAccessible();
-        cantor.fill("[name=people]", "2");
-        cantor.fill("[name=groups]", Keys.END + ", band\n");
+        cantor.type("[name=groups][value=band]", " ");
+        cantor.fill("[name=people]", "2\n");
         String link = URI.create(cantor.await("dialog .links").getDomProperty("value")).getPath();
         operate(
             "POST",

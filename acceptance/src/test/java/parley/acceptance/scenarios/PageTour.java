@@ -166,7 +166,13 @@ record PageTour(Phone head, Phone teacher, Phone mother, String group, String wo
 
   private void administration() throws IOException {
     head.open("/cluster").has("[data-host]").check("cluster");
-    visit(head, "/notifications", "/setup", "/setup?step=invite", "/community?show=settings");
+    visit(
+        head,
+        "/notifications",
+        "/setup",
+        "/setup?step=groups",
+        "/setup?step=invite",
+        "/community?show=settings");
     head.tap("[name=joiners][value=EVERYBODY]").submit().checkDialog("admission");
     visit(head, "/community?show=links");
     head.act("withdraw").checkDialog("withdraw");

@@ -125,6 +125,8 @@ class SetupIT {
       alice.type("[name=displayName]", "Ms Miller");
       alice.assertAccessible();
       alice.type("main form button.primary", Keys.ENTER.toString());
+      alice.await("[data-setup='3']");
+      alice.type("main form button.primary", Keys.ENTER.toString());
       alice.await("[data-action=finish-setup]");
       alice.assertAccessible();
       alice.type("main form button.primary", Keys.ENTER.toString());

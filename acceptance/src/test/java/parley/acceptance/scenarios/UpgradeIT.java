@@ -198,6 +198,11 @@ class UpgradeIT {
               penfriends.requireNoGroupsYet(1);
               penfriends.requireNoGroupsYet(2);
             }
+            if (release.format() < EntryCodec.STAFF_FORMAT) {
+              assertThat(asOperator("community", "--posters", "staff").errors())
+                  .as("at a host of the old release")
+                  .contains("not all hosts run this release yet");
+            }
             if (release.format() < EntryCodec.FORMAT) {
               assertThat(log(3)).doesNotContain(RAISED);
             }
@@ -208,7 +213,21 @@ class UpgradeIT {
       commandsOfTheOldReleaseGoOn();
       everybodyHasSeenWhatEveryHostHolds();
       editWriteAndAnnounce();
+      reservePostsForStaff();
     }
+  }
+
+  private void reservePostsForStaff() throws Exception {
+    assertThat(asOperator("member", Penfriends.WRITER, "--staff").output())
+        .contains("is now staff");
+    asOperator("community", "--posters", "staff").orThrow();
+    assertThat(
+            hosts
+                .script("parley", "post", "ann", "refused", "--server", hosts.frontends())
+                .await(COMMAND_TIMEOUT)
+                .errors())
+        .as("by the old command")
+        .contains("only staff can start a post");
   }
 
   private String settingsWithoutFormat() throws IOException {

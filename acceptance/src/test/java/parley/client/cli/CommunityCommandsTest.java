@@ -48,6 +48,28 @@ class CommunityCommandsTest extends ClusterCommandTest {
   }
 
   @Test
+  void staffPostCreateGroupsAndInviteWhereOthersCannot() throws IOException {
+    assertThat(lines("member anna --staff" + onHost)).containsExactly("anna is now staff");
+    assertThat(lines("member" + onHost)).containsExactly("anna is a member and staff");
+    assertThat(lines("community --posters staff --group-creators staff" + onHost))
+        .contains("group creators: staff", "posters:        staff");
+    signIn("anna");
+    signIn("ben");
+
+    run("post ben Sale").assertSays(1, "only staff can start a post");
+    run("group create ben fake").assertSays(1, "only staff can create groups");
+    assertThat(lines("post anna Welcome")).hasSize(1);
+    lines("group create anna class5b");
+    assertThat(lines("invite --group class5b")).singleElement().asString().matches(LINK);
+
+    assertThat(lines("member anna --staff --undo" + onHost))
+        .containsExactly("anna is no longer staff");
+    assertThat(lines("invite --list" + onHost)).isEmpty();
+    lines("community --posters members" + onHost);
+    assertThat(lines("post ben Sale")).hasSize(1);
+  }
+
+  @Test
   void onlyAnOperatorReadsAndClosesAReportAboutTheOnlyAdministrator() throws IOException {
     store.setStanding("anna", Standing.ADMINISTRATOR);
     signIn("anna");

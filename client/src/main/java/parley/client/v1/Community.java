@@ -55,6 +55,8 @@ public interface Community {
    * @param rules rule 1 comes first. A rule that was given up is empty, so that the others keep
    *     their numbers
    * @param contact how people reach the administrators
+   * @param onlyStaffCreateGroups whether creating a group needs staff or an administrator
+   * @param onlyStaffStartPosts the same for a post outside groups that is no reply
    */
   record Settings(
       Readers readers,
@@ -62,9 +64,22 @@ public interface Community {
       String name,
       String about,
       List<String> rules,
-      String contact) {
+      String contact,
+      boolean onlyStaffCreateGroups,
+      boolean onlyStaffStartPosts) {
     public Settings {
       rules = List.copyOf(rules);
+    }
+
+    /** Creates settings that reserve nothing for staff. */
+    public Settings(
+        Readers readers,
+        Joiners joiners,
+        String name,
+        String about,
+        List<String> rules,
+        String contact) {
+      this(readers, joiners, name, about, rules, contact, false, false);
     }
 
     /** Tells whether only members may read. */
@@ -90,10 +105,22 @@ public interface Community {
       List<String> administrators,
       int waiting,
       int openReports,
-      List<String> warnings) {
+      List<String> warnings,
+      boolean callerIsStaff) {
     public Overview {
       administrators = List.copyOf(administrators);
       warnings = List.copyOf(warnings);
+    }
+
+    /** Creates the overview for a caller who is not staff. */
+    public Overview(
+        Settings settings,
+        Optional<Standing> standing,
+        List<String> administrators,
+        int waiting,
+        int openReports,
+        List<String> warnings) {
+      this(settings, standing, administrators, waiting, openReports, warnings, false);
     }
 
     /** Tells whether the caller has this standing. */
@@ -113,8 +140,14 @@ public interface Community {
    *
    * @param joinReason as in {@link Applicant}; empty unless the user waits, and the caller is an
    *     administrator
+   * @param staff see {@link #setStaff}
    */
-  record Member(Accounts.Account account, Standing standing, String joinReason) {
+  record Member(Accounts.Account account, Standing standing, String joinReason, boolean staff) {
+    /** Creates a member who is not staff. */
+    public Member(Accounts.Account account, Standing standing, String joinReason) {
+      this(account, standing, joinReason, false);
+    }
+
     /** Creates a member without a reason to join. */
     public Member(Accounts.Account account, Standing standing) {
       this(account, standing, "");
@@ -269,7 +302,20 @@ public interface Community {
   CompletableFuture<Member> setStanding(String name, Standing standing, int rule);
 
   /**
-   * Makes links. For administrators.
+   * Makes a member staff, or takes that back. Staff have a badge, but none of an administrator's
+   * rights. For administrators. Refused for a user who has no password, waits or is suspended.
+   */
+  default CompletableFuture<Member> setStaff(String name, boolean staff) {
+    throw new UnsupportedOperationException("this community has no staff");
+  }
+
+  /** Lists the staff, in order of creation. A page may be empty although more pages follow. */
+  default CompletableFuture<Page<Member>> staff(PageRequest page) {
+    throw new UnsupportedOperationException("this community has no staff");
+  }
+
+  /**
+   * Makes links. For administrators. Staff can make links to groups that they manage.
    *
    * <p>The client does not repeat this call, because that would make further links. After {@link
    * ParleyException.Kind#UNREACHABLE}, {@link #invitations} shows whether links were made.

@@ -30,12 +30,15 @@ final class CommunityMessages {
             message.getName(),
             message.getAbout(),
             message.getRulesList(),
-            message.getContact()),
+            message.getContact(),
+            message.getOnlyStaffCreateGroups(),
+            message.getOnlyStaffStartPosts()),
         Messages.known(Standing.values(), message.getStanding()),
         message.getAdministratorsList(),
         message.getWaiting(),
         message.getOpenReports(),
-        message.getWarningsList());
+        message.getWarningsList(),
+        message.getStaff());
   }
 
   static Optional<Offer> offer(parley.proto.v1.Community message) {
@@ -48,7 +51,8 @@ final class CommunityMessages {
     return new Member(
         Messages.account(user),
         Messages.known(Standing.values(), user.getStanding()).orElse(Standing.MEMBER),
-        user.getJoinReason());
+        user.getJoinReason(),
+        user.getStaff());
   }
 
   static parley.proto.v1.Standing standing(Standing standing) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import parley.client.v1.RetryRules.Repeat;
 import parley.common.InvitationCode;
 import parley.proto.v1.AddReportRequest;
@@ -30,6 +31,7 @@ import parley.proto.v1.ListUsersRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.RemoveInvitationRequest;
 import parley.proto.v1.SetPasswordRequest;
+import parley.proto.v1.SetStaffRequest;
 import parley.proto.v1.SetStandingRequest;
 import parley.proto.v1.UnblockUserRequest;
 import parley.proto.v1.UnblockUserResponse;
@@ -48,6 +50,25 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
 
   @Override
   public CompletableFuture<Overview> update(SettingsChange change) {
+    if (!change.request().getOnlyStaffCreateGroups()
+        && !change.request().getOnlyStaffStartPosts()) {
+      return send(change);
+    }
+    // A frontend of an earlier release would ignore these settings.
+    return client
+        .call(ParleyGrpc.getGetCommunityMethod(), GetCommunityRequest.getDefaultInstance())
+        .thenCompose(
+            present ->
+                present.hasOnlyStaffStartPosts()
+                    ? send(change)
+                    : CompletableFuture.failedFuture(
+                        new ParleyException(
+                            ParleyException.Kind.REFUSED,
+                            "not all hosts run this release yet: until then there is no staff",
+                            null)));
+  }
+
+  private CompletableFuture<Overview> send(SettingsChange change) {
     return client.call(
         ParleyGrpc.getUpdateCommunityMethod(), change.request(), CommunityMessages::overview);
   }
@@ -77,13 +98,15 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
   @Override
   public CompletableFuture<Page<Member>> members(Standing standing, PageRequest page) {
     var request = ListUsersRequest.newBuilder().setStanding(CommunityMessages.standing(standing));
-    // A host of an earlier release ignores the standing, and lists all users.
+    return members(request, page, each -> each.standing() == standing);
+  }
+
+  /** Applies the request's filter again, because a host of an earlier release lists all users. */
+  private CompletableFuture<Page<Member>> members(
+      ListUsersRequest.Builder request, PageRequest page, Predicate<Member> filter) {
     return members(request, page)
         .thenApply(
-            found ->
-                new Page<>(
-                    found.items().stream().filter(each -> each.standing() == standing).toList(),
-                    found.next()));
+            found -> new Page<>(found.items().stream().filter(filter).toList(), found.next()));
   }
 
   private CompletableFuture<Page<Member>> members(
@@ -106,6 +129,19 @@ record GrpcCommunity(GrpcParleyClient client) implements Community {
             .setRule(rule)
             .build(),
         CommunityMessages::member);
+  }
+
+  @Override
+  public CompletableFuture<Member> setStaff(String name, boolean staff) {
+    return client.call(
+        ParleyGrpc.getSetStaffMethod(),
+        SetStaffRequest.newBuilder().setName(name).setStaff(staff).build(),
+        CommunityMessages::member);
+  }
+
+  @Override
+  public CompletableFuture<Page<Member>> staff(PageRequest page) {
+    return members(ListUsersRequest.newBuilder().setStaff(true), page, Member::staff);
   }
 
   @Override

@@ -24,6 +24,7 @@ public interface NotificationDetails {
     GROUP_REQUEST,
     /**
      * For managers: the user has joined a group by an invitation, or was added by an administrator.
+     * Users also get it when somebody else adds them.
      */
     GROUP_JOINED
   }

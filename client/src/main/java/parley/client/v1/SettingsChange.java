@@ -54,6 +54,16 @@ public final class SettingsChange {
     return new SettingsChange(request.toBuilder().setContact(contact));
   }
 
+  /** Also decides whether creating a group needs staff or an administrator. */
+  public SettingsChange withOnlyStaffCreateGroups(boolean onlyStaff) {
+    return new SettingsChange(request.toBuilder().setOnlyStaffCreateGroups(onlyStaff));
+  }
+
+  /** Also decides the same for posts outside groups. Everybody can still reply. */
+  public SettingsChange withOnlyStaffStartPosts(boolean onlyStaff) {
+    return new SettingsChange(request.toBuilder().setOnlyStaffStartPosts(onlyStaff));
+  }
+
   UpdateCommunityRequest request() {
     return request;
   }

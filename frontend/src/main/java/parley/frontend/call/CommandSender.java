@@ -47,8 +47,8 @@ record CommandSender(
 
   @Override
   public Deed deed(Command command) {
-    if (!to.group().isNone()) {
-      return deedInGroup();
+    if (!to.group().isNone() || to.isDeed() && command instanceof Command.AddLinks) {
+      return deedByRole();
     }
     if (isAnnouncement(command)) {
       boolean isOwn = principal.administers() && principal.mayActAs(command.user());
@@ -68,7 +68,7 @@ record CommandSender(
   }
 
   /** Names the caller. The state machine checks the caller's role or standing. */
-  private Deed deedInGroup() {
+  private Deed deedByRole() {
     if (!to.isDeed() || principal instanceof Principal.Anybody) {
       return Deed.NONE;
     }

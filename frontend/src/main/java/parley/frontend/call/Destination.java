@@ -5,8 +5,8 @@ import parley.log.GroupRef;
 /**
  * Says in which group commands act, and with which authority.
  *
- * @param isDeed whether the caller acts for others: as an administrator, an operator or a manager.
- *     It makes a post an announcement. Outside groups, other commands do not need it
+ * @param isDeed whether the caller acts for others: as an administrator, an operator, a manager or
+ *     staff. It makes a post an announcement. Outside groups, only invitations also need it
  */
 public record Destination(GroupRef group, boolean isDeed) {
   /** For commands outside groups. */

@@ -80,6 +80,8 @@ public record FrontendServices(
           case EntryCodec.STRICT_FORMAT -> "former members can't delete their posts in a group";
           case EntryCodec.GROUP_FORMAT -> "there are no groups";
           case EntryCodec.POLL_FORMAT -> "there are no polls, documents or pinned posts";
+          case EntryCodec.STAFF_FORMAT ->
+              "there is no staff, and memberships can only be suspended";
           case EntryCodec.SIGN_ON_FORMAT -> "there is no single sign-on";
           case EntryCodec.MODERATION_FORMAT ->
               "invitation links have no labels, and can't be listed or withdrawn singly";

@@ -43,6 +43,13 @@ public final class Refusals {
         : new ApiError(ErrorReason.ADMINISTRATORS_ONLY, "only administrators can do this").status();
   }
 
+  /** Returns the error for a post that the community reserves for staff. */
+  public static ApiError postReserved() {
+    return new ApiError(
+        ErrorReason.POSTS_RESERVED_FOR_STAFF,
+        "only staff can start a post to everyone: post in a group, or reply to a post");
+  }
+
   /**
    * Returns the error for a suspended user. Show it only after the right password.
    *

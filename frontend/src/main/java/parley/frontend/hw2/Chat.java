@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Refusals;
 import parley.frontend.call.StreamCall;
 import parley.frontend.call.StreamHandler;
 import parley.frontend.delivery.Destinations;
@@ -209,6 +210,8 @@ final class Chat implements StreamHandler<Message>, Subscriber, OutcomeListener 
       onUnknownUser();
     } else if (outcome == Outcome.NOT_PROVEN) {
       end(Replies.mayNotActAs(client.caller(), name));
+    } else if (outcome == Outcome.NOT_STAFF) {
+      end(Status.PERMISSION_DENIED.withDescription(Refusals.postReserved().getMessage()));
     } else if (outcome != Outcome.DONE) {
       LOG.error("A post by '{}' came to nothing: {}.", name, outcome);
     }

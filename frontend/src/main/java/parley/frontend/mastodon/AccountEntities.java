@@ -6,6 +6,7 @@ import static parley.frontend.mastodon.Json.time;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.Timestamp;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import parley.proto.v1.Group;
@@ -95,30 +96,39 @@ record AccountEntities(String origin) {
       "emojis",
       List.of(),
       "roles",
-      isAdministrator(user) ? List.of(role(user)) : List.of()
+      roles(user)
     };
   }
 
-  private static boolean isAdministrator(User user) {
-    return user.getStanding() == Standing.ADMINISTRATOR;
+  /** Returns the Roles that apps show as badges, the highest first. */
+  private static List<JsonObject> roles(User user) {
+    List<JsonObject> roles = new ArrayList<>();
+    if (user.getStanding() == Standing.ADMINISTRATOR) {
+      roles.add(role("1", "Administrator", MANAGE_REPORTS | MANAGE_USERS));
+    }
+    if (user.getStaff()) {
+      roles.add(role("2", "Staff", 0));
+    }
+    return roles;
   }
 
-  /**
-   * Converts a user's standing into a Role. In Mastodon, -99 is the role of users who have none.
-   */
+  /** Returns a user's highest Role. In Mastodon, -99 is the role of users who have none. */
   private static JsonObject role(User user) {
-    boolean administers = isAdministrator(user);
+    return roles(user).stream().findFirst().orElseGet(() -> role("-99", "", 0));
+  }
+
+  private static JsonObject role(String id, String name, int permissions) {
     return object(
         "id",
-        administers ? "1" : "-99",
+        id,
         "name",
-        administers ? "Administrator" : "",
+        name,
         "permissions",
-        Integer.toString(administers ? MANAGE_REPORTS | MANAGE_USERS : 0),
+        Integer.toString(permissions),
         "color",
         "",
         "highlighted",
-        administers);
+        !name.isEmpty());
   }
 
   /** Converts a user whom the app's user has muted. */

@@ -131,6 +131,8 @@ final class ErrorTexts {
               "Only members of {group} can do this. Join the group first.", value.apply("group"));
       case NOT_GROUP_MANAGER ->
           Text.of("Only managers of {group} can do this.", value.apply("group"));
+      case POSTS_RESERVED_FOR_STAFF ->
+          Text.of("Only staff can post to everybody. You can reply, and post in your groups.");
       case HOST_BUSY, RATE_LIMITED -> Text.of("The server is busy. Try again in a moment.");
       case TOO_MANY_WAITING_USERS ->
           Text.of("Many people are waiting already. Try again tomorrow.");

@@ -104,14 +104,20 @@ final class SearchEndpoints {
   }
 
   /**
-   * Returns the exact match, and then the user's groups, the users and the other groups with
+   * Returns the exact match, and then staff, the user's groups, the users and the other groups with
    * similar names.
    */
   private static ForwardPage.Source<User> similar(
       AppRequest request, String name, List<User> exact) {
-    Predicate<User> isFurther =
-        user -> exact.stream().noneMatch(each -> each.getId() == user.getId());
     List<User> first = new ArrayList<>(exact);
+    Predicate<User> isFurther =
+        user -> first.stream().noneMatch(each -> each.getId() == user.getId());
+    ListUsersRequest staff =
+        ListUsersRequest.newBuilder().setQuery(name).setStaff(true).setPageSize(PAGE_MAX).build();
+    first.addAll(
+        request.call(ParleyGrpc.getListUsersMethod(), staff).getUsersList().stream()
+            .filter(isFurther)
+            .toList());
     List<User> last = new ArrayList<>();
     for (Group group : request.groups().matching(name)) {
       User account = GroupLookup.asUser(group);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,9 +16,11 @@ import parley.common.config.OidcSettings.ClaimRule;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Outcome;
@@ -25,8 +28,8 @@ import parley.log.RecordKind;
 import parley.log.Standing;
 
 /**
- * Applies the provider's verdicts and claims to the standing, invitations and groups of linked
- * accounts. Thread-safe.
+ * Applies the provider's verdicts and claims to the standing, staff role, invitations and groups of
+ * linked accounts. Thread-safe.
  *
  * <p>A refusal or a missing claim may be a mistake at the provider, so what it takes away is
  * recoverable.
@@ -59,7 +62,20 @@ final class Entitlements {
     if (!account.identity().equals(person.identity()) || !account.standing().isMember()) {
       return;
     }
-    applyStanding(user, account.standing(), person);
+    boolean wasOnHold = !marks(user, RecordKind.SIGN_ON_HOLD).isEmpty();
+    Optional<ClaimRule> unconfirmed = unconfirmedRule(user, account.standing(), wasOnHold, person);
+    if (unconfirmed.isPresent() && !wasOnHold) {
+      mark(user, RecordKind.SIGN_ON_HOLD, 0);
+      problems.noteLoss(person, unconfirmed.get().claim());
+    }
+    // A new role comes before the end of the old one, so that links survive the change.
+    settings.staff().filter(rule -> grants(rule, person)).ifPresent(rule -> setStaff(user, true));
+    settings
+        .administrators()
+        .map(rule -> grants(rule, person) ? Standing.ADMINISTRATOR : Standing.MEMBER)
+        .filter(after -> after != account.standing())
+        .ifPresent(after -> host.submit(new Command.SetStanding(user, after)));
+    settings.staff().filter(rule -> !grants(rule, person)).ifPresent(rule -> setStaff(user, false));
     Set<Long> managed =
         settings.groups().isEmpty() ? Set.of() : marks(user, RecordKind.FORMER_MANAGER);
     for (List<String> names : Lists.partition(readUsableGroups(), GROUPS_AT_ONCE)) {
@@ -67,40 +83,87 @@ final class Entitlements {
         applyGroup(user, person, group, managed.contains((long) group.ref().id()));
       }
     }
+    if (wasOnHold && unconfirmed.isEmpty()) {
+      release(user);
+    }
   }
 
-  /** Pauses the standing and invitations of a person whom the provider refuses. Blocks. */
+  /** Pauses the roles and invitations of a person whom the provider refuses. Blocks. */
   void hold(String user) {
-    if (mark(user, RecordKind.SIGN_ON_HOLD, 0)
-        && settings.administrators().isPresent()
+    if (!mark(user, RecordKind.SIGN_ON_HOLD, 0)) {
+      return;
+    }
+    if (settings.administrators().isPresent()
         && host.account(user).standing() == Standing.ADMINISTRATOR) {
       host.submit(new Command.SetStanding(user, Standing.MEMBER));
     }
+    if (settings.staff().isPresent()) {
+      setStaff(user, false);
+    }
   }
 
-  private void applyStanding(String user, Standing before, Person person) {
-    Optional<ClaimRule> rule = settings.administrators();
-    Standing after =
-        rule.map(it -> grants(it, person) ? Standing.ADMINISTRATOR : Standing.MEMBER)
-            .orElse(before);
-    boolean wasOnHold = !marks(user, RecordKind.SIGN_ON_HOLD).isEmpty();
-    boolean isUnconfirmed =
-        rule.filter(it -> !person.has(it.claim())).isPresent()
-            && (before == Standing.ADMINISTRATOR || wasOnHold && !invitationsBy(user).isEmpty());
-    boolean holds = !person.isMember(settings) || isUnconfirmed;
-    if (holds && !wasOnHold) {
-      mark(user, RecordKind.SIGN_ON_HOLD, 0);
-      (person.isMember(settings) ? rule : settings.members())
-          .ifPresent(cause -> problems.noteLoss(person, cause.claim()));
+  /** Returns the rule that refuses a person, or whose missing claim would end a role. */
+  private Optional<ClaimRule> unconfirmedRule(
+      String user, Standing standing, boolean wasOnHold, Person person) {
+    if (!person.isMember(settings)) {
+      return settings.members();
     }
-    if (after != before) {
-      host.submit(new Command.SetStanding(user, after));
-    }
-    if (wasOnHold && !holds) {
-      if (after != Standing.ADMINISTRATOR) {
-        invitationsBy(user).forEach(one -> host.submit(new Command.RemoveLinks(one.index())));
+    boolean hasPausedLinks = wasOnHold && !invitationsBy(user).isEmpty();
+    Predicate<ClaimRule> isMissing = rule -> !person.has(rule.claim());
+    boolean isConfirmedAdministrator =
+        settings
+            .administrators()
+            .map(rule -> grants(rule, person))
+            .orElse(standing == Standing.ADMINISTRATOR);
+    boolean isConfirmedStaff =
+        hasPausedLinks
+            && settings.staff().map(rule -> grants(rule, person)).orElseGet(() -> isStaff(user));
+    // Providers omit an empty claim, so links that one confirmed role supports do not wait for the
+    // other.
+    boolean needsAdministrator =
+        hasPausedLinks
+            && (!isConfirmedStaff
+                || invitationsBy(user).stream().anyMatch(one -> one.groups().isEmpty()));
+    return settings
+        .administrators()
+        .filter(isMissing)
+        .filter(rule -> standing == Standing.ADMINISTRATOR || needsAdministrator)
+        .or(
+            () ->
+                settings
+                    .staff()
+                    .filter(isMissing)
+                    .filter(
+                        rule -> !isConfirmedAdministrator && (hasPausedLinks || isStaff(user))));
+  }
+
+  /** Ends a hold. The paused invitations work again if the user could still create them. */
+  private void release(String user) {
+    host.sync();
+    if (host.account(user).standing() != Standing.ADMINISTRATOR) {
+      boolean isStaff = isStaff(user);
+      for (CommunityView.Invitation one : invitationsBy(user)) {
+        if (!isStaff || !managesAll(user, one.groups())) {
+          host.submit(new Command.RemoveLinks(one.index()));
+        }
       }
-      host.submit(RecordKind.SIGN_ON_HOLD.drop(user, 0, Command.RecordWrite.ANY));
+    }
+    host.submit(RecordKind.SIGN_ON_HOLD.drop(user, 0, Command.RecordWrite.ANY));
+  }
+
+  private boolean managesAll(String user, List<String> groups) {
+    return !groups.isEmpty()
+        && host.groupsAs(user, groups).stream().filter(GroupView::isManager).count()
+            == groups.size();
+  }
+
+  private boolean isStaff(String user) {
+    return host.named(user).filter(PublicProfile::staff).isPresent();
+  }
+
+  private void setStaff(String user, boolean staff) {
+    if (host.knows(EntryCodec.STAFF_FORMAT) && isStaff(user) != staff) {
+      host.submit(new Command.SetStaff(user, staff));
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import parley.frontend.replicas.UserPage;
 import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Identity;
 import parley.log.Outcome;
@@ -42,6 +44,7 @@ import parley.proto.v1.ErrorReason;
  */
 record HostSteps(FrontendLoop loop, FrontendServices services) {
   private static final int TIMEOUT_MS = 20_000;
+  private static final int PROFILES_AT_ONCE = 1_000;
 
   /** Waits until this frontend has applied everything that was committed before. */
   void sync() {
@@ -69,14 +72,23 @@ record HostSteps(FrontendLoop loop, FrontendServices services) {
 
   /** Returns the linked accounts with a token of this session, or with any token if it is empty. */
   List<String> signedOnUsers(ByteString session) {
+    return allNames(
+        (from, then) ->
+            asHost().signedOnUsers(session, asOf(), from, ReplicaReader.NAMES_MAX, then));
+  }
+
+  List<String> staff() {
+    return knows(EntryCodec.STAFF_FORMAT)
+        ? allNames((from, then) -> asHost().staff("", "", asOf(), from, PROFILES_AT_ONCE, then))
+        : List.of();
+  }
+
+  private List<String> allNames(BiConsumer<Long, ReplicaCallback<UserPage>> readPage) {
     List<String> users = new ArrayList<>();
     UserPage page = UserPage.NONE;
     do {
       long from = page.next();
-      page =
-          ask(
-              UserPage.NONE,
-              then -> asHost().signedOnUsers(session, asOf(), from, ReplicaReader.NAMES_MAX, then));
+      page = ask(UserPage.NONE, then -> readPage.accept(from, then));
       users.addAll(page.names());
     } while (page.more());
     return users;

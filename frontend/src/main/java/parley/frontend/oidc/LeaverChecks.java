@@ -118,7 +118,7 @@ final class LeaverChecks implements NoticeListener {
   }
 
   /**
-   * Lists the accounts of some phases that have a token, a link or an administrator's standing.
+   * Lists the accounts of some phases that have a token or a link, or are staff or administrators.
    * Blocks.
    */
   private List<String> accountsOf(long lastPhase, long count) {
@@ -131,6 +131,7 @@ final class LeaverChecks implements NoticeListener {
     return Streams.concat(
             host.signedOnUsers(ByteString.EMPTY).stream(),
             withLinks,
+            host.staff().stream(),
             community.administrators().stream())
         .filter(user -> Math.floorMod(lastPhase - user.hashCode(), phases) < count)
         .toList();

@@ -28,6 +28,7 @@ public record CommunityView(
     long settingsIndex,
     List<String> administrators,
     int members,
+    boolean readerIsStaff,
     Optional<Invitation> ofLink,
     boolean linkUsedUp,
     List<Invitation> invitations,
@@ -49,6 +50,8 @@ public record CommunityView(
    * @param used how many people have come in
    * @param cluster the identity of the cluster that made them. After a restore, they no longer work
    * @param finished whether all links are used up, withdrawn or expired
+   * @param unusedLinks how many links are neither used nor withdrawn; 0 unless the question
+   *     includes finished invitations
    * @param singleLinks empty unless the question names this invitation
    */
   public record Invitation(
@@ -64,10 +67,18 @@ public record CommunityView(
       List<String> groups,
       boolean finished,
       String firstLabel,
-      List<Link> singleLinks) {}
+      int unusedLinks,
+      List<Link> singleLinks) {
 
-  /** One link of an invitation, and how many people it has admitted. */
-  public record Link(String label, int used, boolean usedUp, boolean withdrawn) {}
+    /** Returns whether a link works in the cluster with this identity. */
+    public boolean worksIn(long presentCluster) {
+      return !finished && cluster == presentCluster;
+    }
+  }
+
+  /** One link of an invitation, how many people it has admitted, and the first of them. */
+  public record Link(
+      String label, int used, List<String> usedBy, boolean usedUp, boolean withdrawn) {}
 
   /** Returns the links for a new password that were made by or for a user. */
   public List<Invitation> passwordLinksOf(String user) {
@@ -83,6 +94,7 @@ public record CommunityView(
         reply.getSettings().getReplaces(),
         reply.getAdministratorsList(),
         reply.getMembers(),
+        reply.getCallerIsStaff(),
         reply.hasOfLink() ? Optional.of(invitation(reply.getOfLink())) : Optional.empty(),
         reply.getLinkUsedUp(),
         reply.getInvitationsList().stream().map(CommunityView::invitation).toList(),
@@ -109,11 +121,16 @@ public record CommunityView(
         told.getGroupsList(),
         told.getFinished(),
         told.getFirstLabel(),
+        told.getUnusedLinks(),
         told.getSingleLinksList().stream()
             .map(
                 link ->
                     new Link(
-                        link.getLabel(), link.getUsed(), link.getUsedUp(), link.getWithdrawn()))
+                        link.getLabel(),
+                        link.getUsed(),
+                        link.getUsedByList(),
+                        link.getUsedUp(),
+                        link.getWithdrawn()))
             .toList());
   }
 }

@@ -167,6 +167,7 @@ public final class EventDecoder {
           MARK_PUSHED,
           SET_PUSH_KEY,
           SET_JOIN_REASON,
+          SET_STAFF,
           VOTE,
           COMMAND_NOT_SET ->
           new TimelineEvent.Other();

@@ -26,6 +26,7 @@ public record PublicProfile(
     Command.Profile own,
     boolean isProtected,
     boolean singleSignOn,
+    boolean staff,
     long createdMs,
     int followers,
     int followees,

@@ -250,6 +250,26 @@ public final class ReaderQuestions {
         callback);
   }
 
+  /** Reads the staff among {@link #usersWith}. It needs {@link EntryCodec#STAFF_FORMAT}. */
+  public void staff(
+      String words,
+      String viewer,
+      long asOfIndex,
+      long from,
+      int limit,
+      ReplicaCallback<UserPage> callback) {
+    users(
+        UsersRequest.newBuilder()
+            .setStaff(true)
+            .setContaining(words)
+            .setWithProfiles(true)
+            .setViewer(viewer),
+        asOfIndex,
+        from,
+        limit,
+        callback);
+  }
+
   /** Reads the names of all users who have a push subscription, as {@link #users} does. */
   public void usersWithPush(
       long asOfIndex, long from, int limit, ReplicaCallback<UserPage> callback) {
@@ -586,6 +606,7 @@ public final class ReaderQuestions {
             profile.getDisplayName(), profile.getAbout(), Picture.of(profile.getPicture())),
         profile.getHasPassword(),
         profile.getSingleSignOn(),
+        profile.getStaff(),
         profile.getCreatedMs(),
         profile.getFollowers(),
         profile.getFollowees(),

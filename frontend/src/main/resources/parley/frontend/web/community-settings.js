@@ -2,15 +2,16 @@
 import { community, isClosed, learnCommunity } from './community.js';
 import { ask, choice, field, form, h, say } from './dom.js';
 import { rich, t } from './i18n/translate.js';
-import { passwordOffer, withoutPassword } from './invitations.js';
+import { passwordOffer, withoutPassword } from './invitation/passwords.js';
 import { call } from './net.js';
 import { tell } from './session.js';
+import { reservationFields } from './staff/rights.js';
 
 const RULES_MAX = 30;
 export const CHARACTERS_MAX = { name: 200, about: 2_000, contact: 500, rule: 500 };
 
 /** Saves some settings. The others stay, also if another administrator has just changed them. */
-async function save(body) {
+export async function save(body) {
   await call('PATCH', '/v1/community', { body });
   await learnCommunity();
   tell('outdated');
@@ -203,11 +204,14 @@ function admission() {
 /** The part of the community's view that has its settings. */
 export function settingsPart() {
   const section = (name, title, content) => h('section', { 'data-settings': name }, h('h2', {}, title), content);
+  const staff = reservationFields();
+  const saveStaff = () => staff.save(save).then(() => say(t('Saved')));
   return {
     content: h(
       'div',
       { class: 'settings' },
       section('admission', t('Readers and members'), admission()),
+      staff.fields.length > 0 && section('staff', t('Staff'), form(staff.fields, t('Save'), saveStaff)),
       section('description', t('Description'), description()),
       section('rules', t('Rules'), rules()),
     ),

@@ -16,7 +16,7 @@ import { actionButton, h } from './dom.js';
 import { pagedFeed, settle } from './feed.js';
 import { groupMark } from './group/labels.js';
 import { rich, t } from './i18n/translate.js';
-import { linksPart } from './invitations.js';
+import { linksPart } from './invitation/view.js';
 import { manageButton, removeAccount, removeMessage, removePost, setStanding, standingTag } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
 import { avatar, called, meet, nameLink, userLink } from './people.js';

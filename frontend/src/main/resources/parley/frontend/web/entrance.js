@@ -524,7 +524,7 @@ export async function inviteView({ code, go }) {
   if (forUser && takesPasswords && location.hash === '#setup') {
     return entrance(
       t('Choose your password'),
-      h('p', { class: 'muted' }, t('Step {number} of {total}', { number: 1, total: 3 })),
+      h('p', { class: 'muted' }, t('Step {number} of {total}', { number: 1, total: 4 })),
       newPasswordForm(forUser, code, () => leave('/setup')),
     );
   }

@@ -2,7 +2,8 @@
 import { community, isClosed, refreshCommunity } from './community.js';
 import { ask, choice, field, h, openDialog, say, wrong } from './dom.js';
 import { rich, t } from './i18n/translate.js';
-import { linksForMany, linkWords, passwordLink, withdraw } from './invitations.js';
+import { linksForMany, linkWords, withdraw } from './invitation/list.js';
+import { passwordLink } from './invitation/passwords.js';
 import { call, path, query, unlessGone } from './net.js';
 import { displayName, meet, nameLabel, setBlocked } from './people.js';
 import { me, tell } from './session.js';

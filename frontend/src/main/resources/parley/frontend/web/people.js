@@ -60,13 +60,16 @@ function drawAvatar(element) {
 /** Stores display names and pictures of up to 5,000 people. */
 export function meet(users) {
   const outdated = new Set();
-  for (const { name, displayName = '', picture } of users ?? []) {
+  for (const { name, displayName = '', picture, staff = false } of users ?? []) {
     const before = known.get(name);
     if (before?.picture?.name !== picture?.name || (before?.displayName ?? '') !== displayName) {
       outdated.add(name);
     }
+    if ((before?.staff ?? false) !== staff) {
+      outdated.add(name);
+    }
     known.delete(name);
-    known.set(name, { displayName, picture });
+    known.set(name, { displayName, picture, staff });
   }
   if (outdated.size) {
     document.querySelectorAll('[data-person]').forEach(shown => outdated.has(shown.dataset.person) && shown.draw());
@@ -125,17 +128,21 @@ async function loadAsked() {
 /** @param {string} name @returns {boolean} */
 export const isAdministrator = name => community.administrators?.includes(name) ?? false;
 
-/** @param {HTMLElement} element */
+/** Returns whether a person is staff or an administrator. @param {string} name @returns {boolean} */
+export const isOfficial = name => isAdministrator(name) || Boolean(known.get(name)?.staff);
+
+/** Shows only the highest role. @param {HTMLElement} element */
 function drawBadges(element) {
   const { badges: name, badgesIn: group } = element.dataset;
   const badge = (role, picture, label, title) => h('span', { 'data-badge': role, title }, icon(picture), label);
   const shown = [
     isAdministrator(name) &&
       badge('administrator', 'community', t('badge|Admin'), t('Administrator of this community')),
+    known.get(name)?.staff && badge('staff', 'check', t('badge|Staff'), t('Staff of this community')),
     groupNamed(group).managers?.includes(name) &&
       badge('manager', 'group', t('badge|Manager'), t('Manager of this group')),
   ];
-  element.replaceChildren(...shown.filter(Boolean));
+  element.replaceChildren(...shown.filter(Boolean).slice(0, 1));
 }
 
 /**
@@ -145,9 +152,7 @@ function drawBadges(element) {
  * @param {string} [group] the group of the post. Anybody can create a group, so a manager has no badge elsewhere
  */
 export function badges(name, group) {
-  const element = h('span', { 'data-badges': name, 'data-badges-in': group });
-  drawBadges(element);
-  return element;
+  return keepCurrent(h('span', { 'data-badges': name, 'data-badges-in': group }), name, drawBadges);
 }
 
 /**
@@ -202,7 +207,6 @@ export function drawPeople(root) {
     box.checked = false;
   }
   root.querySelectorAll('[data-person]').forEach(element => element.draw());
-  root.querySelectorAll('[data-badges]').forEach(drawBadges);
 }
 
 async function toggleFollow({ currentTarget: button }) {

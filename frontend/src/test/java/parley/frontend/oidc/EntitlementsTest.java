@@ -2,11 +2,17 @@ package parley.frontend.oidc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import parley.frontend.fake.Simulation;
 import parley.log.Command;
 import parley.log.Deed;
+import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Standing;
@@ -14,6 +20,7 @@ import parley.proto.v1.ParleyGrpc;
 
 class EntitlementsTest extends SignOnFixture {
   private static final String ADMINISTRATORS = "oidc.administrators=groups=admins";
+  private static final String STAFF = "oidc.staff=groups=teachers";
   private static final String GROUPS = "oidc.groups=groups=altos:choir,tenors:choir";
 
   @Test
@@ -29,6 +36,69 @@ class EntitlementsTest extends SignOnFixture {
     assertThat(works(ann)).isTrue();
     assertThat(cluster.operator(2).call(ParleyGrpc.getListDeedsMethod(), "").getDeeds(0).getBy())
         .isEqualTo(Deed.SIGN_ON);
+  }
+
+  @Test
+  void claimDecidesWhichLinkedAccountsAreStaff() throws Exception {
+    startWithHead(STAFF);
+    store.commitDeed(new Command.SetStaff("head", true), 0);
+    join("ann", "teachers");
+    join("bob");
+    assertThat(staff()).containsExactly("head", "ann");
+
+    store.commit(new Command.RemoveToken("ann", ByteString.EMPTY));
+    setGroups("ann");
+    setGroups("bob", "teachers");
+    pass(HOUR);
+
+    assertThat(staff()).containsExactly("head", "bob");
+    assertThat(administrators()).containsExactly("head");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"teachers, true", "parents, false"})
+  void missingClaimPausesTheLinksOfStaffUntilItDecides(String later, boolean returns)
+      throws Exception {
+    start(STAFF, "oidc.administrators=roles=admins", "oidc.groups=groups=teachers:teachers");
+    openSchool();
+    String ann = join("ann", "teachers");
+    appointManager("ann");
+    String link = inviteTeacher(ann);
+
+    provider.put("ann", Map.of());
+    pass(HOUR);
+    assertThat(staff()).isEmpty();
+    assertThat(admits(link)).isFalse();
+
+    setGroups("ann", later);
+    pass(HOUR);
+    assertThat(admits(link)).isEqualTo(returns);
+  }
+
+  @Test
+  void staffClaimWaitsForTheUpgrade() throws Exception {
+    cluster = provider.cluster(push, STAFF);
+    store = cluster.store();
+    store.setFormat(EntryCodec.STAFF_FORMAT - 1);
+    cluster.frontend(1);
+    cluster.frontend(2);
+    pass(MINUTE);
+    join("ann", "teachers");
+    store.setFormat(EntryCodec.STAFF_FORMAT);
+    assertThat(staff()).isEmpty();
+
+    pass(HOUR);
+    assertThat(staff()).containsExactly("ann");
+  }
+
+  private List<String> staff() {
+    return cluster
+        .operator(2)
+        .call(ParleyGrpc.getListUsersMethod(), "staff: true")
+        .getUsersList()
+        .stream()
+        .map(user -> user.getName())
+        .toList();
   }
 
   @Test

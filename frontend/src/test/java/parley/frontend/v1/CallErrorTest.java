@@ -339,6 +339,7 @@ class CallErrorTest {
       UpdateCommunity    | contact              | contact: 'x{501}'
       UpdateCommunity    | rules                | rules { (texts: 'x' ){31} }           | 31 rules are too many: the limit is 30
       UpdateCommunity    | rules.texts          | rules { texts: 'x{501}' }
+      SetStaff           | name                 | staff: true
       SetStanding        | name                 | standing: MEMBER
       SetStanding        | standing             | name: 'eve'
       SetStanding        | standing             | name: 'eve' standing: WAITING         | the standing must be MEMBER, SUSPENDED or ADMINISTRATOR
@@ -534,6 +535,7 @@ class CallErrorTest {
       GetThread          | index                | index: 99                             | there is no post at index 99
       ListReactedPosts   | user                 | user: 'none' reaction: LIKE           | there is no user named 'none'
       ListNotifications  | user                 | user: 'none'                          | there is no user named 'none'
+      SetStaff           | name                 | name: 'none' staff: true              | there is no user named 'none'
       SetStanding        | name                 | name: 'none' standing: SUSPENDED      | there is no user named 'none'
       AddInvitations     | for_user             | for_user: 'none'                      | there is no user named 'none'
       RemoveInvitation   | index                | index: 1                              | there is no invitation at index 1
@@ -554,7 +556,7 @@ class CallErrorTest {
 
   /** The methods that would refuse a stranger before they look at the request. */
   private static final String BY_OPERATOR =
-      "(Add|Delete)Picture|UpdateCommunity|SetStanding|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|ListDeeds";
+      "(Add|Delete)Picture|UpdateCommunity|SetStanding|SetStaff|.*Invitation.*|EncodeQrCodes|ListReports|CloseReport|ListDeeds";
 
   /** The methods that need a token of their user. */
   private static final String BY_EVE = ".*(Messages?|Talks?|Document|Push)";

@@ -194,6 +194,7 @@ class GateTest {
       401 401 403 403 200 PATCH /v1/community {"about":"Tea"}
       401 401 403 403 200 GET /v1/community/deeds
       401 401 403 403 200 PUT /v1/users/{name}/standing {"standing":"MEMBER"}
+      401 401 403 403 200 PUT /v1/users/{name}/staff {"staff":false}
       401 401 403 403 200 POST /v1/invitations
       401 401 403 403 200 GET /v1/invitations
       401 401 403 403 404 DELETE /v1/invitations/{index}
@@ -441,7 +442,7 @@ class GateTest {
           """,
           Caller.ADMINISTRATOR,
           """
-          UpdateCommunity SetStanding AddInvitations ListInvitations RemoveInvitation
+          UpdateCommunity SetStanding SetStaff AddInvitations ListInvitations RemoveInvitation
           ListInvitationLinks WithdrawInvitationLink EncodeQrCodes
           ListReports CloseReport ListDeeds\
           """);
@@ -811,6 +812,7 @@ class GateTest {
             .replace("/pictures/{name}", "/pictures/" + FILE)
             .replace("/followers/{follower}", "/followers/bob")
             .replace("{name}/standing", "bob/standing")
+            .replace("{name}/staff", "bob/staff")
             .replaceAll("\\{(name|user|author|follower|member|owner)}", visitor.name())
             .replaceAll("\\{(followee|muted|other|blocked)}", "bob")
             .replace("{reaction}", "LIKE")

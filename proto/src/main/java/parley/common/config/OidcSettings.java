@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param clientSecret oidc.client.secret
  * @param members oidc.members: who may sign in; empty for everybody
  * @param administrators oidc.administrators; empty if the provider does not decide this
+ * @param staff oidc.staff; likewise
  * @param groups oidc.groups: the rule for each group, by its name in lower case
  * @param scopes oidc.scopes: further scopes to request
  * @param checkSeconds oidc.check.seconds: the interval at which each account is checked
@@ -33,6 +34,7 @@ public record OidcSettings(
     Secret clientSecret,
     Optional<ClaimRule> members,
     Optional<ClaimRule> administrators,
+    Optional<ClaimRule> staff,
     Map<String, ClaimRule> groups,
     List<String> scopes,
     int checkSeconds,
@@ -51,6 +53,7 @@ public record OidcSettings(
         new Secret(keys.text("oidc.client.secret")),
         rule(keys, file, "oidc.members", "groups=staff,pupils"),
         rule(keys, file, "oidc.administrators", "groups=admins"),
+        rule(keys, file, "oidc.staff", "groups=teachers"),
         readGroups(keys, file),
         Stream.of(keys.text("oidc.scopes").split("[,\\s]+")).filter(it -> !it.isBlank()).toList(),
         keys.number("oidc.check.seconds", 3_600, 1, 86_400),
@@ -165,6 +168,7 @@ public record OidcSettings(
     Map<String, String> claims = new TreeMap<>();
     members.ifPresent(rule -> claims.put(rule.claim(), "oidc.members"));
     administrators.ifPresent(rule -> claims.putIfAbsent(rule.claim(), "oidc.administrators"));
+    staff.ifPresent(rule -> claims.putIfAbsent(rule.claim(), "oidc.staff"));
     groups.values().forEach(rule -> claims.putIfAbsent(rule.claim(), "oidc.groups"));
     return claims;
   }

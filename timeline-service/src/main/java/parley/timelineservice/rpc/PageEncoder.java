@@ -58,6 +58,7 @@ final class PageEncoder {
       int followees,
       int posts,
       Standing standing,
+      boolean staff,
       long lastPost,
       ByteString bytes) {}
 
@@ -118,6 +119,7 @@ final class PageEncoder {
     Account account = graph.account(id);
     int postCount = graph.posts(id);
     Standing standing = visibility.standing(id);
+    boolean staff = graph.community().isStaff(user.name());
     long shownPost = visibility.mayRead(user.name()) ? lastPost : 0;
     EncodedProfile known = profiles.getIfPresent(id);
     if (known != null
@@ -126,11 +128,15 @@ final class PageEncoder {
         && known.followees == user.followees()
         && known.posts == postCount
         && known.standing == standing
+        && known.staff == staff
         && known.lastPost == shownPost) {
       return known.bytes;
     }
     Profile.Builder profile =
-        StoreCodec.toProto(id, user, account).setPosts(postCount).setStanding(standing.message());
+        StoreCodec.toProto(id, user, account)
+            .setPosts(postCount)
+            .setStanding(standing.message())
+            .setStaff(staff);
     reads
         .commands(new TreeSet<>(Set.of(shownPost)))
         .forEach(last -> profile.setLastPostMs(last.entry().command().timeMs()));
@@ -138,7 +144,14 @@ final class PageEncoder {
     profiles.put(
         id,
         new EncodedProfile(
-            account, user.followers(), user.followees(), postCount, standing, shownPost, bytes));
+            account,
+            user.followers(),
+            user.followees(),
+            postCount,
+            standing,
+            staff,
+            shownPost,
+            bytes));
     return bytes;
   }
 }

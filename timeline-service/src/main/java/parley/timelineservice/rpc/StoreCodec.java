@@ -216,19 +216,9 @@ final class StoreCodec {
     return picture.isNone() ? profile : profile.setPicture(picture.message());
   }
 
-  static CommunityReply.Invitation toProto(
-      Invitations.Invitation invitation, List<Invitations.Link> links, long nowMs) {
-    CommunityReply.Invitation.Builder message = CommunityReply.Invitation.newBuilder();
-    int number = 1;
-    for (Invitations.Link link : links) {
-      message
-          .addSingleLinksBuilder()
-          .setLabel(invitation.command().label(number++))
-          .setUsed(link.used())
-          .setUsedUp(link.usedUp())
-          .setWithdrawn(link.withdrawn());
-    }
-    return message
+  /** Converts an invitation, without its single links. */
+  static CommunityReply.Invitation.Builder toProto(Invitations.Invitation invitation, long nowMs) {
+    return CommunityReply.Invitation.newBuilder()
         .setFinished(!invitation.works(nowMs))
         .setFirstLabel(invitation.command().label(1))
         .setIndex(invitation.index())
@@ -240,8 +230,7 @@ final class StoreCodec {
         .setUntilMs(invitation.command().untilMs())
         .setUsed(invitation.used())
         .addAllGroups(invitation.command().groups())
-        .setCluster(invitation.command().cluster())
-        .build();
+        .setCluster(invitation.command().cluster());
   }
 
   /** Converts an account. Leaves out its user. */

@@ -197,6 +197,9 @@ final class TimelineQueries {
     } else {
       among = among.and(id -> visibility.standing(id) != Standing.WAITING);
     }
+    if (request.getStaff()) {
+      among = among.and(id -> reads.graph().community().isStaff(reads.graph().name(id)));
+    }
     if (!request.getMutedBy().isEmpty()) {
       among =
           among.and(admit(request.getCaller(), request.getMutedBy(), request.getNowMs())::isMuted);
@@ -263,6 +266,7 @@ final class TimelineQueries {
             id ->
                 StoreCodec.toProto(id, graph.user(id), graph.account(id))
                     .setPosts(graph.posts(id))
+                    .setStaff(graph.community().isStaff(graph.name(id)))
                     .setFollowedByViewer(follows(viewer, id))
                     .setFollowsViewer(follows(id, viewer))
                     .setMutedByViewer(visibility.isMuted(id))
@@ -381,11 +385,13 @@ final class TimelineQueries {
     invitations
         .ofLink(link, nowMs)
         .filter(one -> !community.isOnHold(one.deed().by()))
-        .ifPresent(one -> reply.setOfLink(StoreCodec.toProto(one, List.of(), nowMs)));
+        .ifPresent(one -> reply.setOfLink(StoreCodec.toProto(one, nowMs)));
     if (reply.hasOfLink() && !visibility.administers()) {
       reply.getOfLinkBuilder().clearFirstLabel();
     }
-    reply.setLinkUsedUp(invitations.isUsedUp(link));
+    reply
+        .setLinkUsedUp(invitations.isUsedUp(link))
+        .setCallerIsStaff(community.isStaff(request.getCaller()));
     Phones phones = community.phones();
     phones.key().ifPresent(key -> reply.getPushKeyBuilder().setPublicKey(key.publicKey()));
     if (Deed.isHost(request.getCaller())) {
@@ -417,9 +423,7 @@ final class TimelineQueries {
               one ->
                   visibility.administers()
                       || !Collections.disjoint(managed, one.command().groups()))
-          .forEach(
-              one ->
-                  reply.addInvitations(StoreCodec.toProto(one, invitations.linksOf(only), nowMs)));
+          .forEach(one -> reply.addInvitations(describe(one, request, visibility)));
     }
     if (visibility.administers()) {
       reply
@@ -428,6 +432,26 @@ final class TimelineQueries {
           .setSuspended(community.users(Standing.SUSPENDED).size());
     }
     return reply.build();
+  }
+
+  private CommunityReply.Invitation.Builder describe(
+      Invitations.Invitation invitation, CommunityRequest request, Visibility visibility) {
+    SocialGraph graph = reads.graph();
+    Invitations invitations = graph.community().invitations();
+    CommunityReply.Invitation.Builder message = StoreCodec.toProto(invitation, request.getNowMs());
+    int number = 1;
+    for (Invitations.Link link : invitations.linksOf(request.getInvitation())) {
+      message
+          .addSingleLinksBuilder()
+          .setLabel(invitation.command().label(number++))
+          .setUsed(link.used())
+          .addAllUsedBy(
+              link.usedBy().stream().filter(name -> visibility.knows(graph.id(name))).toList())
+          .setUsedUp(link.usedUp())
+          .setWithdrawn(link.withdrawn());
+    }
+    return message.setUnusedLinks(
+        request.getWithFinished() ? invitations.unusedLinks(invitation.index()) : 0);
   }
 
   private Set<String> managedGroups(String user) {

@@ -131,6 +131,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     changes.add(new Change.UserRemoved(id));
     String name = remove.name();
     changes.addAll(withoutStanding(name));
+    changes.addAll(ended(community.staffSince(name)));
     community.blocksOf(name).forEach(block -> changes.addAll(ended(block)));
     changes.addAll(withoutRecords(name));
     reportsThatGoWith(name).forEach(report -> changes.addAll(closed(report)));
@@ -229,13 +230,15 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     if (!after.isProtected()) {
       // Anybody can claim a name without a password, and would then read its groups.
       changes.addAll(graph.groups().leaveAll(user));
+      changes.addAll(ended(community.staffSince(set.name())));
     }
     changes.addAll(account(user, after));
     // The provider can never confirm an unlinked account, so its paused invitations end.
     boolean wasOnHold = isOnHold(set.name());
+    boolean losesLinks = wasOnHold || !after.isProtected() && community.isStaff(set.name());
     changes.addAll(
         withoutInvitations(
-            one -> one.isFor(set.name()) || wasOnHold && one.deed().by().equals(set.name())));
+            one -> one.isFor(set.name()) || losesLinks && one.deed().by().equals(set.name())));
     if (wasOnHold) {
       community
           .records()
@@ -349,8 +352,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   }
 
   /**
-   * An administrator's links end with that standing. A new administrator loses links for a new
-   * password, because their makers could open them.
+   * An administrator's links end with that standing, except those that the user may create as
+   * staff. A new administrator loses links for a new password, because their makers could open
+   * them.
    */
   @Override
   public List<Change> of(Command.SetStanding set) {
@@ -361,18 +365,46 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     }
     changes.addAll(withoutStanding(name));
     boolean isAdministrator = set.standing() == Standing.ADMINISTRATOR;
-    boolean pauses =
-        set.standing() == Standing.MEMBER
-            && entry.deed().by().equals(Deed.SIGN_ON)
-            && isOnHold(name);
+    Predicate<Invitation> stays =
+        one ->
+            pauses(name) && one.isFor("")
+                || new Permissions(graph).mayInviteAsStaff(name, one.command());
     Predicate<Invitation> revoked =
-        one -> one.deed().by().equals(name) && !(pauses && one.isFor(""));
+        one ->
+            one.deed().by().equals(name) && !(set.standing() == Standing.MEMBER && stays.test(one));
     changes.addAll(withoutInvitations(isAdministrator ? one -> one.isFor(name) : revoked));
     if (set.standing() == Standing.SUSPENDED) {
       int user = graph.id(name);
       changes.addAll(account(user, graph.account(user).withoutTokens()));
+      changes.addAll(ended(community.staffSince(name)));
     }
     return changes;
+  }
+
+  @Override
+  public List<Change> of(Command.SetStaff set) {
+    return set.staff()
+        ? List.of(inForce())
+        : join(
+            ended(community.staffSince(set.name())),
+            withoutStaffInvitations(one -> one.deed().by().equals(set.name())));
+  }
+
+  /** Ends invitations whose creators lose a role. Those of administrators need no other role. */
+  private List<Change> withoutStaffInvitations(Predicate<Invitation> which) {
+    return format < EntryCodec.STAFF_FORMAT
+        ? List.of()
+        : withoutInvitations(
+            which.and(one -> !community.administers(one.deed().by()) && !pauses(one.deed().by())));
+  }
+
+  /** Returns whether single sign-on takes a role from a user that it may give back. */
+  private boolean pauses(String user) {
+    return entry.deed().by().equals(Deed.SIGN_ON) && isOnHold(user);
+  }
+
+  private boolean namesGroup(Invitation invitation) {
+    return invitation.command().groups().contains(entry.group().name());
   }
 
   /** Also drops the invitations that are stale, or that a restore has ended. */
@@ -439,6 +471,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
           .flatMapToInt(role -> graph.groups().users(group, role, 0))
           .forEach(user -> changes.add(Change.MembershipSet.ended(user, group)));
       changes.addAll(withoutRecords(entry.group().name()));
+      changes.addAll(withoutStaffInvitations(this::namesGroup));
     }
     changes.add(inForce());
     return join(changes, ended(set.replaces()));
@@ -450,7 +483,10 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     Groups.Membership before = graph.groups().of(user, entry.group().id());
     long since = before.role().isMember() ? before.since() : index;
     return join(
-        community.invitations().of(set).map(this::used).orElse(List.of()),
+        before.role() == GroupRole.MANAGER
+            ? withoutStaffInvitations(
+                one -> one.deed().by().equals(set.member()) && namesGroup(one))
+            : community.invitations().of(set).map(this::used).orElse(List.of()),
         List.of(new Change.MembershipSet(user, entry.group().id(), set.role(), since)));
   }
 

@@ -70,12 +70,26 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.Post post) {
-    return posted(post.author(), post.key());
+    return ofPost(post.author(), post.key(), post.parent());
   }
 
   @Override
   public Outcome of(Command.RemovedPost post) {
-    return posted(post.author(), post.key());
+    return ofPost(post.author(), post.key(), post.parent());
+  }
+
+  /** Judges the key first, so that a retry finds a post from before posts were reserved. */
+  private Outcome ofPost(String author, Command.PostKey key, long parent) {
+    Outcome byKey = posted(author, key);
+    boolean isReserved =
+        community.settings().settings().onlyStaffStartPosts()
+            && parent == 0
+            && entry.group().isNone();
+    return byKey == Outcome.DONE && isReserved && !isOfficial(author) ? Outcome.NOT_STAFF : byKey;
+  }
+
+  private boolean isOfficial(String user) {
+    return community.isStaff(user) || community.administers(user);
   }
 
   private Outcome posted(String name, Command.PostKey key) {
@@ -396,6 +410,16 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   }
 
   @Override
+  public Outcome of(Command.SetStaff set) {
+    if (community.isStaff(set.name()) == set.staff()) {
+      return ofUser(set.name(), false, Outcome.ALREADY_FOLLOWING);
+    }
+    return isProtected(set.name()) && community.standing(set.name()).isMember()
+        ? Outcome.DONE
+        : Outcome.INVALID_USER;
+  }
+
+  @Override
   public Outcome of(Command.AddLinks add) {
     Invitations invitations = community.invitations();
     if (!add.forUser().isEmpty() && !isUser(add.forUser())) {
@@ -553,6 +577,9 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
   public Outcome of(Command.CreateGroup create) {
     if (!isProtected(create.name())) {
       return ofUser(create.name(), false, Outcome.NOT_PROVEN);
+    }
+    if (community.settings().settings().onlyStaffCreateGroups() && !isOfficial(create.name())) {
+      return Outcome.NOT_STAFF;
     }
     return graph.groups().of(graph.id(create.name())).size() < Groups.GROUPS_EACH_MAX
         ? naming(create.group())

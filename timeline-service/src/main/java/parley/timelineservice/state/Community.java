@@ -17,10 +17,10 @@ import parley.log.RecordKind;
 import parley.log.Standing;
 
 /**
- * The settings of the community, standings, reasons to join, freed names, blocks, invitations, open
- * reports, phones, records and the settings of groups. All of it follows from the entries that are
- * <em>in force</em>: the last {@code SetCommunity}, each block that has not ended, and so on. So
- * storage keeps only their indexes, and a start reads these entries again, in order.
+ * The settings of the community, standings, staff, reasons to join, freed names, blocks,
+ * invitations, open reports, phones, records and the settings of groups. All of it follows from the
+ * entries that are <em>in force</em>: the last {@code SetCommunity}, each block that has not ended,
+ * and so on. So storage keeps only their indexes, and a start reads these entries again, in order.
  *
  * <p>The replica's loop changes it, and any thread may read it meanwhile. A new entry comes into
  * force before the one that it replaces ends. So no reader sees a closed community open in between.
@@ -63,6 +63,9 @@ public final class Community {
   private final Long2ObjectHashMap<InForce> inForce = new Long2ObjectHashMap<>();
   private final Map<String, Status> standings = new TreeMap<>();
   private final Map<String, JoinReason> joinReasons = new TreeMap<>();
+
+  /** The index of the SetStaff of each user who is staff. */
+  private final Map<String, Long> staff = new TreeMap<>();
 
   /** The index of each removal that has freed a name, by the name in lower case. */
   private final Map<String, Long> freedNames = new TreeMap<>();
@@ -120,6 +123,16 @@ public final class Community {
   /** Returns the standing in {@link #status}. */
   public Standing standing(String user) {
     return status(user).standing();
+  }
+
+  /** Returns whether a user is staff. Such a user is a member, and has a password. */
+  public boolean isStaff(String user) {
+    return staffSince(user) != 0;
+  }
+
+  /** Returns the index at which a user became staff; 0 for others. */
+  synchronized long staffSince(String user) {
+    return staff.getOrDefault(user, 0L);
   }
 
   /** Returns whether single sign-on has paused a user's invitations and standing. */
@@ -284,6 +297,9 @@ public final class Community {
       // A use ends only together with its invitation.
       invitations.use(joining, index);
       return () -> {};
+    } else if (command instanceof Command.SetStaff set) {
+      staff.put(set.name(), index);
+      return () -> staff.remove(set.name());
     } else if (command instanceof Command.SetJoinReason set) {
       JoinReason reason = new JoinReason(set.text(), index);
       joinReasons.put(set.name(), reason);

@@ -3,6 +3,7 @@ package parley.timelineservice.state;
 import static parley.timelineservice.state.StateChecksum.hash;
 
 import parley.log.Command;
+import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.Entry;
 
@@ -131,7 +132,10 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.SetCommunity set) {
-    return hash(sender, 26, set.settings().closed() ? 1 : 0, set.settings().joiners().ordinal());
+    CommunitySettings settings = set.settings();
+    return withIfSet(
+        hash(sender, 26, settings.closed() ? 1 : 0, settings.joiners().ordinal()),
+        (settings.onlyStaffCreateGroups() ? 1 : 0) + (settings.onlyStaffStartPosts() ? 2 : 0));
   }
 
   @Override
@@ -246,6 +250,11 @@ final class EntryHash implements Command.Cases<Long> {
   public Long of(Command.Vote vote) {
     long choices = vote.choices().stream().mapToLong(choice -> 1L << choice).sum();
     return hash(of(48, vote.name(), vote.index()), choices, vote.endsMs(), vote.checkedIndex());
+  }
+
+  @Override
+  public Long of(Command.SetStaff set) {
+    return of(49, set.name(), set.staff() ? 1 : 0);
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.LinkDigest;
@@ -24,6 +25,7 @@ public final class Invitations {
   private static final long EXPIRED_KEPT_MS = 30L * 24 * 60 * 60 * 1_000;
 
   private static final int FINISHED_LINKS_MAX = 10_000;
+  private static final int USED_BY_MAX = 20;
 
   /**
    * The links of one {@link Command.AddLinks}.
@@ -56,8 +58,13 @@ public final class Invitations {
     }
   }
 
-  /** One link of the invitation at an index, and how many people it has admitted. */
-  public record Link(long invitation, int used, boolean usedUp, boolean withdrawn) {
+  /**
+   * One link of the invitation at an index, and how many people it has admitted.
+   *
+   * @param usedBy the first 20 of them, including deleted users
+   */
+  public record Link(
+      long invitation, int used, List<String> usedBy, boolean usedUp, boolean withdrawn) {
     boolean isSpent() {
       return usedUp || withdrawn;
     }
@@ -89,6 +96,12 @@ public final class Invitations {
     return has(index)
         ? invitations.get(index).command().links().stream().map(links::get).toList()
         : List.of();
+  }
+
+  /** Returns how many links of the invitation at an index are neither used nor withdrawn. */
+  public int unusedLinks(long index) {
+    return (int)
+        linksOf(index).stream().filter(link -> link.used() == 0 && !link.withdrawn()).count();
   }
 
   /** Returns the invitation that lets a new or waiting user in. */
@@ -163,7 +176,7 @@ public final class Invitations {
   synchronized void add(long index, Deed deed, Command.AddLinks add) {
     invitations.put(index, new Invitation(index, deed, add, 0, add.digests().size()));
     uses.put(index, new ArrayList<>());
-    add.links().forEach(digest -> links.put(digest, new Link(index, 0, false, false)));
+    add.links().forEach(digest -> links.put(digest, new Link(index, 0, List.of(), false, false)));
   }
 
   /** Counts that the command at this index has used a link. */
@@ -172,7 +185,12 @@ public final class Invitations {
     Link link = links.get(digest);
     Invitation invitation = invitations.get(link.invitation());
     boolean usedUp = link.used() + 1 == invitation.command().people();
-    links.put(digest, new Link(link.invitation(), link.used() + 1, usedUp, false));
+    List<String> usedBy =
+        Stream.concat(link.usedBy().stream(), Stream.of(joining.user()))
+            .distinct()
+            .limit(USED_BY_MAX)
+            .toList();
+    links.put(digest, new Link(link.invitation(), link.used() + 1, usedBy, usedUp, false));
     uses.get(link.invitation()).add(index);
     invitations.put(link.invitation(), invitation.after(1, usedUp ? 1 : 0));
   }
@@ -181,7 +199,8 @@ public final class Invitations {
   synchronized void withdraw(Command.RemoveLinks remove, long index) {
     Invitation invitation = invitations.get(remove.index());
     LinkDigest digest = new LinkDigest(invitation.command().digests().get(remove.link() - 1));
-    links.put(digest, new Link(remove.index(), links.get(digest).used(), false, true));
+    Link link = links.get(digest);
+    links.put(digest, new Link(remove.index(), link.used(), link.usedBy(), false, true));
     uses.get(remove.index()).add(index);
     invitations.put(remove.index(), invitation.after(0, 1));
   }

@@ -4,6 +4,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
+import parley.log.GroupRole;
 import parley.log.SentBy;
 import parley.log.Standing;
 
@@ -74,7 +75,24 @@ final class Permissions {
         !entry.group().isNone() && (entry.isAnnouncement() || SentBy.MANAGER.maySend(command));
     return Deed.isHost(by)
         || isAdministrator(by) && !needsHost(command)
-        || isForManagers && community.standing(by).isMember();
+        || isForManagers && community.standing(by).isMember()
+        || command instanceof Command.AddLinks add && mayInviteAsStaff(by, add);
+  }
+
+  /** Returns whether a user is staff, and the links only admit to groups that the user manages. */
+  boolean mayInviteAsStaff(String user, Command.AddLinks add) {
+    return community.isStaff(user)
+        && add.forUser().isEmpty()
+        && !add.groups().isEmpty()
+        && add.groups().stream().allMatch(group -> manages(user, group));
+  }
+
+  private boolean manages(String user, String name) {
+    Groups groups = graph.groups();
+    return groups
+        .find(name)
+        .filter(group -> groups.of(graph.id(user), group.ref().id()).role() == GroupRole.MANAGER)
+        .isPresent();
   }
 
   /**

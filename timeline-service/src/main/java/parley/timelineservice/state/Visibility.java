@@ -186,8 +186,8 @@ public final class Visibility {
     Scope scope = Scope.of(index, entry);
     if (!ReadRule.mayRead(scope, command.user(), callerFacts)) {
       // Managers also read whom an administrator has added.
-      return command instanceof Command.SetMembership
-          ? role(entry.group().id()) == GroupRole.MANAGER
+      return command instanceof Command.SetMembership set
+          ? role(entry.group().id()) == GroupRole.MANAGER || addsCaller(index, set, entry.group())
           : isRemovalOfOwnPost(command) && isIn(entry.group()) || closesOwnReport(command);
     }
     if (scope.equals(Scope.ADMINISTRATORS)) {
@@ -207,6 +207,13 @@ public final class Visibility {
       case OWNER -> graph.groups().hasName(viewer) ? Deed.isHost(caller) : isViewerOwn;
       case HOSTS -> Deed.isHost(caller);
     };
+  }
+
+  /** A user may read who has added them, as long as that membership lasts. */
+  private boolean addsCaller(long index, Command.SetMembership set, GroupRef group) {
+    return set.told().contains(caller)
+        && isIn(group)
+        && graph.groups().of(callerFacts.id, group.id()).since() == index;
   }
 
   /** An author may read that an administrator has removed a post. */
@@ -244,7 +251,7 @@ public final class Visibility {
     return mayRead(index, entry)
         && (!hasMutes()
             || Scope.of(index, entry).equals(Scope.ADMINISTRATORS)
-            || entry.command() instanceof Command.SetMembership
+            || entry.command() instanceof Command.SetMembership set && !set.member().equals(caller)
             || !isMuted(graph.idEver(entry.command().user())));
   }
 

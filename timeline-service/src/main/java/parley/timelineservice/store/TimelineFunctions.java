@@ -241,6 +241,8 @@ public final class TimelineFunctions {
     } else if (command instanceof Command.SetCommunity set) {
       String readers = set.settings().closed() ? "closed" : "open";
       return readers + ", " + lowerCase(set.settings().joiners().name());
+    } else if (command instanceof Command.SetStaff set) {
+      return set.staff() ? "granted" : "revoked";
     } else if (command instanceof Command.AddLinks add) {
       return add.forUser().isEmpty() ? null : add.forUser();
     } else if (command instanceof Command.RemoveLinks remove) {

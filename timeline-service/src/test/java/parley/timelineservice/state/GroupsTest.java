@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.CommunitySettings;
@@ -123,6 +124,97 @@ class GroupsTest extends TimelineTest {
         new Command.RemoveUser("Class"));
     assertThat(graph.presentUsers()).isEqualTo(5);
     assertThat(graph.page(SocialGraph.UNKNOWN, id -> true, name -> true, 0, 9).ids()).hasSize(5);
+  }
+
+  @Test
+  void staffInviteOnlyToGroupsThatTheyManage() {
+    raiseFormat(EntryCodec.STAFF_FORMAT);
+    expectProven(DONE, group("cy", "choir", false));
+    send(NOT_PROVEN, GroupRef.NONE, "ann", links("", "Class"), new Command.SetStaff("ann", true));
+    deed("root", new Command.SetStaff("ann", true));
+
+    send(
+        NOT_PROVEN,
+        GroupRef.NONE,
+        "ann",
+        links(""),
+        links("", "Class", "choir"),
+        links("bob"),
+        links("bob", "Class"),
+        new Command.SetStaff("bob", true),
+        new Command.RemoveUser("bob"),
+        post("ann", "an announcement to everyone"));
+    send(DONE, GroupRef.NONE, "ann", links("", "Class"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "staff, false",
+    "manager, true",
+    "group, true",
+    "suspension, false",
+    "password, false",
+    "account, false"
+  })
+  void linksOfStaffEndWithEitherRole(String end, boolean staysStaff) {
+    raiseFormat(EntryCodec.STAFF_FORMAT);
+    in(DONE, set("ann", "bob", MANAGER));
+    deed("root", new Command.SetStaff("ann", true));
+    deed("ann", links("", "Class"));
+
+    switch (end) {
+      case "staff" -> deed("root", new Command.SetStaff("ann", false));
+      case "manager" -> in(DONE, set("bob", "ann", MEMBER));
+      case "group" -> in(DONE, settings("bob", true, false, true));
+      case "suspension" -> deed("root", new Command.SetStanding("ann", Standing.SUSPENDED));
+      case "password" -> expectProven(DONE, new Command.SetPassword("ann", ""));
+      default -> deed("root", new Command.RemoveUser("ann"));
+    }
+
+    assertThat(graph.community().invitations().all()).isEmpty();
+    assertThat(graph.community().isStaff("ann")).isEqualTo(staysStaff);
+  }
+
+  @Test
+  void linksStayWhileAnyRoleAllowsThem() {
+    raiseFormat(EntryCodec.STAFF_FORMAT);
+    Command promotion = new Command.SetStanding("ann", Standing.ADMINISTRATOR);
+    send(DONE, GroupRef.NONE, "root", new Command.SetStaff("ann", true), promotion);
+    deed("ann", links("", "Class"));
+
+    send(
+        DONE,
+        GroupRef.NONE,
+        "root",
+        new Command.SetStanding("ann", Standing.MEMBER),
+        promotion,
+        new Command.SetStaff("ann", false));
+    in(DONE, set("ann", "bob", MANAGER), set("ann", "ann", NONE));
+
+    assertThat(graph.community().invitations().all()).hasSize(1);
+  }
+
+  @Test
+  void reservedPostHasTheSameOutcomeWithoutItsText() {
+    raiseFormat(EntryCodec.STAFF_FORMAT);
+    long question = send(DONE, GroupRef.NONE, "", post("ann", "who comes?"));
+    deed(
+        "root",
+        new Command.SetCommunity(
+            new CommunitySettings(
+                false, CommunitySettings.Joiners.ANYBODY, "", "", List.of(), "", false, true),
+            0));
+
+    expectProven(
+        Outcome.NOT_STAFF, post("bob", "hi"), new Command.RemovedPost("bob", Command.PostKey.NONE));
+    expectProven(
+        DONE,
+        new Command.RemovedPost("bob", Command.PostKey.NONE, question),
+        group("bob", "choir", false));
+  }
+
+  private static Command links(String forUser, String... groups) {
+    return new Command.AddLinks(List.of(LINK), forUser, 1, 0, 7, List.of(groups));
   }
 
   @Test

@@ -131,8 +131,8 @@ class InvitationsTest extends TimelineTest {
       assertThat(community.standing("eve")).isEqualTo(Standing.WAITING);
       assertThat(community.invitations().linksOf(index))
           .containsExactly(
-              new Invitations.Link(index, 0, false, true),
-              new Invitations.Link(index, 1, true, false));
+              new Invitations.Link(index, 0, List.of(), false, true),
+              new Invitations.Link(index, 1, List.of("fay"), true, false));
       assertThat(community.invitations().all().get(0).command().label(2))
           .isEqualTo(replica == erased ? "" : "Müller");
     }

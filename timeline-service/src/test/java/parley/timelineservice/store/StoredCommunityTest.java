@@ -73,6 +73,30 @@ class StoredCommunityTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void staffAndTheUsersOfLinksSurviveARestart(boolean isOrderly) {
+    List<Object> before;
+    try (TestReplica replica = open()) {
+      ClosedCommunity.batches().forEach(replica::commit);
+      replica.raiseFormat();
+      replica.commit(ANN, new Command.SetStaff("bob", true));
+      replica.commit(ANN, new Command.SetStaff("cy", true));
+      replica.commit(ANN, new Command.SetStaff("cy", false));
+      before = contents(replica);
+      if (isOrderly) {
+        replica.store();
+      }
+    }
+    try (TestReplica replica = open()) {
+      var community = replica.reads.graph().community();
+      assertThat(contents(replica)).isEqualTo(before);
+      assertThat(List.of("ann", "bob", "cy")).filteredOn(community::isStaff).containsExactly("bob");
+      assertThat(community.invitations().linksOf(ClosedCommunity.INVITATION).get(0).usedBy())
+          .containsExactly("dan");
+    }
+  }
+
   @Test
   void folderWithoutTheTableOpensAndCanBeClosed() throws SQLException {
     open().close();

@@ -55,6 +55,12 @@ public final class CommunityCommand implements Callable<Integer> {
 
   private static final int DEEDS = 100;
 
+  /** The values of the options that can reserve something for staff. */
+  enum Permitted {
+    MEMBERS,
+    STAFF
+  }
+
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
   @Mixin private Callers callers;
 
@@ -91,6 +97,18 @@ public final class CommunityCommand implements Callable<Integer> {
       description =
           "Who may join: everybody, approved (by an administrator), or invited (with a link).")
   private Joiners joiners;
+
+  @Option(
+      names = "--group-creators",
+      paramLabel = "WHO",
+      description = "Who may create groups: members, or staff (and administrators).")
+  private Permitted groupCreators;
+
+  @Option(
+      names = "--posters",
+      paramLabel = "WHO",
+      description = "Who may start posts outside groups: members, or staff (and administrators).")
+  private Permitted posters;
 
   @Option(names = "--yes", description = "Answer yes to all questions, except that for opening.")
   private boolean yes;
@@ -131,7 +149,8 @@ public final class CommunityCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
     boolean changes =
-        Stream.of(name, about, rules, contact, readers, joiners).anyMatch(Objects::nonNull);
+        Stream.of(name, about, rules, contact, readers, joiners, groupCreators, posters)
+            .anyMatch(Objects::nonNull);
     if (Collections.frequency(List.of(changes, log, reports, closedReport != null), true) > 1) {
       throw new ParameterException(
           spec.commandLine(),
@@ -189,6 +208,12 @@ public final class CommunityCommand implements Callable<Integer> {
       }
       if (joiners != null && joiners != settings.joiners()) {
         change = change.withJoiners(joiners);
+      }
+      if (groupCreators != null) {
+        change = change.withOnlyStaffCreateGroups(groupCreators == Permitted.STAFF);
+      }
+      if (posters != null) {
+        change = change.withOnlyStaffStartPosts(posters == Permitted.STAFF);
       }
       return ParleyClient.await(community.update(change));
     }

@@ -37,7 +37,8 @@ import picocli.CommandLine.ParameterException;
       "Prints one address a line. Keep them secret; they can't be shown again. People open them in"
           + " a browser, or type: parley account NAME --invitation LINK",
       "Behind a proxy, set web.address in parley.conf, so that links have the public address.",
-      "Needs an operator on a host, or an administrator who is signed in."
+      "Needs an operator on a host, or an administrator who is signed in. Staff can make and"
+          + " withdraw links to groups that they manage."
     },
     footer = {
       "",
@@ -123,7 +124,10 @@ public final class InviteCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
     checkOptions();
-    try (ParleyClient client = callers.administrator()) {
+    try (ParleyClient client =
+        groups.isEmpty() && other.withdrawn == null
+            ? callers.administrator()
+            : callers.administratorOrStaff()) {
       Community community = client.community();
       if (other.list) {
         list(community);

@@ -28,9 +28,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "member",
     description = {
-      "Approves or suspends a user, or names an administrator.",
-      "With only a NAME, shows the user's standing. Without one, lists administrators and users who"
-          + " wait or are suspended.",
+      "Approves or suspends a user, or names an administrator or staff.",
+      "With only a NAME, shows the user's standing. Without one, lists administrators, staff"
+          + " and users who wait or are suspended.",
       "Needs an operator on a host, or an administrator who is signed in. An operator names the"
           + " first administrator.",
       "To turn away a user who waits: parley account NAME --remove"
@@ -60,7 +60,7 @@ public final class MemberCommand implements Callable<Integer> {
       description = "With --suspend: the number of the rule that is the reason.")
   private int rule;
 
-  @Option(names = "--undo", description = "Take back --administrator or --suspend.")
+  @Option(names = "--undo", description = "Take back --administrator, --staff or --suspend.")
   private boolean undo;
 
   @Option(names = "--json", description = "Print one JSON object per user.")
@@ -69,6 +69,9 @@ public final class MemberCommand implements Callable<Integer> {
   private static final class Action {
     @Option(names = "--administrator", description = "Make the user an administrator.")
     private boolean administrator;
+
+    @Option(names = "--staff", description = "Give the user the badge and the rights of staff.")
+    private boolean staff;
 
     @Option(names = "--approve", description = "Let in a user who waits.")
     private boolean approve;
@@ -79,17 +82,19 @@ public final class MemberCommand implements Callable<Integer> {
     private boolean suspend;
 
     boolean isGiven() {
-      return administrator || approve || suspend;
+      return administrator || staff || approve || suspend;
     }
   }
 
   /**
+   * @param staff null unless the user is staff
    * @param joinReason null if there is none
    * @param changed null if the command only shows the user
    */
   private record Fields(
       String name,
       Standing standing,
+      Boolean staff,
       String displayName,
       String about,
       boolean hasPassword,
@@ -100,13 +105,15 @@ public final class MemberCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, ParleyException, UserError {
     require(name != null || !action.isGiven(), "the NAME of a user is missing");
     require(
-        !undo || action.administrator || action.suspend,
-        "--undo needs --administrator or --suspend");
+        !undo || action.administrator || action.staff || action.suspend,
+        "--undo needs --administrator, --staff or --suspend");
     require(rule == 0 || action.suspend && !undo, "--rule needs --suspend, without --undo");
     try (ParleyClient client = callers.administrator()) {
       Community community = client.community();
       if (name == null) {
         list(community);
+      } else if (action.staff) {
+        changeStaff(community, Members.named(community, name));
       } else if (action.isGiven()) {
         change(community, Members.named(community, name));
       } else {
@@ -131,8 +138,24 @@ public final class MemberCommand implements Callable<Integer> {
         isEmpty = false;
       }
     }
+    for (Member member : Pages.<Member>all(community::staff)) {
+      if (member.standing() == Standing.MEMBER) {
+        show(member);
+        isEmpty = false;
+      }
+    }
     if (isEmpty) {
       spec.commandLine().getErr().println("parley: all users are plain members");
+    }
+  }
+
+  private void changeStaff(Community community, Member present)
+      throws InterruptedException, ParleyException {
+    if (present.staff() != undo) {
+      print(present, (undo ? "is not staff" : "is staff") + "; nothing was changed", false);
+    } else {
+      Member member = ParleyClient.await(community.setStaff(present.account().name(), !undo));
+      print(member, undo ? "is no longer staff" : "is now staff", true);
     }
   }
 
@@ -173,7 +196,7 @@ public final class MemberCommand implements Callable<Integer> {
 
   private void show(Member member) {
     Account account = member.account();
-    String words = is(member.standing());
+    String words = is(member.standing()) + (member.staff() ? " and staff" : "");
     String introduction = (member.joinReason() + "\n" + account.about()).strip();
     if (!account.hasPassword()) {
       words += " without a password";
@@ -204,6 +227,7 @@ public final class MemberCommand implements Callable<Integer> {
         new Fields(
             account.name(),
             member.standing(),
+            member.staff() ? true : null,
             account.displayName(),
             account.about(),
             account.hasPassword(),

@@ -17,6 +17,8 @@ final class OverviewPrinter {
   private record Fields(
       Readers readers,
       Joiners joiners,
+      String groupCreators,
+      String posters,
       String name,
       String about,
       List<String> rules,
@@ -36,6 +38,8 @@ final class OverviewPrinter {
         new Fields(
             settings.readers(),
             settings.joiners(),
+            settings.onlyStaffCreateGroups() ? "staff" : null,
+            settings.onlyStaffStartPosts() ? "staff" : null,
             settings.name(),
             settings.about(),
             settings.rules(),
@@ -54,6 +58,8 @@ final class OverviewPrinter {
     add(lines, "about", settings.about());
     add(lines, "readers", Words.of(settings.readers()));
     add(lines, "joiners", Words.of(settings.joiners()));
+    add(lines, "group creators", settings.onlyStaffCreateGroups() ? "staff" : "");
+    add(lines, "posters", settings.onlyStaffStartPosts() ? "staff" : "");
     add(lines, "contact", settings.contact());
     for (int i = 0; i < settings.rules().size(); i++) {
       add(lines, "rule " + (i + 1), settings.rules().get(i));

@@ -162,6 +162,14 @@ public final class Callers {
     return host.isPresent() ? host : signedIn(seen -> seen.callerIs(Standing.ADMINISTRATOR));
   }
 
+  /** Connects as {@link #administrator} does, or else as staff who is signed in here. */
+  public ParleyClient administratorOrStaff()
+      throws IOException, InterruptedException, ParleyException, UserError {
+    Optional<ParleyClient> found = findAdministrator();
+    found = found.isPresent() ? found : signedIn(Overview::callerIsStaff);
+    return found.isPresent() ? found.get() : administrator();
+  }
+
   /** Tells whether this process may read the key of a host. */
   public boolean isOperator() throws IOException {
     return !cluster.keys().isEmpty();

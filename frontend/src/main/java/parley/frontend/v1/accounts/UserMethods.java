@@ -25,6 +25,7 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Picture;
 import parley.log.PostingKind;
@@ -187,16 +188,27 @@ public record UserMethods(Pages pages) {
     if (!standing.map(Standing::isMember).orElse(true) && !call.caller().administers()) {
       throw CallError.notAdministrator(call.caller());
     }
+    if (request.getStaff() && standing.isPresent()) {
+      throw new InvalidInput("staff", "staff can't be combined with a standing: leave one out");
+    }
+    if (request.getStaff() && !call.knows(EntryCodec.STAFF_FORMAT)) {
+      return ListUsersResponse.getDefaultInstance();
+    }
     long asOf = call.asOf();
     String viewer = request.getViewer();
     String query = request.getQuery();
     UserPage found =
         call.ask(
             call.reader(),
-            (replica, then) ->
-                standing.ifPresentOrElse(
-                    wanted -> replica.usersWith(wanted, query, viewer, asOf, from, size, then),
-                    () -> replica.usersWith(query, viewer, asOf, from, size, then)));
+            (replica, then) -> {
+              if (request.getStaff()) {
+                replica.staff(query, viewer, asOf, from, size, then);
+              } else if (standing.isPresent()) {
+                replica.usersWith(standing.get(), query, viewer, asOf, from, size, then);
+              } else {
+                replica.usersWith(query, viewer, asOf, from, size, then);
+              }
+            });
     return ListUsersResponse.newBuilder()
         .addAllUsers(Profiles.encodeFor(call, viewer, found.profiles()))
         .setNextPageToken(pages.next(ResumeToken.USERS, found, asOf))

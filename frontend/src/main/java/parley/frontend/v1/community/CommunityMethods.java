@@ -22,15 +22,15 @@ import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.Standing;
 import parley.proto.v1.Community;
-import parley.proto.v1.Community.Who;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetCommunityRequest;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.SetStaffRequest;
 import parley.proto.v1.SetStandingRequest;
 import parley.proto.v1.UpdateCommunityRequest;
 import parley.proto.v1.User;
 
-/** Answers GetCommunity, UpdateCommunity and SetStanding. */
+/** Answers GetCommunity, UpdateCommunity, SetStanding and SetStaff. */
 public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
   public static final List<Rpc<CommunityMethods>> CALLS =
       List.of(
@@ -45,7 +45,13 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
                   ParleyGrpc.getSetStandingMethod(),
                   "PUT /v1/users/{name}/standing",
                   CommunityMethods::setStanding)
-              .allow(Audience.ADMINISTRATORS));
+              .allow(Audience.ADMINISTRATORS),
+          Rpc.of(
+                  ParleyGrpc.getSetStaffMethod(),
+                  "PUT /v1/users/{name}/staff",
+                  CommunityMethods::setStaff)
+              .allow(Audience.ADMINISTRATORS)
+              .since(EntryCodec.STAFF_FORMAT));
 
   private static final ApiError OPENING =
       new ApiError(
@@ -77,13 +83,8 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
     CommunitySettings settings = view.settings();
     Community.Builder encoded =
         Community.newBuilder()
-            .setReaders(settings.closed() ? Who.MEMBERS : Who.EVERYBODY)
-            .setJoiners(
-                switch (settings.joiners()) {
-                  case ANYBODY -> Who.EVERYBODY;
-                  case APPROVED -> Who.APPROVED;
-                  case INVITED -> Who.INVITED;
-                })
+            .setReaders(SettingsDiff.readers(settings))
+            .setJoiners(SettingsDiff.joiners(settings))
             .setName(settings.name())
             .setAbout(settings.about())
             .addAllRules(settings.rules())
@@ -100,6 +101,12 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
             .setInvitationUsed(view.linkUsedUp())
             .setWaiting(view.waiting())
             .setOpenReports(view.reports().size());
+    if (services.knows(EntryCodec.STAFF_FORMAT)) {
+      encoded
+          .setOnlyStaffCreateGroups(settings.onlyStaffCreateGroups())
+          .setOnlyStaffStartPosts(settings.onlyStaffStartPosts())
+          .setStaff(view.readerIsStaff());
+    }
     view.ofLink().map(InvitationMethods::encodeForInvited).ifPresent(encoded::setInvitation);
     if (caller.administers()) {
       encoded
@@ -123,6 +130,9 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
    */
   private Community update(Call call, UpdateCommunityRequest request) {
     SettingsChange change = new SettingsChange(request);
+    if (request.getOnlyStaffCreateGroups() || request.getOnlyStaffStartPosts()) {
+      call.requireFormat(EntryCodec.STAFF_FORMAT);
+    }
     while (true) {
       CommunityView view = current(call, "");
       CommunitySettings wanted = change.applyTo(view.settings());
@@ -159,11 +169,30 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
         call.submit(new Command.SetStanding(user.name(), standing), request.getRule());
     if (sent.outcome() == Outcome.INVALID_USER) {
       call.requireExisting(user);
-      // Anybody can act in a name without a password, so such a name can have no standing.
-      String text = "'{name}' has no password, and needs one first: make a link for a new password";
-      throw CallError.unmet(ErrorReason.USER_HAS_NO_PASSWORD, text, user);
+      throw needsPassword(user);
     }
     sent.asAdministrator().check(Outcome.ALREADY_FOLLOWING);
     return Profiles.current(call, user, "");
+  }
+
+  private User setStaff(Call call, SetStaffRequest request) {
+    NamedUser user = call.user("name", request.getName());
+    CommandResult sent = call.submit(new Command.SetStaff(user.name(), request.getStaff()));
+    if (sent.outcome() == Outcome.INVALID_USER) {
+      throw Profiles.current(call, user, "").getHasPassword()
+          ? new ApiError(
+              ErrorReason.USER_INACTIVE,
+              "'{name}' waits or is suspended: make the user a member first",
+              user.name())
+          : needsPassword(user);
+    }
+    sent.asAdministrator().check(Outcome.ALREADY_FOLLOWING);
+    return Profiles.current(call, user, "");
+  }
+
+  /** Anybody can act in a name without a password, so such a name can have no role. */
+  private static ApiError needsPassword(NamedUser user) {
+    String text = "'{name}' has no password, and needs one first: make a link for a new password";
+    return CallError.unmet(ErrorReason.USER_HAS_NO_PASSWORD, text, user);
   }
 }

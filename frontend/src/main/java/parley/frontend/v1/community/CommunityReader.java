@@ -14,6 +14,7 @@ import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
@@ -62,7 +63,19 @@ public final class CommunityReader {
         reader, (replica, then) -> replica.community(digest(call, code), call.asOf(), then));
   }
 
-  /** Does the same with all administrators, for a command. The caller must not see the answer. */
+  /** Fails unless the caller is an administrator, an operator or staff. */
+  static void requireInviter(Call call) {
+    if (!call.caller().administers()) {
+      call.sync();
+      if (!call.community().readerIsStaff() && !call.caller().administers()) {
+        throw CallError.notAdministrator(call.caller());
+      }
+    }
+  }
+
+  /**
+   * Reads the community with all administrators, for a command. The caller must not see the answer.
+   */
   public static CommunityView readAsHost(Call call, String code) {
     return read(call, Reader.HOST, code);
   }

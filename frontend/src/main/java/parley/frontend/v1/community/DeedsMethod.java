@@ -13,7 +13,6 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.PostingKind;
-import parley.proto.v1.Community.Who;
 import parley.proto.v1.Deed;
 import parley.proto.v1.Deed.Action;
 import parley.proto.v1.Invitation;
@@ -37,16 +36,23 @@ public record DeedsMethod(Pages pages) {
     Stretch stretch = pages.range(call, ResumeToken.DEEDS, request.getPageToken());
     long list = PostingKind.DEEDS.key(PostingKind.EVERYBODY);
     Pages.Postings page = pages.postings(call, call.reader(), list, stretch, size);
-    return ListDeedsResponse.newBuilder()
-        .addAllDeeds(page.entries().stream().map(DeedsMethod::encode).toList())
-        .setNextPageToken(page.nextPageToken())
-        .build();
+    ListDeedsResponse.Builder response = ListDeedsResponse.newBuilder();
+    int bytes = 0;
+    for (Posting posting : page.entries()) {
+      Deed deed = encode(call, posting);
+      response.addDeeds(deed);
+      bytes += deed.getSerializedSize();
+      if (bytes > PageSize.BYTES_MAX) {
+        return response.setNextPageToken(stretch.token(posting.index())).build();
+      }
+    }
+    return response.setNextPageToken(page.nextPageToken()).build();
   }
 
-  private static Deed encode(Posting posting) {
+  private static Deed encode(Call call, Posting posting) {
     String user = subject(posting.command());
     Deed.Builder deed =
-        describe(posting.command(), user)
+        describe(call, posting.command(), user)
             .setIndex(posting.index())
             .setBy(posting.deed().by())
             .setUser(user)
@@ -68,9 +74,9 @@ public record DeedsMethod(Pages pages) {
     return command instanceof Command.CloseReport close ? close.about() : command.user();
   }
 
-  private static Deed.Builder describe(Command command, String user) {
+  private static Deed.Builder describe(Call call, Command command, String user) {
     if (command instanceof Command.SetCommunity set) {
-      return describe(set.settings());
+      return SettingsDiff.describe(settingsAt(call, set.replaces()), set.settings());
     } else if (command instanceof Command.SetStanding set) {
       return switch (set.standing()) {
         case SUSPENDED -> deed(Action.SUSPEND, "suspended " + user);
@@ -89,6 +95,10 @@ public record DeedsMethod(Pages pages) {
           : deed(
               Action.CREATE_PASSWORD_LINK,
               "made a link that gives %s a new password".formatted(user));
+    } else if (command instanceof Command.SetStaff set) {
+      return set.staff()
+          ? deed(Action.GRANT_STAFF, "added %s to the staff".formatted(user))
+          : deed(Action.REVOKE_STAFF, "removed %s from the staff".formatted(user));
     } else if (command instanceof Command.RemoveLinks remove) {
       return remove.link() == 0
           ? deed(Action.WITHDRAW_INVITATION, "withdrew invitation " + remove.index())
@@ -133,30 +143,16 @@ public record DeedsMethod(Pages pages) {
         .setReportResult(Report.Result.valueOf(close.result().name()));
   }
 
-  private static Deed.Builder describe(CommunitySettings settings) {
-    return deed(Action.UPDATE_COMMUNITY, text(settings))
-        .setReaders(settings.closed() ? Who.MEMBERS : Who.EVERYBODY)
-        .setJoiners(
-            switch (settings.joiners()) {
-              case ANYBODY -> Who.EVERYBODY;
-              case APPROVED -> Who.APPROVED;
-              case INVITED -> Who.INVITED;
-            });
+  private static CommunitySettings settingsAt(Call call, long index) {
+    return index != 0
+            && call.commands(call.reader(), List.of(index)).get(index)
+                instanceof Command.SetCommunity set
+        ? set.settings()
+        : CommunitySettings.OPEN;
   }
 
   private static Deed.Builder deed(Action action, String text) {
     return Deed.newBuilder().setAction(action).setText(text);
-  }
-
-  private static String text(CommunitySettings settings) {
-    String readers = settings.closed() ? "only members read" : "everybody reads";
-    String joiners =
-        switch (settings.joiners()) {
-          case ANYBODY -> "everybody can join";
-          case APPROVED -> "administrators approve new members";
-          case INVITED -> "people join by a link";
-        };
-    return "changed the settings: %s, and %s".formatted(readers, joiners);
   }
 
   private static String text(Command.AddLinks add) {

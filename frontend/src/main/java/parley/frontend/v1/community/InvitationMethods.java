@@ -26,6 +26,7 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.Outcome;
 import parley.proto.v1.AddInvitationsRequest;
 import parley.proto.v1.AddInvitationsResponse;
@@ -52,7 +53,11 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
                   ParleyGrpc.getAddInvitationsMethod(),
                   "POST /v1/invitations",
                   InvitationMethods::add)
-              .allow(Audience.ADMINISTRATORS),
+              .allowIf(
+                  Audience.ADMINISTRATORS,
+                  AddInvitationsRequest.class,
+                  request -> request.getGroupsCount() == 0 || !request.getForUser().isEmpty())
+              .since(EntryCodec.COMMUNITY_FORMAT),
           Rpc.of(
                   ParleyGrpc.getListInvitationsMethod(),
                   "GET /v1/invitations",
@@ -100,6 +105,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   private record Wish(int links, String forUser, int people, int days) {}
 
   private AddInvitationsResponse add(Call call, AddInvitationsRequest request) {
+    CommunityReader.requireInviter(call);
     Wish wish = wish(request);
     if (request.getLabelsCount() > 0) {
       checkLabels(request.getLabelsList(), wish);
@@ -121,7 +127,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
             services.timeline().cluster(),
             exactNames(call, request.getGroupsList()),
             request.getLabelsList());
-    call.submitIfFits("links", command)
+    call.submitTo(new Destination(GroupRef.NONE, true), "links", command)
         .failWith(CallError.noUser(new NamedUser("for_user", wish.forUser())), Outcome.INVALID_USER)
         .failWith(MANY_LINKS, Outcome.TOO_MANY)
         .failWith(
@@ -152,13 +158,14 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     return response.build();
   }
 
+  /** Fails unless each group exists, and the caller may manage it. */
   private static List<String> exactNames(Call call, List<String> groups) {
     if (!groups.isEmpty()) {
       call.requireFormat(EntryCodec.GROUP_FORMAT);
     }
     List<String> found =
         call.groups(call.reader(), groups, List.of()).stream()
-            .map(group -> group.ref().name())
+            .map(group -> GroupAccess.manage(call, "", group).group().name())
             .distinct()
             .toList();
     for (String name : groups) {
@@ -310,6 +317,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
               .setNumber(links.size() + 1)
               .setLabel(link.label())
               .setUsed(link.used())
+              .addAllUsedBy(link.usedBy())
               .setState(state(link, invitation))
               .build());
     }
@@ -326,7 +334,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   }
 
   private boolean isFinished(CommunityView.Invitation invitation) {
-    return invitation.finished() || invitation.cluster() != services.timeline().cluster();
+    return !invitation.worksIn(services.timeline().cluster());
   }
 
   /** Fails unless the caller may manage the invitation. Returns where the caller's commands act. */

@@ -3,11 +3,11 @@ package parley.frontend.v1.community;
 import com.google.protobuf.ByteString;
 import io.nayuki.qrcodegen.QrCode;
 import java.util.List;
-import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
+import parley.log.EntryCodec;
 import parley.proto.v1.EncodeQrCodesRequest;
 import parley.proto.v1.EncodeQrCodesResponse;
 import parley.proto.v1.ParleyGrpc;
@@ -20,7 +20,7 @@ public final class QrCodeMethod {
   public static final List<Rpc<QrCodeMethod>> CALLS =
       List.of(
           Rpc.of(ParleyGrpc.getEncodeQrCodesMethod(), "POST /v1/qr-codes", QrCodeMethod::encode)
-              .allow(Audience.ADMINISTRATORS));
+              .since(EntryCodec.COMMUNITY_FORMAT));
 
   /** Small, because the loop does the encoding. */
   private static final int TEXTS_MAX = 10;
@@ -29,6 +29,7 @@ public final class QrCodeMethod {
   private static final int TEXT_BYTES_MAX = 320;
 
   private EncodeQrCodesResponse encode(Call call, EncodeQrCodesRequest request) {
+    CommunityReader.requireInviter(call);
     InputRules.checkCount("texts", request.getTextsCount(), TEXTS_MAX, "texts", "for one call");
     EncodeQrCodesResponse.Builder response = EncodeQrCodesResponse.newBuilder();
     for (ByteString text : request.getTextsList().asByteStringList()) {

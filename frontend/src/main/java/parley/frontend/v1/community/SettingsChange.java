@@ -61,6 +61,12 @@ final class SettingsChange {
         request.hasName() ? request.getName() : present.name(),
         request.hasAbout() ? request.getAbout() : present.about(),
         request.hasRules() ? request.getRules().getTextsList() : present.rules(),
-        request.hasContact() ? request.getContact() : present.contact());
+        request.hasContact() ? request.getContact() : present.contact(),
+        request.hasOnlyStaffCreateGroups()
+            ? request.getOnlyStaffCreateGroups()
+            : present.onlyStaffCreateGroups(),
+        request.hasOnlyStaffStartPosts()
+            ? request.getOnlyStaffStartPosts()
+            : present.onlyStaffStartPosts());
   }
 }

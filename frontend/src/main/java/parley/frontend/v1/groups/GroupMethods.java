@@ -55,6 +55,11 @@ public record GroupMethods(Pages pages) {
 
   private static final UpdateGroupRequest UNCHANGED = UpdateGroupRequest.getDefaultInstance();
 
+  private static final ApiError RESERVED =
+      new ApiError(
+          ErrorReason.GROUPS_RESERVED_FOR_STAFF,
+          "only staff can create groups: ask an administrator");
+
   private Group create(Call call, CreateGroupRequest request) {
     String name = request.getGroup();
     call.rules().checkName("group", name);
@@ -78,6 +83,7 @@ public record GroupMethods(Pages pages) {
                 user, name, request.getDisplayName(), request.getAbout(), request.getClosed(), 0))
         .failWith(taken, Outcome.USER_EXISTS, Outcome.USER_REMOVED, Outcome.NAME_TOO_SIMILAR)
         .failWith(tooMany, Outcome.TOO_MANY)
+        .failWith(RESERVED, Outcome.NOT_STAFF)
         .failWith(CallError.noUser(new NamedUser("user", user)), Outcome.INVALID_USER)
         .check();
     return current(call, name);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import parley.frontend.call.Destination;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
@@ -101,11 +102,12 @@ public record MemberMethods(Pages pages) {
         };
     GroupView group = GroupAccess.find(call, request.getUser(), request.getGroup());
     Destination to = GroupAccess.manage(call, request.getUser(), group);
-    boolean isNew = !roleOf(call, group, member).isMember();
+    GroupRole before = roleOf(call, group, member);
+    boolean isNew = !before.isMember();
     if (isNew) {
       checkNewMember(call, member);
     }
-    List<String> told = isNew && to.isDeed() ? group.managers() : List.of();
+    List<String> told = isNew ? toTell(call, to, group, member, before) : List.of();
     boolean keepsHigher = request.getRoleValue() == 0;
     Command command =
         new Command.SetMembership(
@@ -113,6 +115,23 @@ public record MemberMethods(Pages pages) {
     return SetGroupMemberResponse.newBuilder()
         .setChanged(check(call.submitTo(to, "member", command), group, member))
         .build();
+  }
+
+  /**
+   * An addition notifies a user who has not asked for it, and the managers unless one of them has
+   * made it.
+   */
+  private static List<String> toTell(
+      Call call, Destination to, GroupView group, NamedUser member, GroupRole before) {
+    boolean tellsMember =
+        before == GroupRole.NONE
+            && call.knows(EntryCodec.STAFF_FORMAT)
+            && !call.caller().proves(member.name());
+    return Stream.concat(
+            tellsMember ? Stream.of(member.name()) : Stream.empty(),
+            to.isDeed() ? group.managers().stream() : Stream.empty())
+        .limit(Command.Report.TOLD_MAX)
+        .toList();
   }
 
   private static GroupRole roleOf(Call call, GroupView group, NamedUser user) {

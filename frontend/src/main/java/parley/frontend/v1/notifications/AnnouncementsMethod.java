@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import parley.frontend.replicas.PublicProfile;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PageSize;
@@ -15,6 +17,7 @@ import parley.frontend.v1.pages.Stretch;
 import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.Rpc;
+import parley.log.Standing;
 import parley.proto.v1.ListAnnouncementsRequest;
 import parley.proto.v1.ListAnnouncementsResponse;
 import parley.proto.v1.ParleyGrpc;
@@ -52,6 +55,7 @@ public record AnnouncementsMethod(Pages pages) {
                 .filter(one -> dismissed.contains(one.index()))
                 .map(AnnouncementsMethod::postIndex)
                 .toList())
+        .addAllOfficial(official(call, listed))
         .setNextPageToken(page.nextPageToken())
         .build();
   }
@@ -75,6 +79,19 @@ public record AnnouncementsMethod(Pages pages) {
     return viewer.mayActAs()
         ? call.await(then -> own.readDismissed(viewer.id(), listed, then))
         : Set.of();
+  }
+
+  private static List<Long> official(Call call, List<Posting> listed) {
+    List<String> authors = listed.stream().map(Posting::user).distinct().toList();
+    Set<String> official =
+        call.profiles(call.reader(), authors, List.of(), "").stream()
+            .filter(author -> author.staff() || author.standing() == Standing.ADMINISTRATOR)
+            .map(PublicProfile::name)
+            .collect(Collectors.toSet());
+    return listed.stream()
+        .filter(one -> official.contains(one.user()))
+        .map(AnnouncementsMethod::postIndex)
+        .toList();
   }
 
   private static AnnouncementReader reader(Call call, Reader reader, int limit) {

@@ -193,7 +193,8 @@ public record NotificationMethods(
           .setAbout(close.about())
           .setReportResult(Report.Result.valueOf(close.result().name()));
     } else if (posting.command() instanceof Command.SetMembership set) {
-      notification.setUser(set.member()).setAbout(posting.deed().by());
+      boolean isByManager = !set.name().equals(set.member());
+      notification.setUser(set.member()).setAbout(isByManager ? set.name() : posting.deed().by());
     }
     if (notification.getKind() == Kind.MESSAGE) {
       notification.setMessage(news.messages().get(posting.index()));

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import parley.frontend.call.InputRules;
+import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.PublicProfile;
@@ -79,13 +80,26 @@ public record ReadReceiptsMethod(Pages pages) {
       ReadReceipts.Builder page = ReadReceipts.newBuilder();
       unread.stream().limit(size).map(Profiles::encode).forEach(page::addUnread);
       if (withCounts) {
-        page.setMemberCount(memberCount).setReadCount(readCount).setPartial(batch.more());
+        page.setMemberCount(memberCount)
+            .setReadCount(readCount)
+            .setPartial(batch.more())
+            .setUnusedInvitationCount(unusedInvitations());
       }
       if (unread.size() > size || batch.more()) {
         long next = unread.size() > size ? unread.get(size).id() : batch.next();
         page.setNextPageToken(ResumeToken.READ_RECEIPTS.of(call.cluster(), next, call.asOf()));
       }
       return page.build();
+    }
+
+    private int unusedInvitations() {
+      CommunityView view =
+          call.ask(author, (replica, then) -> replica.invitations(0, call.asOf(), then));
+      return view.invitations().stream()
+          .filter(one -> one.forUser().isEmpty() && one.worksIn(call.cluster()))
+          .filter(one -> group.isNone() || one.groups().contains(group.name()))
+          .mapToInt(CommunityView.Invitation::unusedLinks)
+          .sum();
     }
 
     private UserPage users(long from) {

@@ -69,6 +69,7 @@ public final class Profiles {
             .setId(publicProfile.id() + 1)
             .setHasPassword(publicProfile.isProtected())
             .setSingleSignOn(publicProfile.singleSignOn())
+            .setStaff(publicProfile.staff())
             .setFollowerCount(publicProfile.followers())
             .setFolloweeCount(publicProfile.followees())
             .setFollowedByViewer(publicProfile.followedByViewer())

@@ -8,6 +8,7 @@ import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
+import parley.frontend.call.Refusals;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.FoundPosts;
@@ -189,6 +190,8 @@ public record PostMethods(
       call.fail(CallError.noUser(new NamedUser("author", post.post().author())));
     } else if (outcome == Outcome.NOT_PROVEN) {
       call.fail(CallError.mayNotActAs(call.caller(), post.post().author()));
+    } else if (outcome == Outcome.NOT_STAFF) {
+      call.fail(Refusals.postReserved());
     } else if (outcome == Outcome.NO_SUCH_POST) {
       call.fail(CallError.noPostToAnswer("reply_to", post.post()));
     } else if (outcome != Outcome.DONE && outcome != Outcome.ALREADY_POSTED) {

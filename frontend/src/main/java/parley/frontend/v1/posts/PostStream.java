@@ -4,6 +4,7 @@ import io.grpc.Status;
 import java.util.List;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Refusals;
 import parley.frontend.call.StreamCall;
 import parley.frontend.error.ApiError;
 import parley.frontend.loop.FrontendLoop;
@@ -182,6 +183,7 @@ public final class PostStream extends OpeningStream<StreamPostsRequest, StreamPo
       case ALREADY_POSTED -> acknowledgements.addEarlier(post.key().sequence());
       case INVALID_USER -> refuse(CallError.noUser(new NamedUser("opening.author", author)));
       case NOT_PROVEN -> refuse(CallError.mayNotActAs(caller(), author));
+      case NOT_STAFF -> refuse(Refusals.postReserved());
       case NO_SUCH_POST -> refuse(CallError.noPostToAnswer("post.reply_to", post));
       case OUT_OF_SEQUENCE -> refuse(CallError.outOfSequence(SEQUENCE, post.key().sequence()));
       default -> refuse(CallError.unexpected(outcome));

@@ -107,9 +107,15 @@ record NewsReader(
             then.accept(
                 fresh.stream()
                     .filter(notification -> known.containsKey(actor(notification)))
-                    .map(notification -> Ring.of(notification, known.get(actor(notification))))
+                    .map(notification -> ring(notification, known.get(actor(notification))))
                     .toList(),
                 fresh.size() < page.size() ? 0 : next));
+  }
+
+  private Ring ring(Notification notification, PublicProfile actor) {
+    return notification.getKind() == Notification.Kind.GROUP_JOINED && actor.name().equals(user)
+        ? Ring.added(notification, actor)
+        : Ring.of(notification, actor);
   }
 
   private String actor(Notification notification) {

@@ -6,6 +6,7 @@ import parley.frontend.i18n.Text;
 import parley.frontend.push.PushMessage;
 import parley.frontend.push.Subscription;
 import parley.frontend.replicas.PublicProfile;
+import parley.log.Deed;
 import parley.log.Picture;
 import parley.proto.v1.Notification;
 import parley.proto.v1.Post;
@@ -108,6 +109,18 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
       case KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("notification %d has no kind".formatted(words.index));
     };
+  }
+
+  /** Words a GROUP_JOINED for the member whom somebody else has added. */
+  static Ring added(Notification notification, PublicProfile member) {
+    String by = notification.getAbout();
+    String group = notification.getGroup();
+    return new Words(notification.getIndex(), member)
+        .official(
+            MENTION,
+            Deed.isHost(by)
+                ? Text.of("An operator added you to {group}", group)
+                : Text.of("{name} added you to {group}", by, group));
   }
 
   /** Words an announcement at its version, which is the index of the post or of its correction. */

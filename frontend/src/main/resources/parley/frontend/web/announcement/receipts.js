@@ -13,6 +13,7 @@ import { isRead, markRead } from './unread.js';
  * @property {number} [memberCount]
  * @property {number} [readCount]
  * @property {boolean} [partial]
+ * @property {number} [unusedInvitationCount]
  * @property {{name: string}[]} [unread]
  * @property {string} [nextPageToken]
  */
@@ -29,6 +30,10 @@ const load = ({ author, index }, pageSize, pageToken) =>
 /** @param {Receipts} receipts */
 const summary = ({ readCount: read = 0, memberCount: total = 0, partial }) =>
   partial ? t('Read by {read} of the first {total}', { read, total }) : t('Read by {read} of {total}', { read, total });
+
+/** @param {Receipts} receipts */
+const unusedWords = ({ unusedInvitationCount: count }) =>
+  count ? t('{count, plural, one {# invitation is unused} other {# invitations are unused}}', { count }) : '';
 
 /** @param {Post} post @param {Receipts} first */
 function showUnread(post, first) {
@@ -54,6 +59,7 @@ function showUnread(post, first) {
   const { dialog } = openDialog(
     summary(first),
     h('h2', {}, summary(first)),
+    Boolean(first.unusedInvitationCount) && h('p', {}, unusedWords(first)),
     h('p', {}, isComplete ? t('Everyone has marked it as read.') : t('These people haven’t marked it as read:')),
     people,
     more,
@@ -67,19 +73,24 @@ function showUnread(post, first) {
 
 /** @param {HTMLElement} row @param {Post} post @returns {() => void} updates the row */
 function forAuthor(row, post) {
+  const unused = h('small', { 'data-unused-invitations': true });
+  /** @param {Receipts} [receipts] */
+  const draw = receipts => {
+    button.textContent = receipts ? summary(receipts) : t('Who has read this?');
+    unused.textContent = unusedWords(receipts ?? {});
+  };
   const open = async () => {
     const first = await load(post, PAGE_SIZE);
-    button.textContent = summary(first);
+    draw(first);
     showUnread(post, first);
   };
   const button = actionButton('receipts', t('Who has read this?'), open, { class: 'link', 'aria-haspopup': 'dialog' });
-  row.append(button);
+  row.append(button, unused);
   // Counting looks at every member, so it waits until the row is on the screen.
   const observer = new IntersectionObserver(async entries => {
     if (entries.some(entry => entry.isIntersecting)) {
       observer.disconnect();
-      const receipts = await load(post, 1).catch(() => undefined); // a click on the button shows the error
-      button.textContent = receipts ? summary(receipts) : t('Who has read this?');
+      draw(await load(post, 1).catch(() => undefined)); // a click on the button shows the error
     }
   });
   return () => observer.observe(row);

@@ -19,9 +19,10 @@ import { onElsewhere, recall, remember } from '../storage.js';
  * @property {boolean} [announcement]
  * @property {boolean} [corrected]
  * @property {string} [version] added by {@link learnAnnouncements}
+ * @property {boolean} [official] likewise: whether its author is staff or an administrator
  */
 
-/** @typedef {{posts?: Post[], dismissed?: string[], versions?: string[], nextPageToken?: string}} Page */
+/** @typedef {{posts?: Post[], dismissed?: string[], versions?: string[], official?: string[], nextPageToken?: string}} Page */
 
 const KNOWN_MAX = 5_000;
 const REMEMBERED_MAX = 100;
@@ -45,11 +46,11 @@ export const isRead = post => remembered().includes(versionOf(post)) || known.ge
 /** Returns the announcements that were posted or corrected in the last seven days. */
 export const currentAnnouncements = () => current ?? [];
 
-/** Returns the current announcements of others that are unread, the last posted or corrected first. */
+/** Returns the current announcements of others that are unread: official ones first, and then by their last version. */
 export const unreadAnnouncements = () =>
   currentAnnouncements()
     .filter(post => post.author !== me() && !isRead(post))
-    .sort((a, b) => Number(versionOf(b)) - Number(versionOf(a)));
+    .sort((a, b) => Number(b.official) - Number(a.official) || Number(versionOf(b)) - Number(versionOf(a)));
 
 function publish() {
   const count = unreadAnnouncements().length;
@@ -61,10 +62,11 @@ function publish() {
 }
 
 /** Takes an answer of ListAnnouncements, and returns its posts. @param {Page} page */
-export function learnAnnouncements({ posts = [], dismissed = [], versions = [] }) {
+export function learnAnnouncements({ posts = [], dismissed = [], versions = [], official = [] }) {
   posts.forEach((post, at) => {
     post.announcement = true; // older hosts do not say so
     post.version = versions[at];
+    post.official = official.includes(post.index);
     if (post.editTime) {
       learnEdit(post); // the text on the screen must belong to the version that the reader confirms
     }

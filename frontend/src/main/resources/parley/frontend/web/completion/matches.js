@@ -3,7 +3,7 @@
 import { fold } from '../full-text/query.js';
 import { linksIn } from '../links.js';
 import { call, query } from '../net.js';
-import { displayName, isAdministrator, meet, metNames } from '../people.js';
+import { displayName, isOfficial, meet, metNames } from '../people.js';
 import { me } from '../session.js';
 
 /**
@@ -23,7 +23,8 @@ const PAGES_MAX = 10;
 export const QUICKLY = { patience: 5_000 };
 
 /**
- * Searches usernames and display names. It continues past the short pages of a large community.
+ * Searches usernames and display names. It continues past the short pages of a large community, and includes staff
+ * even if older accounts fill the result.
  *
  * @param {string} words
  * @param {number} number how many are enough
@@ -39,27 +40,41 @@ export async function searchUsers(words, number) {
     users.push(...(page.users ?? []));
     pageToken = page.nextPageToken;
   } while (pageToken && users.length < number && ++pages < PAGES_MAX);
+  if (pageToken) {
+    const found = new Set(users.map(user => user.name));
+    users.push(...(await searchStaff(words, number)).filter(user => !found.has(user.name)));
+  }
   meet(users);
   return { users, hasMore: Boolean(pageToken) };
+}
+
+/** @param {string} words @param {number} pageSize @returns {Promise<User[]>} */
+async function searchStaff(words, pageSize) {
+  const address = `/v1/users${query({ query: words, pageSize, staff: true, viewer: me() })}`;
+  const page = await call('GET', address, { ...QUICKLY, optional: true }).catch(error =>
+    error.outdated ? {} : Promise.reject(error),
+  );
+  return page.users ?? [];
 }
 
 /** Returns the folded words of a name. @param {string} text @returns {string[]} */
 export const wordsOf = text => fold(text).match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
 /**
- * Sorts usernames: the typed one first, then matches at the start of a word. Administrators precede their equals, so
- * that an imitated display name is not the default choice.
+ * Sorts usernames. Staff and administrators come first, so that an imitator is not the default choice. Exact matches
+ * follow. A match inside a word comes last for everybody: "ben" means ben rather than Reuben.
  *
  * @param {string[]} names
  * @param {string} typed
  */
 export function bestFirst(names, typed) {
   const [start] = wordsOf(typed);
-  const rank = (/** @type {string} */ name) =>
-    fold(name) === fold(typed)
-      ? 0
-      : (wordsOf(`${name} ${displayName(name)}`).some(word => word.startsWith(start)) ? 2 : 4) -
-        Number(isAdministrator(name));
+  /** @param {string} name */
+  function rank(name) {
+    const begins = wordsOf(`${name} ${displayName(name)}`).some(word => word.startsWith(start));
+    const exactness = [fold(name) === fold(typed), fold(displayName(name)) === fold(typed), true].indexOf(true);
+    return (begins || exactness === 0 ? 0 : 6) + (isOfficial(name) ? 0 : 3) + exactness;
+  }
   return names
     .map(name => ({ name, rank: rank(name) }))
     .sort((a, b) => a.rank - b.rank)

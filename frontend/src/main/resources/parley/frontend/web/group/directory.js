@@ -1,10 +1,12 @@
 /** The view in which people find, join and create groups. */
 import { groupLetters, toneOf } from '../avatar/letters.js';
+import { communityKnown } from '../community.js';
 import { actionButton, choice, field, form, h, openDialog, say, wrong } from '../dom.js';
 import { pagedFeed } from '../feed.js';
 import { rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
 import { hear, me, tell, token } from '../session.js';
+import { mayCreateGroups } from '../staff/rights.js';
 import { searchForm } from '../timelines.js';
 import { groupAddress, unreadBadge } from './labels.js';
 import {
@@ -94,7 +96,8 @@ async function create({ group: typed, displayName, about, access }) {
   });
 }
 
-function openCreation() {
+/** Opens the dialog for a new group. @param {(group: Group) => void} created */
+export function openCreation(created) {
   const maxlength = document.documentElement.dataset.nameBytesMax;
   const name = h('input', { name: 'group', maxlength, required: true, autocomplete: 'off', autocapitalize: 'none' });
   const element = form(
@@ -122,7 +125,7 @@ function openCreation() {
     async (/** @type {Record<string, string>} */ values) => {
       const group = learnGroup(await create(values));
       dialog.close();
-      tell('open', groupAddress(group.name));
+      created(group);
     },
   );
   element.lastChild.prepend(h('button', { type: 'button', onclick: () => dialog.close() }, t('Cancel')));
@@ -174,7 +177,7 @@ export const redrawGroupRows = element =>
 
 /** @param {{q?: string}} parameters */
 export async function groupsView({ q = '' }) {
-  await refreshGroups();
+  await Promise.all([refreshGroups(), communityKnown()]);
   const mine = q ? [] : myGroups();
   const feed = pagedFeed('/v1/groups', 'groups', {
     label: t('Groups'),
@@ -195,7 +198,13 @@ export async function groupsView({ q = '' }) {
       'header',
       {},
       h('h1', { tabindex: '-1' }, t('Groups')),
-      token() && h('button', { 'data-action': 'new-group', onclick: openCreation }, t('New group')),
+      token() &&
+        mayCreateGroups() &&
+        h(
+          'button',
+          { 'data-action': 'new-group', onclick: () => openCreation(group => tell('open', groupAddress(group.name))) },
+          t('New group'),
+        ),
     ),
     signInNotice(),
     searchForm(q, t('Find groups'), null, '/groups'),

@@ -4,7 +4,7 @@ import { composer } from '../composer.js';
 import { actionButton, ask, drawCount, h, icon } from '../dom.js';
 import { pagedFeed, settle } from '../feed.js';
 import { t } from '../i18n/translate.js';
-import { linksPart } from '../invitations.js';
+import { linksPart } from '../invitation/view.js';
 import { linked } from '../links.js';
 import { call, noteGroup, path, query, unlessGone } from '../net.js';
 import { withPins } from '../pin/list.js';
@@ -134,7 +134,7 @@ function tabsOf(group, manages) {
     { show: 'own', label: t('Your posts'), part: ownPart, isShown: !reads && Boolean(token()) },
     { show: 'members', label: t('Members'), part: membersPart, isShown: reads || manages },
     { show: 'requests', label: requests, part: requestsPart, isShown: manages && group.closed },
-    { show: 'links', label: t('Links'), part: () => linksPart({ group: group.name }), isShown: manages },
+    { show: 'links', label: t('Links'), part: linksPart, isShown: manages },
     { show: 'settings', label: t('Settings'), part: settingsPart, isShown: reads || manages },
     { show: 'search', label: search, part: searchPart, isShown: reads },
   ].filter(tab => tab.isShown);

@@ -163,6 +163,10 @@ export function explain(reason, metadata) {
       return t('Only members of {group} can do this. Join the group first.', { group });
     case 'NOT_GROUP_MANAGER':
       return t('Only managers of {group} can do this.', { group });
+    case 'GROUPS_RESERVED_FOR_STAFF':
+      return t('Only staff can create groups.');
+    case 'POSTS_RESERVED_FOR_STAFF':
+      return t('Only staff can post to everybody. You can reply, and post in your groups.');
     case 'HOST_BUSY':
     case 'RATE_LIMITED':
       return t('The server is busy. Try again in a moment.');

@@ -1,12 +1,15 @@
 /** Lists the single links of an invitation, and withdraws them. */
 import { actionButton, ask, h } from '../dom.js';
-import { rich, t } from '../i18n/translate.js';
+import { list, rich, t } from '../i18n/translate.js';
 import { call, path } from '../net.js';
+import { introduce, userLink } from '../people.js';
 
 /**
  * @typedef {{index: string, people?: number}} Invitation
- * @typedef {{number: number, label?: string, state: 'VALID' | 'USED' | 'WITHDRAWN' | 'EXPIRED', used?: number}} Link
+ * @typedef {{number: number, label?: string, state: 'VALID' | 'USED' | 'WITHDRAWN' | 'EXPIRED', used?: number, usedBy?: string[]}} Link
  */
+
+const NAMES_PER_CALL = 50;
 
 /** @param {Invitation} invitation @param {Link} link */
 function stateWords({ people }, { state, used = 0 }) {
@@ -19,6 +22,16 @@ function stateWords({ people }, { state, used = 0 }) {
   return people
     ? t('{used} of {total} used', { used, total: people })
     : t('{count, plural, one {used # time} other {used # times}}', { count: used });
+}
+
+/** Names the users of a link, and its state. @param {Invitation} invitation @param {Link} link */
+function useWords(invitation, link) {
+  const { usedBy = [], used } = link;
+  const users = rich('Used by {users}', { users: list(usedBy.map(userLink)) });
+  if (!usedBy.length) {
+    return stateWords(invitation, link);
+  }
+  return used === invitation.people && used === usedBy.length ? users : [stateWords(invitation, link), ' · ', ...users];
 }
 
 /** @param {Invitation} invitation @param {Link} link @returns {HTMLElement} */
@@ -44,7 +57,7 @@ function linkRow(invitation, link) {
       'div',
       {},
       h('bdi', {}, label),
-      h('small', {}, stateWords(invitation, link)),
+      h('small', {}, useWords(invitation, link)),
       state === 'VALID' &&
         actionButton('withdraw-link', t('Withdraw'), withdraw, {
           class: 'link',
@@ -53,6 +66,14 @@ function linkRow(invitation, link) {
     ),
   );
   return row;
+}
+
+/** Loads display names in requests whose addresses stay short. @param {Link[]} links */
+async function introduceUsers(links) {
+  const names = links.flatMap(link => link.usedBy ?? []);
+  for (let first = 0; first < names.length; first += NAMES_PER_CALL) {
+    await introduce(names.slice(first, first + NAMES_PER_CALL));
+  }
 }
 
 /**
@@ -66,7 +87,8 @@ export function singleLinks(invitation, counted) {
   const problem = h('p', { class: 'problem', role: 'alert' });
   const load = () =>
     call('GET', path`/v1/invitations/${invitation.index}/links`).then(
-      (/** @type {{links: Link[]}} */ { links }) => {
+      async (/** @type {{links: Link[]}} */ { links }) => {
+        await introduceUsers(links);
         rows.replaceChildren(...links.map(link => linkRow(invitation, link)));
         problem.replaceChildren();
         counted(links.reduce((sum, link) => sum + (link.used ?? 0), 0));

@@ -1,7 +1,7 @@
-/** Shows new links as cards with QR codes, to print and cut, and as text. */
+/** Makes links, and shows them as cards with QR codes, to print and cut, and as text. */
 import { community } from '../community.js';
 import { h, openDialog } from '../dom.js';
-import { rich, t } from '../i18n/translate.js';
+import { list, rich, t } from '../i18n/translate.js';
 import { call } from '../net.js';
 import { until } from '../text.js';
 
@@ -10,6 +10,7 @@ import { until } from '../text.js';
  * @property {string} address
  * @property {number} number within its invitation, from 1
  * @property {string} [label]
+ * @property {string[]} [groups] the titles of the groups that it admits to
  * @property {{forUser?: string, people?: number, endTime?: string}} invitation
  */
 
@@ -24,6 +25,29 @@ export const readLabels = text =>
     .split(/[\r\n]/)
     .map(line => line.replace(/[\s\p{Cc}]+/gu, ' ').trim())
     .filter(Boolean);
+
+/**
+ * Makes links, and returns their cards. Addresses begin as the reader's own does, because a host behind a
+ * proxy may not know it. But an address of this machine would work for nobody else. And if the reader has come
+ * by plain HTTP, the host's HTTPS address is the public one.
+ *
+ * @param {{labels?: string[], [field: string]: unknown}} body an AddInvitationsRequest
+ * @param {{limited?: boolean}} [options] as for {@link call}
+ * @param {string[]} [labels]
+ * @returns {Promise<Card[]>}
+ */
+export async function makeLinks(body, options, labels = body.labels) {
+  /** @type {{invitation: Card['invitation'], codes: string[], addresses?: string[]}} */
+  const { invitation, codes, addresses } = await call('POST', '/v1/invitations', { body, ...options });
+  const isLocal = /^(localhost|127\.[\d.]+|\[::1])$/.test(location.hostname);
+  const bypassesHttps = location.protocol === 'http:' && addresses?.[0]?.startsWith('https:');
+  return codes.map((code, i) => ({
+    invitation,
+    number: i + 1,
+    label: labels?.[i] ?? invitation.forUser,
+    address: ((isLocal || bypassesHttps) && addresses?.[i]) || `${location.origin}/invite/${code}`,
+  }));
+}
 
 /** @param {string[]} rows "1" is a dark module */
 function qrCode(rows) {
@@ -40,7 +64,7 @@ function qrCode(rows) {
 }
 
 /** @param {Card} card */
-function cardElement({ address, number, label, invitation: { forUser, people, endTime } }) {
+function cardElement({ address, number, label, groups = [], invitation: { forUser, people, endTime } }) {
   const { name } = /** @type {{name?: string}} */ (community);
   return h(
     'div',
@@ -57,6 +81,15 @@ function cardElement({ address, number, label, invitation: { forUser, people, en
           ? t('Scan the code or open the link to choose a new password.')
           : rich('Scan the code or open the link to join {community}.', { community: name || 'Parley' }),
       ),
+      groups.length > 0 &&
+        h(
+          'p',
+          { 'data-card-groups': true },
+          rich('{count, plural, one {Group: {groups}} other {Groups: {groups}}}', {
+            count: groups.length,
+            groups: list(groups.map(title => h('bdi', {}, title))),
+          }),
+        ),
       Boolean(people) &&
         h('small', {}, t('{count, plural, one {Valid for # person.} other {Valid for # people.}}', { count: people })),
       endTime && h('small', {}, t('Valid until {time}.', { time: until(endTime) })),

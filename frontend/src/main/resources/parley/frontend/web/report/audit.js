@@ -3,6 +3,7 @@ import { hostLabel, isOperator } from '../community.js';
 import { h } from '../dom.js';
 import { list, rich, t } from '../i18n/translate.js';
 import { userLink } from '../people.js';
+import { reservationWords } from '../staff/rights.js';
 import { timeOf } from '../text.js';
 import { ruleList } from './rules.js';
 
@@ -17,8 +18,14 @@ import { ruleList } from './rules.js';
  * @property {string} [readers]
  * @property {string} [joiners]
  * @property {{links: number, people?: number, groups?: string[]}} [invitation]
+ * @property {Changes} [changes] older hosts send none
+ * @property {number[]} [changedRules]
  * @property {number} [rule]
  * @property {string} [time]
+ */
+/**
+ * @typedef {import('../staff/rights.js').Reservations & {readers?: string, joiners?: string, name?: string,
+ *     about?: string, contact?: string, rules?: {texts: string[]}}} Changes
  */
 /** @typedef {{by: Node, user: Node | string, count: number}} Values */
 
@@ -35,6 +42,8 @@ const SENTENCES = {
   SUSPEND: ({ by, user }) => rich('{by} suspended {user}', { by, user }),
   MAKE_ADMINISTRATOR: ({ by, user }) => rich('{by} made {user} an administrator', { by, user }),
   MAKE_MEMBER: ({ by, user }) => rich('{by} made {user} a member', { by, user }),
+  GRANT_STAFF: ({ by, user }) => rich('{by} added {user} to the staff', { by, user }),
+  REVOKE_STAFF: ({ by, user }) => rich('{by} removed {user} from the staff', { by, user }),
   CREATE_PASSWORD_LINK: ({ by, user }) => rich('{by} made a link that gives {user} a new password', { by, user }),
   WITHDRAW_INVITATION: ({ by }) => rich('{by} withdrew an invitation', { by }),
   WITHDRAW_LINK: ({ by }) => rich('{by} withdrew one link of an invitation', { by }),
@@ -68,12 +77,31 @@ const usesText = count =>
     : t('Each link is for any number of people.');
 
 /** @param {AuditEntry} entry */
-function details({ readers, joiners, invitation, group }) {
+function changedTexts({ changes = {}, changedRules = [] }) {
+  const texts = [
+    [t('Name'), changes.name],
+    [t('About'), changes.about],
+    [t('Contact'), changes.contact],
+    ...changedRules.map((number, i) => [t('Rule {number}', { number }), changes.rules?.texts[i]]),
+  ];
+  return texts
+    .filter(([, text]) => text !== undefined)
+    .map(([setting, text]) =>
+      text ? rich('{setting}: “{text}”', { setting, text }) : t('{setting}: removed', { setting }),
+    );
+}
+
+/** @param {AuditEntry} entry */
+function details(entry) {
+  const { changes, invitation, group } = entry;
+  const { readers, joiners } = changes ?? entry;
   const names = (group ? [group] : (invitation?.groups ?? [])).map(name => h('bdi', {}, name));
   return [
     readers === 'MEMBERS' && t('Only members can read.'),
     readers === 'EVERYBODY' && t('Everybody can read.'),
     joiners && JOINERS[joiners],
+    ...reservationWords(changes ?? {}),
+    ...changedTexts(entry),
     invitation && usesText(invitation.people),
     names.length &&
       rich('{count, plural, one {Group: {groups}} other {Groups: {groups}}}', {

@@ -1,12 +1,16 @@
-/** Finishes what `parley setup` began: the first administrator names the community, and invites its first members. */
+/** Finishes what `parley setup` began: the first administrator names the community, creates groups and invites people. */
 import { administers, community, learnCommunity } from '../community.js';
-import { CHARACTERS_MAX } from '../community-settings.js';
+import { CHARACTERS_MAX, save as saveSettings } from '../community-settings.js';
 import { field, form, h, wrong } from '../dom.js';
+import { openCreation } from '../group/directory.js';
+import { fullName } from '../group/labels.js';
 import { t } from '../i18n/translate.js';
-import { linksPart } from '../invitations.js';
+import { allGroups } from '../invitation/groups.js';
+import { linksPart } from '../invitation/view.js';
 import { call, path } from '../net.js';
 import { meet } from '../people.js';
-import { me, tell } from '../session.js';
+import { me } from '../session.js';
+import { reservationFields } from '../staff/rights.js';
 
 /** @typedef {{title: string, element: HTMLElement, passing: boolean}} View */
 
@@ -23,7 +27,7 @@ const stepView = (number, title, ...content) => ({
     'div',
     { 'data-setup': number },
     h('h1', { tabindex: '-1' }, title),
-    h('p', { class: 'muted' }, t('Step {number} of {total}', { number, total: 3 })),
+    h('p', { class: 'muted' }, t('Step {number} of {total}', { number, total: 4 })),
     ...content,
   ),
 });
@@ -43,9 +47,7 @@ async function nameStep(done) {
       throw wrong('name', t('Enter a name for your community.'));
     }
     meet([await call('PATCH', account, { body: { displayName, about: mine.about } })]);
-    await call('PATCH', '/v1/community', { body: { name: name.trim(), contact } });
-    await learnCommunity();
-    tell('outdated');
+    await saveSettings({ name: name.trim(), contact });
     done();
   }
 
@@ -61,9 +63,28 @@ async function nameStep(done) {
   return stepView(2, t('Name your community'), form(fields, t('Save and continue'), save));
 }
 
+/** @param {() => void} done */
+async function groupStep(done) {
+  /** @param {import('../group/memberships.js').Group} group */
+  const item = group => h('li', { 'data-group': group.name }, h('bdi', {}, fullName(group)));
+  const groups = h('ul', { 'aria-live': 'polite' }, (await allGroups()).map(item));
+  const onclick = () => openCreation(group => groups.append(item(group)));
+  const staff = reservationFields();
+  return stepView(
+    3,
+    t('Create groups'),
+    h('p', {}, t('A group is a class or a team whose posts only its members read. You can add more later.')),
+    groups,
+    h('p', {}, h('button', { 'data-action': 'new-group', onclick }, t('New group'))),
+    form([staff.fields.length > 0 && h('h2', {}, t('Staff')), ...staff.fields], t('Save and continue'), () =>
+      staff.save(saveSettings).then(done),
+    ),
+  );
+}
+
 const invitationStep = () =>
   stepView(
-    3,
+    4,
     t('Invite the first members'),
     h('p', {}, t('Send each person a link. You can make more links later, under Community.')),
     linksPart().content,
@@ -79,5 +100,8 @@ export async function setupView({ step, go }) {
   if (!administers()) {
     throw Object.assign(new Error(), { status: 404 });
   }
-  return step === 'invite' ? invitationStep() : nameStep(() => go('/setup?step=invite'));
+  if (step === 'groups') {
+    return groupStep(() => go('/setup?step=invite'));
+  }
+  return step === 'invite' ? invitationStep() : nameStep(() => go('/setup?step=groups'));
 }

@@ -417,7 +417,8 @@ class ModerationTest {
             "ann made a link that gives cy a new password [cy] 0",
             "ann withdrew invitation %d [] 0".formatted(links),
             "ann made 30 links, each for one person [] 0",
-            "(host 1) changed the settings: only members read, and people join by a link [] 0",
+            "(host 1) changed the settings: only members read, people join by a link, the name, the"
+                + " contact, added rule 1, and added rule 2 [] 0",
             "(host 1) made ann an administrator [ann] 0");
   }
 }

@@ -66,6 +66,7 @@ class AnnouncementsTest {
     ann.inClass(getCreateGroupMethod(), "closed: true");
     ann.add(bea);
     ann.add(cy);
+    List.of(bea, cy).forEach(Classmate::clearNotifications);
   }
 
   /** Lets the pauses of inboxes, rounds and phones end. */

@@ -3,6 +3,7 @@ package parley.frontend.v1.groups;
 import static parley.frontend.fake.Simulation.runUntil;
 import static parley.frontend.fake.Simulation.settle;
 import static parley.proto.v1.ParleyGrpc.getCreateGroupPostMethod;
+import static parley.proto.v1.ParleyGrpc.getMarkReadMethod;
 import static parley.proto.v1.ParleyGrpc.getRemoveGroupMemberMethod;
 import static parley.proto.v1.ParleyGrpc.getSetGroupMemberMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdatePostMethod;
@@ -41,6 +42,10 @@ record Classmate(FakeCluster cluster, String name, String token, ParleyClient cl
 
   void add(Classmate member) {
     inClass(getSetGroupMemberMethod(), "member: '%s'".formatted(member.name));
+  }
+
+  void clearNotifications() {
+    call(getMarkReadMethod(), "cleared_index: " + cluster.store().index());
   }
 
   void remove(Classmate member) {

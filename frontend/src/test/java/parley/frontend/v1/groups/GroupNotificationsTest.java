@@ -13,6 +13,7 @@ import static parley.proto.v1.ParleyGrpc.getJoinGroupMethod;
 import static parley.proto.v1.ParleyGrpc.getListAnnouncementsMethod;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getMuteUserMethod;
+import static parley.proto.v1.ParleyGrpc.getSetGroupMemberMethod;
 import static parley.proto.v1.ParleyGrpc.getSetPushMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateGroupChoicesMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateRelationshipMethod;
@@ -54,6 +55,7 @@ class GroupNotificationsTest {
     cy = Classmate.signUp(cluster, "cy");
     ann.inClass(getCreateGroupMethod(), "closed: true");
     ann.add(bea);
+    bea.clearNotifications();
   }
 
   private FakePhone phone(Classmate user) {
@@ -198,6 +200,39 @@ class GroupNotificationsTest {
   }
 
   @Test
+  void addedMemberLearnsWhoAddedHerWhileThatMembershipLasts() {
+    FakePhone phone = phone(cy);
+    WatchStream inbox = inbox(cy);
+    ann.add(cy);
+    pass();
+
+    assertThat(notifications(cy))
+        .extracting(Notification::getKind, Notification::getUser, Notification::getAbout)
+        .containsExactly(tuple(Kind.GROUP_JOINED, "cy", "ann"));
+    assertThat(unread(inbox)).isOne();
+    assertThat(List.of(ann, bea, cy.withoutHeader()))
+        .allMatch(user -> notifications(user).isEmpty());
+
+    cy.remove(cy);
+    pass();
+    assertThat(unread(inbox)).isZero();
+
+    cluster.operator(1).call(getSetGroupMemberMethod(), "group: 'class5b' member: 'cy'");
+    pass();
+    assertThat(notifications(cy)).extracting(Notification::getAbout).containsExactly("(host 1)");
+    assertThat(titles(phone))
+        .containsExactly("ann added you to class5b", "An operator added you to class5b");
+  }
+
+  @Test
+  void mutedManagerCannotNotifyByAddingSomebody() {
+    cy.call(getMuteUserMethod(), "muted: 'ann'");
+    ann.add(cy);
+
+    assertThat(notifications(cy)).isEmpty();
+  }
+
+  @Test
   void alertForAGroupCoversEachPostOfOthersOnce() {
     FakePhone phone = phone(bea);
     WatchStream inbox = inbox(bea);
@@ -267,7 +302,8 @@ class GroupNotificationsTest {
     pass();
 
     assertThat(announcements(cy)).extracting(Post::getIndex).containsExactly(index);
-    assertThat(titles(outsider)).containsExactly("ann mentioned you in class5b");
+    assertThat(titles(outsider))
+        .containsExactlyInAnyOrder("ann added you to class5b", "ann mentioned you in class5b");
   }
 
   @Test

@@ -1,0 +1,50 @@
+/** What a community can reserve for staff and administrators. */
+import { administers, community } from '../community.js';
+import { choice, h } from '../dom.js';
+import { t } from '../i18n/translate.js';
+
+/** @typedef {{onlyStaffCreateGroups?: boolean, onlyStaffStartPosts?: boolean}} Reservations */
+
+const current = () => /** @type {Reservations & {staff?: boolean}} */ (community);
+
+/** @type {{name: keyof Reservations, on: string, off: string}[]} */
+const SETTINGS = [
+  { name: 'onlyStaffCreateGroups', on: t('Only staff can create groups.'), off: t('All members can create groups.') },
+  {
+    name: 'onlyStaffStartPosts',
+    on: t('Only staff can start posts to everybody.'),
+    off: t('All members can start posts to everybody.'),
+  },
+];
+
+export const readerIsOfficial = () => administers() || Boolean(current().staff);
+
+export const mayCreateGroups = () => readerIsOfficial() || !current().onlyStaffCreateGroups;
+
+/** Returns a sentence for each setting that is present. @param {Reservations} settings */
+export const reservationWords = settings =>
+  SETTINGS.filter(({ name }) => name in settings).map(({ name, on, off }) => (settings[name] ? on : off));
+
+/** Creates the fields for both settings; none until all hosts know staff. */
+export function reservationFields() {
+  const boxes = SETTINGS.filter(({ name }) => name in current()).map(({ name, on }) =>
+    choice({ type: 'checkbox', name, checked: current()[name] }, on),
+  );
+  const hint = t(
+    'Staff, such as teachers, have a badge and can invite people to their groups. Appoint them under Members. Administrators have the same rights.',
+  );
+  /** @type {HTMLInputElement[]} */
+  const inputs = boxes.map(box => box.firstChild);
+  return {
+    fields: boxes.length ? [h('p', { class: 'muted' }, hint), ...boxes] : [],
+    /** Sends only what the reader has changed. @param {(changes: Reservations) => Promise<void>} send */
+    async save(send) {
+      const changed = inputs.filter(input => input.checked !== input.defaultChecked);
+      const changes = Object.fromEntries(changed.map(input => [input.name, input.checked]));
+      await send(changes);
+      for (const input of changed) {
+        input.defaultChecked = changes[input.name];
+      }
+    },
+  };
+}
