@@ -170,7 +170,7 @@ class ArchitectureTest {
           .haveNameNotMatching(
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps|MemberMethods"
-                  + "|OwnGroupPosts|DocumentDownload|EditedPostReader"
+                  + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods"
                   + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
@@ -183,7 +183,8 @@ class ArchitectureTest {
   static final ArchRule onlyFewQuestionsAskForMessages =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.(Reader|TalkReader|DeleteMessageMethod.*|PictureDeletion)")
+          .haveNameNotMatching(
+              ".*\\.(Reader|TalkReader|FormerMemberMethods|DeleteMessageMethod.*|PictureDeletion)")
           .should()
           .accessTargetWhere(
               describe(
@@ -202,7 +203,7 @@ class ArchitectureTest {
               ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount"
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods"
-                  + "|OwnGroupPosts|DocumentDownload|EditedPostReader"
+                  + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|PictureDeletion|UploadedPictures|GroupDeletion|PinMethods)")
           .should()
           .accessTargetWhere(

@@ -855,8 +855,17 @@ public sealed interface Command {
     }
   }
 
-  /** Approves, suspends or promotes a user, or takes that back. Nobody can be made to wait. */
-  record SetStanding(String name, Standing standing) implements Command {
+  /**
+   * Approves, suspends or promotes a user, or takes that back. Nobody can be made to wait.
+   *
+   * @param membershipEnded whether a suspended user has left, and may download their own writing
+   */
+  record SetStanding(String name, Standing standing, boolean membershipEnded) implements Command {
+    /** Creates a command that ends no membership. */
+    public SetStanding(String name, Standing standing) {
+      this(name, standing, false);
+    }
+
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -98,7 +98,8 @@ final class CommandCodec {
       case SET_STANDING ->
           new Command.SetStanding(
               message.getSetStanding().getName(),
-              Standing.of(message.getSetStanding().getStandingValue()));
+              Standing.of(message.getSetStanding().getStandingValue()),
+              message.getSetStanding().getMembershipEnded());
       case SET_MEMBERSHIP -> membership(message.getSetMembership());
       case CLOSE_REPORT -> closeReport(message.getCloseReport());
       case EDIT_POST -> edit(message.getEditPost());
@@ -314,7 +315,10 @@ final class CommandCodec {
 
   private Entry.Builder of(Command.SetStanding set) {
     return message.setSetStanding(
-        SetStanding.newBuilder().setName(set.name()).setStanding(set.standing().message()));
+        SetStanding.newBuilder()
+            .setName(set.name())
+            .setStanding(set.standing().message())
+            .setMembershipEnded(set.membershipEnded()));
   }
 
   private Entry.Builder of(Command.CloseReport close) {

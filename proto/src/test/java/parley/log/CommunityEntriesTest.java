@@ -65,6 +65,7 @@ class CommunityEntriesTest {
             settings("", "", List.of("", "No insults"), ""),
             new Command.SetCommunity(CommunitySettings.OPEN, 0),
             new Command.SetStanding("bob", Standing.MEMBER),
+            new Command.SetStanding("bob", Standing.SUSPENDED, true),
             new Command.SetStanding("bob", Standing.ADMINISTRATOR),
             new Command.AddLinks(links(1_000), "", 200, 1L << 41, 7),
             new Command.AddLinks(links(1), "bob", 0, 0, 7),

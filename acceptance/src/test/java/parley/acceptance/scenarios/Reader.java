@@ -241,6 +241,10 @@ final class Reader implements AutoCloseable {
         Map.of("behavior", "allow", "downloadPath", folder.toString()));
   }
 
+  void openFile(Path page) {
+    driver.get(page.toUri().toString());
+  }
+
   /** Closes the page, as one closes a tab. */
   void leave() {
     driver.get("about:blank");

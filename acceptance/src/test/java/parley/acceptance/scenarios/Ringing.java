@@ -76,6 +76,13 @@ interface Ringing extends Operated {
     pupil.awaitShown(ON);
     FakePhone.Ring first = ring(pupil, phone, "This device will ring from now on.");
     assertThat(pupil.run("return localStorage.subscribed")).isEqualTo(first.serverKey());
+    String alerts =
+        "return (await (await import('/net.js')).call('GET',"
+            + " '/v1/users/pupil/push')).alerts.join()";
+    assertThat(pupil.runAsync(alerts).toString()).contains("favourite,reblog", "no_group_joined");
+    pupil.fill("[name=push-reactions]", " ");
+    PATIENCE.await("likes are off", () -> !pupil.runAsync(alerts).toString().contains("favourite"));
+    assertThat(pupil.runAsync(alerts).toString()).contains("mention").doesNotContain("reblog");
   }
 
   /** The pupil does not follow the head, so no stream brings the post. */

@@ -357,6 +357,7 @@ public final class Frontend implements AutoCloseable {
               settings.textBytesMax());
       List<ServerServiceDefinition> inProcess = new ArrayList<>(definitions);
       inProcess.add(parley.linkedAccounts());
+      inProcess.add(parley.formerMembers());
       web =
           new Web(
               platform,

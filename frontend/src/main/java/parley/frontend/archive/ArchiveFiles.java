@@ -1,13 +1,16 @@
 package parley.frontend.archive;
 
 import com.google.common.base.Utf8;
-import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -47,18 +50,23 @@ final class ArchiveFiles {
     }
   }
 
-  private final Set<String> pictures = new LinkedHashSet<>();
-  private final List<Attachment> documents = new ArrayList<>();
+  /** The date of each picture by its name, in seconds since 1970; 0 if unknown. */
+  private final Map<String, Long> pictures = new LinkedHashMap<>();
+
+  /** The entries of the pictures that were written, by name. */
+  private final Map<String, String> picturePaths = new HashMap<>();
+
+  private final Set<Attachment> documents = new LinkedHashSet<>();
   private long overLimit;
 
-  void add(Picture picture) {
-    if (!pictures.contains(picture.getName()) && admit()) {
-      pictures.add(picture.getName());
+  void add(Picture picture, long seconds) {
+    if (pictures.containsKey(picture.getName()) || admit()) {
+      pictures.put(picture.getName(), seconds);
     }
   }
 
-  void add(long index, List<Picture> shown, List<Document> attached) {
-    shown.forEach(this::add);
+  void add(long index, long seconds, List<Picture> shown, List<Document> attached) {
+    shown.forEach(picture -> add(picture, seconds));
     for (int position = 0; position < attached.size(); position++) {
       if (admit()) {
         documents.add(new Attachment(index, position, attached.get(position).getName()));
@@ -78,19 +86,21 @@ final class ArchiveFiles {
    * Lists a deleted or lost file instead of failing, because no later attempt could include it
    * either.
    */
-  void writeTo(ArchiveWriter zip, ArchiveSource source) throws IOException {
+  void writeTo(ArchiveWriter zip, Archive archive) throws IOException {
     List<String> missing = new ArrayList<>();
-    for (String name : Iterables.consumingIterable(pictures)) {
-      Optional<byte[]> picture = source.picture(name);
+    for (String name : pictures.keySet()) {
+      Optional<byte[]> picture = archive.source.file(name).map(PictureFile::large);
       if (picture.isPresent()) {
-        zip.begin("pictures/" + name + PictureFile.type(picture.get()).replace("image/", "."));
+        String path = "pictures/" + name + PictureFile.type(picture.get()).replace("image/", ".");
+        picturePaths.put(name, path);
+        zip.begin(path, pictures.get(name));
         zip.write(picture.get());
       } else {
         missing.add("pictures/" + name);
       }
     }
-    for (Attachment document : documents) {
-      Optional<Iterator<ByteString>> pieces = source.document(document.index, document.position);
+    for (Attachment document : List.copyOf(documents)) {
+      Optional<Iterator<ByteString>> pieces = archive.document(document.index, document.position);
       if (pieces.isPresent()) {
         zip.begin(document.path());
         while (pieces.get().hasNext()) {
@@ -98,6 +108,7 @@ final class ArchiveFiles {
         }
       } else {
         missing.add(document.path());
+        documents.remove(document);
       }
     }
     if (overLimit > 0) {
@@ -107,5 +118,26 @@ final class ArchiveFiles {
       zip.begin("MISSING_FILES.txt");
       zip.text(String.join("\n", missing) + "\n");
     }
+  }
+
+  /** Returns the entry of a picture, if {@link #writeTo} has written it. */
+  Optional<String> path(Picture picture) {
+    return Optional.ofNullable(picturePaths.get(picture.getName()));
+  }
+
+  /** Does the same for a document. */
+  Optional<String> path(long index, int position, Document document) {
+    return Optional.of(new Attachment(index, position, document.getName()))
+        .filter(documents::contains)
+        .map(Attachment::path);
+  }
+
+  /** Returns the entries of all written pictures with their dates, newest first. */
+  List<Map.Entry<String, Long>> datedPictures() {
+    return pictures.entrySet().stream()
+        .filter(picture -> picturePaths.containsKey(picture.getKey()))
+        .map(picture -> Map.entry(picturePaths.get(picture.getKey()), picture.getValue()))
+        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .toList();
   }
 }

@@ -7,11 +7,11 @@ import java.util.Optional;
 
 /** Blocking reads with the rights of one member. Each throws gRPC's exception if it fails. */
 public interface ArchiveSource {
-  /** Calls a unary method of {@code parley.v1}. */
+  /** Calls a unary method of the frontend. */
   <Q, R> R call(MethodDescriptor<Q, R> method, Q request);
 
-  /** Returns a picture in its full size; empty if no host has it. */
-  Optional<byte[]> picture(String name);
+  /** Returns the stored file of a picture or a document; empty if no host has it. */
+  Optional<byte[]> file(String name);
 
   /** Opens a document, whose pieces are read on demand; empty if it is gone. */
   Optional<Iterator<ByteString>> document(long index, int position);

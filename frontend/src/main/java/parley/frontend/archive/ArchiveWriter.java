@@ -7,7 +7,8 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.LocalDateTime;
+import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,23 +29,34 @@ final class ArchiveWriter extends ZipOutputStream {
   /** In many locales, spreadsheets split at semicolons, where another formula could begin. */
   private static final CharMatcher NEEDS_QUOTES = CharMatcher.anyOf("\",;\t\r\n");
 
-  private final LocalDateTime time;
+  /**
+   * Matches each escape in JSON. Group 1 has the code of a character that only HTML needs escaped.
+   */
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u00(2[67]|3[cde])|.)");
 
-  ArchiveWriter(OutputStream out, LocalDateTime time) {
+  private final ZonedDateTime now;
+
+  ArchiveWriter(OutputStream out, ZonedDateTime now) {
     super(out);
-    this.time = time;
+    this.now = now;
     setLevel(Deflater.BEST_SPEED);
   }
 
   void begin(String name) throws IOException {
+    begin(name, 0);
+  }
+
+  /** Begins an entry with a date, in seconds since 1970; 0 for now. */
+  void begin(String name, long seconds) throws IOException {
+    ZonedDateTime time = seconds == 0 ? now : Instant.ofEpochSecond(seconds).atZone(now.getZone());
     ZipEntry entry = new ZipEntry(name);
-    entry.setTimeLocal(time);
+    entry.setTimeLocal(time.toLocalDateTime());
     putNextEntry(entry);
   }
 
   void json(String name, Message message) throws IOException {
     begin(name);
-    text(JSON.print(message) + "\n");
+    text(print(message) + "\n");
   }
 
   void jsonArray(String name, Iterable<? extends Message> messages) throws IOException {
@@ -52,10 +64,20 @@ final class ArchiveWriter extends ZipOutputStream {
     text("[");
     String separator = "\n";
     for (Message message : messages) {
-      text(separator + JSON.print(message));
+      text(separator + print(message));
       separator = ",\n";
     }
     text("\n]\n");
+  }
+
+  private static String print(Message message) throws IOException {
+    return ESCAPE
+        .matcher(JSON.print(message))
+        .replaceAll(
+            escape ->
+                escape.group(1) == null
+                    ? "$0"
+                    : Character.toString(Integer.parseInt(escape.group(1), 16)));
   }
 
   void csvRow(String... cells) throws IOException {

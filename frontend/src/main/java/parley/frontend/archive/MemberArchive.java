@@ -1,19 +1,14 @@
 package parley.frontend.archive;
 
-import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.FluentIterable;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Message;
-import io.grpc.MethodDescriptor;
+import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.time.LocalDateTime;
-import java.util.List;
+import java.util.Iterator;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.GetPreferencesRequest;
@@ -50,18 +45,10 @@ import parley.proto.v1.TalkMessage;
 import parley.proto.v1.User;
 import parley.proto.v1.UserList;
 
-/**
- * Writes one member's archive, as described in {@code design/my-data.md}. It reads the next page
- * only when the previous one is written. Use it once, on a thread that may block.
- */
-public final class MemberArchive {
-  private static final int PAGE_SIZE = 500;
-
-  private final ArchiveSource source;
+/** The archive of a member: everything of hers that her token can read. */
+public final class MemberArchive extends Archive {
   private final String member;
-  private final User profile;
   private final String domain;
-  private final ArchiveFiles files = new ArchiveFiles();
 
   /**
    * Reads the member's profile.
@@ -69,43 +56,33 @@ public final class MemberArchive {
    * @param domain follows the @ in the addresses of the CSV files
    */
   public MemberArchive(ArchiveSource source, String name, String domain) {
-    this.source = source;
-    this.profile =
+    super(
+        source,
         source.call(
-            ParleyGrpc.getGetUserMethod(), GetUserRequest.newBuilder().setName(name).build());
+            ParleyGrpc.getGetUserMethod(), GetUserRequest.newBuilder().setName(name).build()));
     this.member = profile.getName();
     this.domain = domain;
   }
 
-  /**
-   * Writes the archive, and flushes the stream. After an exception, the output lacks the ZIP
-   * directory.
-   *
-   * @param time the modification time of all entries
-   */
-  public void writeTo(OutputStream out, LocalDateTime time) throws IOException {
-    try (ArchiveWriter zip = new ArchiveWriter(out, time)) {
-      writeProfile(zip);
-      writeFollows(zip);
-      writeLists(zip);
-      writeMutesAndBlocks(zip);
-      writeNotes(zip);
-      writePosts(zip);
-      writeMessages(zip);
-      zip.jsonArray("likes.json", reactedPosts(Reaction.LIKE));
-      zip.jsonArray("boosts.json", reactedPosts(Reaction.BOOST));
-      zip.jsonArray("bookmarks.json", reactedPosts(Reaction.BOOKMARK));
-      files.writeTo(zip, source);
-      zip.finish();
-      out.flush();
-    }
+  @Override
+  void writeOtherEntries(ArchiveWriter zip) throws IOException {
+    writeSettings(zip);
+    writeFollows(zip);
+    writeLists(zip);
+    writeMutesAndBlocks(zip);
+    writeNotes(zip);
+    writeGroups(zip);
+    zip.jsonArray("likes.json", reactedPosts(Reaction.LIKE));
+    zip.jsonArray("boosts.json", reactedPosts(Reaction.BOOST));
+    zip.jsonArray("bookmarks.json", reactedPosts(Reaction.BOOKMARK));
   }
 
-  private void writeProfile(ArchiveWriter zip) throws IOException {
-    zip.json("profile.json", profile);
-    if (profile.hasPicture()) {
-      files.add(profile.getPicture());
-    }
+  @Override
+  Optional<Iterator<ByteString>> document(long index, int position) {
+    return source.document(index, position);
+  }
+
+  private void writeSettings(ArchiveWriter zip) throws IOException {
     zip.json(
         "preferences.json",
         source.call(
@@ -194,7 +171,7 @@ public final class MemberArchive {
     }
   }
 
-  private void writePosts(ArchiveWriter zip) throws IOException {
+  private void writeGroups(ArchiveWriter zip) throws IOException {
     var groups =
         all(
                 ParleyGrpc.getListGroupsMethod(),
@@ -204,6 +181,10 @@ public final class MemberArchive {
     zip.jsonArray(
         "groups.json",
         Lists.transform(groups, group -> group.toBuilder().clearUnreadCount().build()));
+  }
+
+  @Override
+  FluentIterable<Post> posts() {
     var posts =
         all(
             ParleyGrpc.getListPostsMethod(),
@@ -214,18 +195,11 @@ public final class MemberArchive {
             ParleyGrpc.getListGroupPostsMethod(),
             ListGroupPostsRequest.newBuilder().setOwn(true).setViewer(member).build(),
             ListPostsResponse::getPostsList);
-    zip.jsonArray(
-        "posts.json",
-        posts
-            .append(inGroups)
-            .transform(
-                post -> {
-                  files.add(post.getIndex(), post.getPicturesList(), post.getDocumentsList());
-                  return post;
-                }));
+    return posts.append(inGroups);
   }
 
-  private void writeMessages(ArchiveWriter zip) throws IOException {
+  @Override
+  FluentIterable<TalkMessage> messages() {
     // A new message moves its talk to the first page, so a second pass finds what the first one has
     // skipped.
     var talks =
@@ -235,19 +209,10 @@ public final class MemberArchive {
                 ListTalksResponse::getTalksList)
             .transform(Talk::getId);
     Set<Long> ids = talks.append(talks).toSet();
-    zip.jsonArray(
-        "messages.json",
-        FluentIterable.from(ids)
-            .transformAndConcat(this::messages)
-            .transform(
-                message -> {
-                  files.add(
-                      message.getIndex(), message.getPicturesList(), message.getDocumentsList());
-                  return message;
-                }));
+    return FluentIterable.from(ids).transformAndConcat(this::messagesOf);
   }
 
-  private Iterable<TalkMessage> messages(long talk) {
+  private Iterable<TalkMessage> messagesOf(long talk) {
     return all(
         ParleyGrpc.getListMessagesMethod(),
         ListMessagesRequest.newBuilder().setUser(member).setTalk(talk).build(),
@@ -288,44 +253,5 @@ public final class MemberArchive {
                   .mapToObj(i -> new Contact(batch.get(i), found.getRelationships(i)))
                   .toList();
             });
-  }
-
-  /**
-   * Returns the items of all pages lazily. The iterator of a {@code Stream.flatMap} would buffer a
-   * whole group.
-   */
-  private <Q extends Message, R extends Message, T> FluentIterable<T> all(
-      MethodDescriptor<Q, R> method, Q request, Function<R, List<T>> items) {
-    Iterable<R> pages =
-        () ->
-            new AbstractIterator<R>() {
-              private String token = "";
-              private boolean isLast;
-
-              @Override
-              protected R computeNext() {
-                if (isLast) {
-                  return endOfData();
-                }
-                R page = source.call(method, forPage(request, token));
-                token = (String) page.getField(field(page, "next_page_token"));
-                isLast = token.isEmpty();
-                return page;
-              }
-            };
-    return FluentIterable.from(pages).transformAndConcat(items::apply);
-  }
-
-  @SuppressWarnings("unchecked") // A message's builder builds the same type.
-  private static <Q extends Message> Q forPage(Q request, String token) {
-    return (Q)
-        request.toBuilder()
-            .setField(field(request, "page_size"), PAGE_SIZE)
-            .setField(field(request, "page_token"), token)
-            .build();
-  }
-
-  private static FieldDescriptor field(Message message, String name) {
-    return message.getDescriptorForType().findFieldByName(name);
   }
 }

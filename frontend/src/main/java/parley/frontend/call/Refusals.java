@@ -51,12 +51,15 @@ public final class Refusals {
   }
 
   /**
-   * Returns the error for a suspended user. Show it only after the right password.
+   * Returns the error for a suspended user or a former member. Show it only after the right
+   * password.
    *
    * @param rule the number of the rule that is the reason; 0 for none
    */
-  public static Status suspended(CommunitySettings settings, int rule) {
-    StringBuilder text = new StringBuilder("Your account is suspended");
+  public static Status suspended(CommunitySettings settings, int rule, boolean membershipEnded) {
+    StringBuilder text =
+        new StringBuilder(
+            membershipEnded ? "Your membership has ended" : "Your account is suspended");
     if (rule > 0) {
       text.append(" because of rule ").append(rule);
     }
@@ -70,6 +73,9 @@ public final class Refusals {
     }
     ApiError error =
         new ApiError(ErrorReason.ACCOUNT_SUSPENDED, text.toString()).with("rule", rule);
+    if (membershipEnded) {
+      error.with("membership_ended", true);
+    }
     if (Utf8.encodedLength(text) <= REPEATED_BYTES_MAX) {
       error.with("rule_text", settings.rule(rule)).with("contact", settings.contact());
     }

@@ -166,6 +166,9 @@ final class ErrorTexts {
                 "Your account is suspended because of rule {rule}: “{text}”.",
                 value.apply("rule"),
                 value.apply("rule_text"));
+    if (!value.apply("membership_ended").isEmpty()) {
+      why = Text.of("Your membership has ended.");
+    }
     String contact = value.apply("contact");
     return contact.isEmpty()
         ? why

@@ -36,7 +36,7 @@ public final class GroupQuestions {
   }
 
   /** Finds groups by name. Includes deleted ones, which have only a {@link GroupView#ref}. */
-  void findEver(List<String> names, ReplicaCallback<Page<GroupView>> callback) {
+  public void findEver(List<String> names, ReplicaCallback<Page<GroupView>> callback) {
     groups(
         GroupsRequest.newBuilder().addAllNames(names).setWithDeleted(true), names.size(), callback);
   }

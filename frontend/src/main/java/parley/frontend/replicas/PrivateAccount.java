@@ -13,6 +13,7 @@ import parley.log.Standing;
  * @param readIndex the user has read the home timeline up to here; 0 for nothing yet
  * @param notificationsIndex the user has read notifications up to here
  * @param clearedIndex notifications up to here are no longer shown
+ * @param membershipEnded see {@link Command.SetStanding}
  * @param rule the number of the rule that is the reason for the standing; 0 for none
  */
 public record PrivateAccount(
@@ -23,11 +24,12 @@ public record PrivateAccount(
     long readIndex,
     long notificationsIndex,
     long clearedIndex,
+    boolean membershipEnded,
     Standing standing,
     int rule) {
   /** Stands for a user who does not exist. */
   public static final PrivateAccount NOBODYS =
-      new PrivateAccount(-1, "", Identity.NONE, List.of(), 0, 0, 0, Standing.MEMBER, 0);
+      new PrivateAccount(-1, "", Identity.NONE, List.of(), 0, 0, 0, false, Standing.MEMBER, 0);
 
   /**
    * Returns whether the user has a password or uses single sign-on. Otherwise anybody can act in

@@ -1,5 +1,6 @@
 package parley.frontend.replicas;
 
+import java.util.List;
 import java.util.OptionalInt;
 import parley.log.Command;
 import parley.log.Standing;
@@ -16,6 +17,7 @@ import parley.log.Standing;
  * @param mutedByViewer whether the viewer has muted this user
  * @param mutedUntilMs the cluster's time at which the mute ends; 0 for never
  * @param blockedByViewer whether the viewer blocks this user
+ * @param groups empty except from {@link ReaderQuestions#usersByGroups}
  * @param standing as far as the reader may know it: for most readers, a suspended user is a member
  * @param joinReason why a waiting user wants to join; empty unless the reader is an administrator
  * @param lastPostMs the time of the newest post; 0 unless the profile comes with a page of posts
@@ -36,6 +38,8 @@ public record PublicProfile(
     boolean mutedByViewer,
     long mutedUntilMs,
     boolean blockedByViewer,
+    List<String> groups,
+    boolean membershipEnded,
     Standing standing,
     String joinReason,
     long lastPostMs) {}

@@ -238,6 +238,41 @@ public final class ReaderQuestions {
   }
 
   /**
+   * Selects users by their groups.
+   *
+   * @param group only members of the group with this exact name; empty for all users
+   * @param noOtherGroup only users who are in no group, apart from that one
+   */
+  public record GroupFilter(
+      String group,
+      boolean noOtherGroup,
+      boolean onlyStaff,
+      Optional<Standing> standing,
+      String words) {}
+
+  /**
+   * Reads users with their groups, as {@link #usersWith} does. Only administrators get any. It
+   * needs {@link EntryCodec#STAFF_FORMAT}.
+   */
+  public void usersByGroups(
+      GroupFilter filter,
+      String viewer,
+      long asOfIndex,
+      long from,
+      int limit,
+      ReplicaCallback<UserPage> callback) {
+    UsersRequest.Builder which =
+        UsersRequest.newBuilder()
+            .setContaining(filter.words)
+            .setStaff(filter.onlyStaff)
+            .setWithProfiles(true)
+            .setViewer(viewer);
+    which.getByGroupsBuilder().setGroup(filter.group).setNoOtherGroup(filter.noOtherGroup);
+    filter.standing.map(Standing::message).ifPresent(which::setStanding);
+    users(which, asOfIndex, from, limit, callback);
+  }
+
+  /**
    * Reads the followers of a user with their profiles, in pages like those of {@link #usersWith}.
    */
   public void followers(
@@ -616,6 +651,8 @@ public final class ReaderQuestions {
         profile.getMutedByViewer(),
         profile.getMutedUntilMs(),
         profile.getBlockedByViewer(),
+        profile.getGroupsList(),
+        profile.getMembershipEnded(),
         Standing.of(profile.getStandingValue()),
         profile.getJoinReason(),
         profile.getLastPostMs());

@@ -134,6 +134,7 @@ public final class ReplicaReader {
         reply.getReadIndex(),
         reply.getNotificationsIndex(),
         reply.getClearedIndex(),
+        reply.getMembershipEnded(),
         Standing.of(reply.getStandingValue()),
         reply.getRule());
   }

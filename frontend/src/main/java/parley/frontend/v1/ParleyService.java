@@ -10,6 +10,7 @@ import parley.frontend.call.ServiceBuilder;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.push.PushSettings;
+import parley.frontend.v1.accounts.FormerMemberMethods;
 import parley.frontend.v1.accounts.LinkedAccountMethods;
 import parley.frontend.v1.accounts.Passwords;
 import parley.frontend.v1.accounts.SignInMethods;
@@ -70,6 +71,7 @@ import parley.frontend.v1.timelines.SearchMethods;
 import parley.frontend.v1.timelines.TagMethods;
 import parley.frontend.v1.timelines.TimelineMethods;
 import parley.frontend.v1.timelines.UserListMethods;
+import parley.proto.archive.FormerMembersGrpc;
 import parley.proto.signon.LinkedAccountsGrpc;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.User;
@@ -248,6 +250,15 @@ public final class ParleyService implements AutoCloseable {
         LinkedAccountsGrpc.getServiceDescriptor(),
         List.of(
             new Feature<>(LinkedAccountMethods.CALLS, s -> new LinkedAccountMethods(s.passwords))));
+  }
+
+  /** Returns the service behind the archives of former members. No port may serve it either. */
+  public ServerServiceDefinition formerMembers() {
+    return define(
+        FormerMembersGrpc.getServiceDescriptor(),
+        List.of(
+            new Feature<>(
+                FormerMemberMethods.CALLS, s -> new FormerMemberMethods(s.passwords, s.pages))));
   }
 
   private ServerServiceDefinition define(ServiceDescriptor service, List<Feature<?>> features) {

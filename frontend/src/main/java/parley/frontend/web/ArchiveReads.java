@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import parley.frontend.archive.ArchiveSource;
-import parley.frontend.pictures.PictureFile;
 import parley.frontend.pictures.PictureSource;
 import parley.proto.v1.DocumentPiece;
 import parley.proto.v1.DownloadDocumentRequest;
@@ -23,7 +22,7 @@ import parley.proto.v1.ParleyGrpc;
 /**
  * Reads for an archive on the thread of a blocking handler.
  *
- * @param request makes its calls with the member's token
+ * @param request makes its calls with the member's token, if there is one
  */
 record ArchiveReads(Request request, BlockingHandlers.Waiter waiter, PictureSource pictures)
     implements ArchiveSource {
@@ -36,8 +35,8 @@ record ArchiveReads(Request request, BlockingHandlers.Waiter waiter, PictureSour
   }
 
   @Override
-  public Optional<byte[]> picture(String name) {
-    return waiter.await(() -> pictures.read(name)).map(PictureFile::large);
+  public Optional<byte[]> file(String name) {
+    return waiter.await(() -> pictures.read(name));
   }
 
   @Override

@@ -7,25 +7,33 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.frontend.archive.Archive;
+import parley.frontend.archive.FormerMemberArchive;
 import parley.frontend.archive.MemberArchive;
 import parley.frontend.error.ApiError;
+import parley.frontend.i18n.Language;
 import parley.frontend.loop.Platform;
 import parley.frontend.pictures.PictureSource;
+import parley.proto.archive.FormerMembersGrpc;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ListTokensRequest;
 import parley.proto.v1.ListTokensResponse;
 import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.SignInRequest;
 
 /**
- * Streams a member's archive. The token may be a field of a form, because browsers stream the
- * answer to a form to disk. Each download has a thread, which waits while the client does not read.
+ * Streams the archive of a member, or for a password that of a former member. The token may be a
+ * field of a form, because browsers stream the answer to a form to disk. Each download has a
+ * thread, which waits while the client does not read.
  */
 final class ArchiveRoute implements Router.Handler {
   static final String ROUTE = "POST /v1/users/{user}/archive";
@@ -49,6 +57,32 @@ final class ArchiveRoute implements Router.Handler {
 
   @Override
   public CompletionStage<Response> answer(Request request) {
+    // A password in the query would end up in the logs of proxies.
+    return request.bodyFields().stream()
+        .filter(field -> field.getKey().equals("password") && !field.getValue().isEmpty())
+        .findFirst()
+        .map(password -> forFormerMember(request, password.getValue()))
+        .orElseGet(() -> forMember(request))
+        .exceptionally(Errors::answer)
+        .thenApply(response -> response.with(Web.POLICY, POLICY));
+  }
+
+  private CompletionStage<Response> forFormerMember(Request request, String password) {
+    var credentials =
+        SignInRequest.newBuilder().setName(request.part("user")).setPassword(password);
+    return request
+        .call(FormerMembersGrpc.getAuthorizeMethod(), credentials.build())
+        .thenCompose(
+            grant ->
+                start(
+                    request,
+                    grant.getProfile().getName(),
+                    waiter ->
+                        new FormerMemberArchive(
+                            new ArchiveReads(request, waiter, pictures), grant)));
+  }
+
+  private CompletionStage<Response> forMember(Request request) {
     Metadata headers = new Metadata();
     headers.put(HttpRequestCalls.FEATURES, "groups");
     request
@@ -56,13 +90,19 @@ final class ArchiveRoute implements Router.Handler {
         .ifPresent(token -> headers.put(HttpRequestCalls.AUTHORIZATION, "Bearer " + token));
     Request asMember = request.withHeaders(headers);
     String name = request.part("user");
+    String domain = request.origin().replaceFirst("^https?://", "");
     return asMember
         .call(
             ParleyGrpc.getListTokensMethod(), ListTokensRequest.newBuilder().setName(name).build())
         .thenAccept(tokens -> requireOwnToken(name, tokens))
-        .thenCompose(authorized -> start(request, asMember, name))
-        .exceptionally(Errors::answer)
-        .thenApply(response -> response.with(Web.POLICY, POLICY));
+        .thenCompose(
+            authorized ->
+                start(
+                    request,
+                    name,
+                    waiter ->
+                        new MemberArchive(
+                            new ArchiveReads(asMember, waiter, pictures), name, domain)));
   }
 
   /** Refuses operators, and users without a password. */
@@ -76,18 +116,30 @@ final class ArchiveRoute implements Router.Handler {
     }
   }
 
-  private CompletionStage<Response> start(Request request, Request asMember, String name) {
-    LocalDateTime now =
-        LocalDateTime.ofEpochSecond(clusterMs.getAsLong() / 1_000, 0, ZoneOffset.UTC);
-    String domain = request.origin().replaceFirst("^https?://", "");
+  private CompletionStage<Response> start(
+      Request request, String name, Function<BlockingHandlers.Waiter, Archive> archive) {
+    // Browsers may know newer zones than this JVM. The archive names the one that it uses.
+    ZoneId zone =
+        ZoneId.of(
+            request
+                .value("time_zone")
+                .filter(ZoneId.getAvailableZoneIds()::contains)
+                .orElse("UTC"));
+    ZonedDateTime now = Instant.ofEpochMilli(clusterMs.getAsLong()).atZone(zone);
+    Language language =
+        request.value("language").flatMap(Language::find).orElseGet(request::language);
     Transfer transfer = new Transfer("parley-%s-%s.zip".formatted(name, now.toLocalDate()));
     threads
         .run(
             request,
             waiter -> {
               try {
-                new MemberArchive(new ArchiveReads(asMember, waiter, pictures), name, domain)
-                    .writeTo(new BufferedOutputStream(transfer.body(waiter), CHUNK_BYTES), now);
+                archive
+                    .apply(waiter)
+                    .writeTo(
+                        new BufferedOutputStream(transfer.body(waiter), CHUNK_BYTES),
+                        now,
+                        language);
                 return transfer.head;
               } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -1,19 +1,18 @@
 /** The reader's settings: profile, password and devices. */
 import { loadNotice, retentionNotice } from './backup/notices.js';
-import { community, learnCommunity } from './community.js';
-import { field, form, h, say, sure } from './dom.js';
+import { actionButton, field, form, h, say } from './dom.js';
 import { checkNewPassword, explained, signIn, signOut } from './entrance.js';
-import { managedAlone, titleOf } from './group/memberships.js';
 import { languageChoice } from './i18n/choice.js';
 import { rich, t } from './i18n/translate.js';
 import { reportSomeoneButton } from './moderation.js';
+import { deleteOwnAccount } from './my-data/deletion.js';
 import { dataSettings } from './my-data/settings.js';
 import { call, path } from './net.js';
+import { pushSettings } from './notification/push.js';
 import { avatar, meet, peopleFeed } from './people.js';
 import { postingSettings } from './personal/defaults.js';
 import { filterSettings } from './personal/filters.js';
-import { pushSettings } from './push.js';
-import { me, renewing, setSession, tell, token } from './session.js';
+import { me, renewing, tell, token } from './session.js';
 import { signOnSettings } from './sign-on/views.js';
 import { recall, remember } from './storage.js';
 import { dayOf } from './text.js';
@@ -240,47 +239,6 @@ function devices(mine) {
   return h('section', {}, h('h2', {}, t('Devices')), list);
 }
 
-/** Returns whether the reader may leave. The only administrator has to confirm that nobody takes over. */
-async function mayLeave({ name }) {
-  await learnCommunity();
-  return (
-    community.administrators?.join() !== name ||
-    sure(
-      t('You’re the only administrator'),
-      t('Without one, nobody lets people in or reads reports, until an operator names a new one. Make another member an administrator first, under Community.'),
-      t('Continue anyway'),
-    )
-  );
-}
-
-/** Returns whether the reader may leave all groups. Their only manager has to confirm. */
-async function mayLeaveGroups() {
-  const groups = (await managedAlone()).map(titleOf).join(', ');
-  return (
-    !groups ||
-    sure(
-      t('You’re the only manager'),
-      t('Nobody would manage {groups}. Make another member a manager first.', { groups }),
-      t('Continue anyway'),
-    )
-  );
-}
-
-async function leave(mine) {
-  const effect = rich('This deletes {name} and all your posts. It can’t be undone, and no one can use this username again.', {
-    name: mine.name,
-  });
-  try {
-    const isFree = (await mayLeave(mine)) && (await mayLeaveGroups());
-    if (isFree && (await sure(t('Delete your account?'), effect, t('Delete account')))) {
-      await call('DELETE', user(mine.name));
-      setSession();
-    }
-  } catch (error) {
-    say(error.message);
-  }
-}
-
 /** The view of the reader's settings. */
 export async function settingsView() {
   if (!me()) {
@@ -297,7 +255,7 @@ export async function settingsView() {
       h('h1', { tabindex: '-1' }, t('Settings')),
       profile(mine),
       languageChoice(),
-      pushSettings(),
+      pushSettings({ withKinds: true }),
       postingSettings(),
       home(),
       appearance(),
@@ -317,11 +275,7 @@ export async function settingsView() {
           { class: 'buttons start' },
           h('button', { 'data-action': 'sign-out', onclick: out(false) }, t('Sign out')),
           token() && h('button', { onclick: out(true) }, t('Sign out on all devices')),
-          h(
-            'button',
-            { class: 'danger', 'data-action': 'remove-account', onclick: () => leave(mine) },
-            t('Delete account'),
-          ),
+          actionButton('remove-account', t('Delete account'), deleteOwnAccount, { class: 'danger' }),
         ),
       ),
     ),

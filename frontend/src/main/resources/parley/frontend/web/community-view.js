@@ -17,7 +17,9 @@ import { pagedFeed, settle } from './feed.js';
 import { groupMark } from './group/labels.js';
 import { rich, t } from './i18n/translate.js';
 import { linksPart } from './invitation/view.js';
-import { manageButton, removeAccount, removeMessage, removePost, setStanding, standingTag } from './moderation.js';
+import { manageButton, removeAccount, setStanding } from './member/manage.js';
+import { membersPart } from './member/view.js';
+import { removeMessage, removePost } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
 import { avatar, called, meet, nameLink, userLink } from './people.js';
 import { contentOf } from './post/post.js';
@@ -25,8 +27,7 @@ import { auditRow, JOINERS } from './report/audit.js';
 import { closeReport } from './report/close.js';
 import { ruleList } from './report/rules.js';
 import { bus, tell } from './session.js';
-import { dayOf, timeOf } from './text.js';
-import { searchForm } from './timelines.js';
+import { timeOf } from './text.js';
 
 function aboutPart() {
   const { administrators = [], joiners } = community;
@@ -192,71 +193,7 @@ function decisionsPart() {
   };
 }
 
-// ------------------------------------------------------------ members and log
-
-function memberRow(user) {
-  meet([user]);
-  const who = h('div', { class: 'who' });
-  const draw = () =>
-    who.replaceChildren(
-      nameLink(user.name),
-      (user.standing !== 'ADMINISTRATOR' && standingTag(user)) || '',
-      h(
-        'small',
-        {},
-        user.createTime && [t('Joined {day}.', { day: dayOf(user.createTime) }), ' '],
-        !user.hasPassword && t('No password.'),
-      ),
-    );
-  const button = manageButton(user.name, changed => {
-    Object.assign(user, changed);
-    draw();
-    if (user.isRemoved) {
-      settle(user, button, t('Deleted'));
-    }
-  });
-  draw();
-  return h(
-    'article',
-    { class: 'person', 'data-user': user.name, tabindex: '-1' },
-    avatar(user.name),
-    who,
-    user.outcome ?? button,
-  );
-}
-
-function membersPart({ q = '', standing }) {
-  const feed = pagedFeed('/v1/users', 'users', {
-    label: t('Members'),
-    nothing: t('Nobody found.'),
-    render: memberRow,
-    key: user => user.name,
-    parameters: { query: q, standing },
-  });
-  const filter = (label, value) =>
-    h(
-      'a',
-      {
-        href: `/community${query({ show: 'members', standing: value })}`,
-        'aria-current': standing === value && 'page',
-      },
-      label,
-    );
-  return {
-    ready: feed.ready,
-    content: [
-      searchForm(q, t('Find members'), h('input', { type: 'hidden', name: 'show', value: 'members' }), '/community'),
-      h(
-        'nav',
-        { class: 'views', 'aria-label': t('Members') },
-        filter(t('All')),
-        filter(t('Administrators'), 'ADMINISTRATOR'),
-        filter(t('filter|Suspended'), 'SUSPENDED'),
-      ),
-      feed.element,
-    ],
-  };
-}
+// ------------------------------------------------------------ the log
 
 function logPart() {
   const feed = pagedFeed('/v1/community/deeds', 'deeds', { label: t('audit|Log'), render: auditRow });

@@ -15,6 +15,7 @@ import { ask, field, form, h, say, sure, wrong } from './dom.js';
 import { groupAddress } from './group/labels.js';
 import { invitationName, invitedGroups, joinForm } from './group/invited.js';
 import { rich, t } from './i18n/translate.js';
+import { formerMemberForm } from './my-data/download.js';
 import { call, path, query } from './net.js';
 import { holdBack, unsent, unsentMessages } from './outbox.js';
 import { isWeak } from './password/strength.js';
@@ -293,11 +294,13 @@ function entering() {
 // ------------------------------------------------------------ signing in
 
 /** Tells why a person cannot sign in. It shows their unsent posts, which would be out of place weeks later. */
-function suspendedView(name, reason) {
-  const posts = holdBack(name, t('Your account was suspended.'));
+function suspendedView(name, password, { message, metadata }) {
+  const hasLeft = Boolean(metadata.membership_ended);
+  const posts = holdBack(name, hasLeft ? t('Your membership has ended.') : t('Your account was suspended.'));
   return entrance(
-    t('Account suspended'),
-    h('p', { class: 'notice sentence' }, reason),
+    hasLeft ? t('Membership ended') : t('Account suspended'),
+    h('p', { class: 'notice sentence' }, message),
+    hasLeft && formerMemberForm(name, password),
     posts.length > 0 && [
       h('p', {}, t('These posts weren’t sent. They stay in this browser:')),
       ...posts.map(({ text }) => h('blockquote', { class: 'text', dir: 'auto' }, text)),
@@ -344,7 +347,7 @@ export function loginView({ name = '', invitation, go }) {
           if (error.reason !== 'ACCOUNT_SUSPENDED') {
             throw error;
           }
-          view.element.replaceChildren(...suspendedView(name, error.message).element.children);
+          view.element.replaceChildren(...suspendedView(name, values.password, error).element.children);
           say([]); // the request to sign in again is void
           return view.element.querySelector('h1').focus();
         }

@@ -59,7 +59,7 @@ export class Feed {
    * @param key returns a different value for each item
    * @param stillLoading stands in a gap after a page that was empty but not the last
    */
-  constructor({ label, load, render, nothing = t('Nothing here yet.'), key = placeOf, stillLoading }) {
+  constructor({ label, load, render, nothing = t('Nothing here yet.'), key = placeOf, stillLoading = '' }) {
     Object.assign(this, { load, render, nothing, key, stillLoading });
     this.#list = h('div', { class: 'list', role: 'feed', 'aria-label': label });
     this.element = h('div', { class: 'feed' }, h('div', { class: 'fresh' }, this.#button), this.#list);

@@ -1,17 +1,13 @@
-/** The dialogs in which members report, and in which administrators act on a post or a person. */
-import { community, isClosed, refreshCommunity } from './community.js';
-import { ask, choice, field, h, openDialog, say, wrong } from './dom.js';
+/** The dialogs in which members report, and in which administrators act on a post or a message. */
+import { community } from './community.js';
+import { ask, choice, field, h, say, wrong } from './dom.js';
 import { rich, t } from './i18n/translate.js';
-import { linksForMany, linkWords, withdraw } from './invitation/list.js';
-import { passwordLink } from './invitation/passwords.js';
 import { call, path, query, unlessGone } from './net.js';
-import { displayName, meet, nameLabel, setBlocked } from './people.js';
+import { displayName, nameLabel, setBlocked } from './people.js';
 import { me, tell } from './session.js';
 
 /** Of the cluster's 1,000 characters, this leaves room for the line that names the rules. */
 const REPORT_CHARACTERS_MAX = 875;
-
-const STANDINGS = { ADMINISTRATOR: t('administrator'), SUSPENDED: t('suspended'), WAITING: t('waiting') };
 
 /** Creates a box for each rule in force. Returns false if the community has none. */
 function ruleChoices() {
@@ -28,7 +24,7 @@ function ruleChoices() {
  * @param {Record<string, string>} values
  * @param {string} prefix
  */
-const ticked = (values, prefix) =>
+export const ticked = (values, prefix) =>
   Object.entries(values).flatMap(([name, value]) => (name.startsWith(prefix) ? [value] : []));
 
 const REPORT_TEXTS = {
@@ -160,7 +156,7 @@ export const reportSomeoneButton = () =>
 // ------------------------------------------------------------ administrators
 
 /** Creates the field for the reason. Returns false if the community has no rules. */
-function ruleField(hint) {
+export function ruleField(hint) {
   const options = (community.rules ?? []).map(
     (text, i) => text && h('option', { value: i + 1, dir: 'auto' }, `${i + 1}. ${text}`),
   );
@@ -173,8 +169,6 @@ function ruleField(hint) {
     )
   );
 }
-
-const ruleIn = values => Number(values.rule ?? 0);
 
 /** Deletes another member's post. Returns whether it is gone. */
 export async function removePost({ author, index }) {
@@ -207,206 +201,3 @@ export async function removeMessage({ author, index }) {
   }
   return isGone;
 }
-
-/** Changes a standing, in the cluster and in `user`. */
-export async function setStanding(user, standing, rule) {
-  await call('PUT', path`/v1/users/${user.name}/standing`, { body: { standing, rule } });
-  user.standing = standing;
-  refreshCommunity();
-}
-
-/** Shows how a person could come back under another name. The links that it lists have a box to withdraw them. */
-async function waysBack() {
-  if (community.joiners === 'EVERYBODY') {
-    return h('p', { class: 'caution' }, t('Everybody can sign up here, so they can come back under another name.'));
-  }
-  const links = await linksForMany();
-  return (
-    links.length > 0 &&
-    h(
-      'fieldset',
-      { class: 'stacked caution' },
-      h('legend', {}, t('These links could let them back in under another name. Withdraw:')),
-      links.map(link =>
-        choice({ type: 'checkbox', name: `link-${link.index}`, value: link.index }, ...linkWords(link)),
-      ),
-    )
-  );
-}
-
-async function withdrawChosen(values) {
-  for (const index of ticked(values, 'link-')) {
-    await withdraw(index);
-  }
-}
-
-const LOSES_LINKS = t('All links that they made stop working.');
-
-async function suspend(user) {
-  return ask(
-    rich('Suspend {name}?', { name: nameLabel(user.name) }),
-    [
-      h(
-        'p',
-        {},
-        t(
-          'They’re signed out everywhere, and can’t sign in until an administrator ends the suspension. Their posts stay.',
-        ),
-        !isClosed() && [' ', t('They can still read, as everybody can.')],
-        user.standing === 'ADMINISTRATOR' && [' ', t('They’re no longer an administrator.'), ' ', LOSES_LINKS],
-      ),
-      ruleField(t('They see the rule when they try to sign in.')),
-      await waysBack(),
-    ],
-    t('Suspend'),
-    async values => {
-      await withdrawChosen(values);
-      await setStanding(user, 'SUSPENDED', ruleIn(values));
-    },
-  );
-}
-
-function endSuspension(user) {
-  const effect = h('p', {}, t('They can sign in and post again.'));
-  const title = rich('End the suspension of {name}?', { name: nameLabel(user.name) });
-  return ask(title, [effect], t('End suspension'), () => setStanding(user, 'MEMBER'), 'primary');
-}
-
-function promote(user) {
-  const effect = h(
-    'p',
-    {},
-    t('Administrators let people in, read reports, and delete posts and accounts.'),
-    ' ',
-    t('They can take over a member’s account with a link for a new password. They can also suspend you.'),
-  );
-  const title = rich('Make {name} an administrator?', { name: nameLabel(user.name) });
-  return ask(title, [effect], t('Make administrator'), () => setStanding(user, 'ADMINISTRATOR'), 'primary');
-}
-
-function demote(user) {
-  const effect = h('p', {}, t('They stay a member.'), ' ', LOSES_LINKS);
-  const title = rich('Remove {name} as administrator?', { name: nameLabel(user.name) });
-  return ask(title, [effect], t('Remove'), () => setStanding(user, 'MEMBER'));
-}
-
-function clearProfile(user) {
-  return ask(
-    rich('Clear the profile of {name}?', { name: nameLabel(user.name) }),
-    [h('p', {}, t('This deletes their display name, bio and picture. It can’t be undone.')), ruleField()],
-    t('Clear profile'),
-    async values => {
-      const body = { displayName: '', about: '', picture: '0', rule: ruleIn(values) };
-      await call('PATCH', path`/v1/users/${user.name}`, { body });
-      meet([Object.assign(user, { displayName: '', about: '', picture: undefined })]);
-    },
-  );
-}
-
-/** Deletes another person's account, or declines a request to join. Returns whether the account is gone. */
-export async function removeAccount(user) {
-  // Another administrator may have let the person in. Declining would then delete a member.
-  const now = await unlessGone(call('GET', path`/v1/users/${user.name}`));
-  const waits = (now ?? user).standing === 'WAITING';
-  const name = nameLabel(user.name);
-  return ask(
-    waits ? rich('Decline the request of {name}?', { name }) : rich('Delete the account of {name}?', { name }),
-    [
-      h(
-        'p',
-        {},
-        waits
-          ? t('This deletes the account. The username is free again, so they can ask once more.')
-          : t(
-              'This deletes the account and all its posts. Open reports stay. It can’t be undone, and no one can use this username again.',
-            ),
-      ),
-      ruleField(),
-      !waits && (await waysBack()),
-    ],
-    waits ? t('Decline') : t('Delete account'),
-    async values => {
-      await withdrawChosen(values);
-      await unlessGone(call('DELETE', path`/v1/users/${user.name}` + query({ rule: values.rule })));
-      user.isRemoved = true;
-      refreshCommunity();
-    },
-  );
-}
-
-/** Returns what an administrator can do to this person: a label, a function, and the words for its success. */
-function actionsFor({ standing, hasPassword }) {
-  const isMember = !(standing in STANDINGS);
-  const isAdministrator = standing === 'ADMINISTRATOR';
-  return Object.entries({
-    approve: standing === 'WAITING' && [
-      t('Approve'),
-      user => setStanding(user, 'MEMBER').then(() => true),
-      t('Approved'),
-    ],
-    suspend: hasPassword && (isMember || isAdministrator) && [t('Suspend'), suspend, t('status|Suspended')],
-    'end-suspension': standing === 'SUSPENDED' && [t('End suspension'), endSuspension, t('Suspension ended')],
-    promote: hasPassword && isMember && [t('Make administrator'), promote, t('Made administrator')],
-    demote: isAdministrator && [t('Remove as administrator'), demote, t('Removed as administrator')],
-    'password-link': !isAdministrator && [t('Link for a new password'), passwordLink],
-    'clear-profile': [t('Clear profile'), clearProfile, t('Profile cleared')],
-    'remove-account': [t('Delete account'), removeAccount, t('Account deleted')],
-  }).filter(([, action]) => action);
-}
-
-/** These stand apart, in order of severity. */
-const DESTRUCTIVE = ['demote', 'clear-profile', 'suspend', 'remove-account'];
-
-async function manage(name) {
-  const user = await call('GET', path`/v1/users/${name}`);
-  const actions = new Map(actionsFor(user));
-  meet([user]);
-  const button = (value, look) => h('button', { value, class: look, 'data-action': value }, actions.get(value)[0]);
-  const ordinary = [...actions.keys()].filter(value => !DESTRUCTIVE.includes(value)).map(value => button(value));
-  const destructive = DESTRUCTIVE.filter(value => actions.has(value)).map(value => button(value, 'danger'));
-  const { closed } = openDialog(
-    t('Manage {name}', { name: displayName(name) }),
-    h('h2', {}, rich('Manage {name}', { name: nameLabel(name) })),
-    !user.hasPassword
-      ? h('p', { class: 'muted' }, t('A name without a password can’t be suspended, or be an administrator.'))
-      : '',
-    h(
-      'form',
-      { method: 'dialog', class: 'menu' },
-      ordinary,
-      h('fieldset', { class: 'menu destructive' }, h('legend', {}, t('Restrict or delete')), destructive),
-      h('button', { value: '', class: 'link' }, t('Cancel')),
-    ),
-  );
-  const [, act, success] = actions.get(await closed) ?? [];
-  if ((await act?.(user)) && success) {
-    say(success);
-    return user;
-  }
-}
-
-/**
- * Creates the button that leads to all that an administrator can do to a person. Returns null for the reader.
- *
- * @param changed gets the person after a change, with `isRemoved` if the account is gone
- */
-export function manageButton(name, changed, { label = t('Manage'), look = '' } = {}) {
-  const onclick = async () => {
-    const user = await manage(name).catch(error => say(error.message));
-    if (user) {
-      tell('outdated');
-      changed(user);
-    }
-  };
-  const attributes = {
-    class: `for-administrators ${look}`,
-    'data-manage': name,
-    'aria-label': t('Manage {name}', { name: displayName(name) }),
-    onclick,
-  };
-  return name === me() ? null : h('button', attributes, label);
-}
-
-/** Creates a tag for any standing but that of a plain member. */
-export const standingTag = ({ standing }) =>
-  standing in STANDINGS && h('span', { class: 'tag', 'data-standing': standing }, STANDINGS[standing]);

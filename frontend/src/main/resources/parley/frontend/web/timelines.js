@@ -7,7 +7,8 @@ import { highlight } from './full-text/highlight.js';
 import { parseQuery } from './full-text/query.js';
 import { rich, t } from './i18n/translate.js';
 import { addressTo } from './message.js';
-import { manageButton, report, standingTag } from './moderation.js';
+import { manageButton, standingTag } from './member/manage.js';
+import { report } from './moderation.js';
 import { call, inTurn, path, query } from './net.js';
 import {
   avatar,

@@ -1,6 +1,6 @@
 /**
  * Shows what the push service brings, also while the page is closed. It has no token. `offline/save.js` registers it, and
- * `push.js` hears its messages.
+ * `notification/push.js` hears its messages.
  */
 
 importScripts('/offline/fallback.js');

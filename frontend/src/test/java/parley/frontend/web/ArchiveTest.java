@@ -13,11 +13,13 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Photos;
 import parley.log.Command;
+import parley.log.CommunitySettings;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
@@ -337,5 +340,162 @@ class ArchiveTest {
     store.setFormat(format);
 
     assertThat(values(archive().get("posts.json"), "text")).containsExactly("old");
+  }
+
+  private HttpResponse<byte[]> withPassword(String user, String password, BodyHandler<byte[]> body)
+      throws Exception {
+    Browser browser = cluster.browser(1);
+    return browser
+        .client()
+        .send(request(browser, user, "&password=" + URLEncoder.encode(password, UTF_8)), body);
+  }
+
+  private HttpResponse<byte[]> withPassword(String user, String password) throws Exception {
+    return withPassword(user, password, BodyHandlers.ofByteArray());
+  }
+
+  private void endMembership() {
+    store.setCommunity(true, CommunitySettings.Joiners.INVITED);
+    store.commitDeed(new Command.SetStanding("ann", Standing.SUSPENDED, true), 0);
+  }
+
+  @Test
+  void aFormerMembersPasswordGivesOnlyHerOwnWritingAndNoToken() throws Exception {
+    store.signUp("eve");
+    GroupRef group = store.createGroup("class5b", "bob", "ann");
+    long his = store.post("bob", "not hers");
+    act("PUT", "/reactions/boost/" + his, Map.of());
+    act("PUT", "/posts/" + store.post("ann", "draft"), Map.of("text", "edited"));
+    store.commit(new Command.RemovePost("ann", store.post("ann", "deleted")));
+    long inGroup =
+        store.commitIn(
+            group, Deed.NONE, post("ann", "in class", store.addDocument("ann", "a.pdf")));
+    store.commitIn(group, Deed.NONE, post("bob", "not hers", store.addDocument("bob", "b.pdf")));
+    long sent = message("ann", "bob", "sent", store.addDocument("ann", "c.pdf"));
+    message("bob", "ann", "not hers", store.addDocument("bob", "d.pdf"));
+    message("ann", "eve", "unwelcome");
+    store.commit(new Command.Block("eve", "ann", false));
+    endMembership();
+    long before = store.index();
+
+    Map<String, String> archive = unzip(withPassword("ANN", FakeStore.PASSWORD).body());
+
+    assertThat(Maps.filterValues(archive, "%PDF-"::equals))
+        .containsOnlyKeys("documents/" + inGroup + "-0-a.pdf", "documents/" + sent + "-0-c.pdf");
+    assertThat(archive).hasSize(6).containsKeys("profile.json", "index.html");
+    assertThat(values(archive.get("posts.json"), "text")).containsExactly("in class", "edited");
+    assertThat(values(archive.get("messages.json"), "text")).containsExactly("unwelcome", "sent");
+    assertThat(archive.toString())
+        .contains("@ann, @bob")
+        .doesNotContain("not hers", "@eve", "Count");
+    assertThat(store.index()).as("no token was stored").isEqualTo(before);
+    assertThat(download(ann, BodyHandlers.ofString()).statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  void aPasswordOpensNoArchiveOfAMemberOrASuspendedUser() throws Exception {
+    endMembership();
+    String inQuery =
+        "POST /v1/users/ann/archive?password=" + URLEncoder.encode(FakeStore.PASSWORD, UTF_8);
+    assertThat(cluster.browser(1).send(inQuery, "").statusCode()).isEqualTo(401);
+    store.setStanding("ann", Standing.SUSPENDED);
+
+    assertThat(withPassword("ann", FakeStore.PASSWORD).body())
+        .asString(UTF_8)
+        .contains("Your account is suspended");
+    assertThat(withPassword("bob", FakeStore.PASSWORD).body())
+        .asString(UTF_8)
+        .contains("SIGN_IN_REQUIRED");
+  }
+
+  @Test
+  void wrongPasswordsRevealNothingAndShareTheLimitOfSignIns() throws Exception {
+    endMembership();
+    byte[] unknown = withPassword("nobody", "wrong").body();
+    for (int attempt = 0; attempt < 5; attempt++) {
+      assertThat(withPassword("ann", "wrong").body()).isEqualTo(unknown);
+      assertThat(
+              cluster
+                  .browser(1)
+                  .send("POST /v1/users/ann/tokens", "{\"password\":\"wrong\"}")
+                  .statusCode())
+          .isEqualTo(401);
+    }
+
+    assertThat(withPassword("ann", FakeStore.PASSWORD).body())
+        .asString(UTF_8)
+        .contains("TOO_MANY_WRONG_PASSWORDS");
+  }
+
+  @Test
+  void aSuspensionAbortsAFormerMembersDownload() {
+    postSeveralPages();
+    endMembership();
+    BodyHandler<byte[]> suspending =
+        head -> {
+          store.setStanding("ann", Standing.SUSPENDED);
+          return HttpResponse.BodySubscribers.ofByteArray();
+        };
+
+    assertThatThrownBy(() -> withPassword("ann", FakeStore.PASSWORD, suspending))
+        .hasMessageContaining("the connection closed");
+  }
+
+  @Test
+  void thePageAndTheJsonKeepTextsAsTheyWereWritten() throws Exception {
+    String text = "it's <script>1</script> 100%s \\u0027";
+    act("PATCH", "", Map.of("displayName", "</title><script>", "about", text));
+    long index = store.commit(post("ann", text, store.addDocument("ann", "it's #1 <script>.pdf")));
+    message("bob", "ann", text);
+
+    Map<String, String> archive = archive();
+
+    assertThat(values(archive.get("posts.json"), "text")).containsExactly(text);
+    assertThat(archive.get("posts.json")).contains("it's <script>");
+    String escaped = "it&#39;s &lt;script&gt;1&lt;/script&gt; 100%s \\u0027";
+    assertThat(archive.get("index.html"))
+        .doesNotContain("<script")
+        .containsSubsequence(
+            escaped,
+            escaped,
+            "href='documents/" + index + "-0-it&#39;s%20%231%20_script_.pdf'",
+            "@ann, @bob",
+            escaped);
+  }
+
+  @Test
+  void thePageHasHerLanguageAndDatesPicturesInHerTimeZone() throws Exception {
+    store.setTime(Instant.parse("2027-07-01T20:30:00Z").toEpochMilli());
+    var photo =
+        cluster.parleyClient(1, "Bearer " + ann).upload("ann", "", Photos.jpeg(9, 9)).picture();
+    act(
+        "POST",
+        "/posts",
+        Map.of(
+            "requestId",
+            "1",
+            "pictures",
+            List.of(Map.of("id", photo.getId(), "description", "Tim's <kite>"))));
+
+    var archive =
+        unzip(
+            download(ann + "&language=de&time_zone=Asia/Tokyo", BodyHandlers.ofByteArray()).body());
+
+    String date = "2. Juli 2027";
+    String image = "<img src='pictures/" + photo.getName() + ".jpeg'";
+    assertThat(archive.get("index.html"))
+        .containsSubsequence(
+            "lang=\"de\"",
+            "Beiträge",
+            date,
+            image + " alt='Tim&#39;s &lt;kite&gt;'",
+            "Bilder",
+            image,
+            "<figcaption>" + date,
+            "05:30");
+    assertThat(
+            unzip(download(ann + "&language=ar&time_zone=Mars", BodyHandlers.ofByteArray()).body())
+                .get("index.html"))
+        .contains("dir=\"rtl\"", "UTC");
   }
 }

@@ -69,6 +69,7 @@ final class TimelineQueries {
   private static final int MAX_HISTORIES = 16;
   private static final int HISTORIES_BYTES = 4 << 20;
   private static final int MAX_REPORTS = 10_000;
+  private static final int MAX_GROUPS_SHOWN = 20;
 
   /**
    * How many searches for words may run at once. Posts on their way need most of the few readers.
@@ -186,6 +187,11 @@ final class TimelineQueries {
     if (request.getWithProfiles()) {
       reply.addAllProfiles(profiles(page.ids(), request.getViewer(), visibility));
     }
+    if (request.hasByGroups()) {
+      reply
+          .getProfilesBuilderList()
+          .forEach(user -> groupsOf(user.getId()).limit(MAX_GROUPS_SHOWN).forEach(user::addGroups));
+    }
     return reply.build();
   }
 
@@ -209,6 +215,9 @@ final class TimelineQueries {
           among.and(
               admit(request.getCaller(), request.getBlockedBy(), request.getNowMs())::isBlocked);
     }
+    if (request.hasByGroups()) {
+      among = among.and(id -> visibility.administers() && matches(id, request.getByGroups()));
+    }
     if (request.getWithPush()) {
       SocialGraph graph = reads.graph();
       among =
@@ -225,6 +234,18 @@ final class TimelineQueries {
                       && isSignedOn(reads.graph().account(id), request.getSession()));
     }
     return among;
+  }
+
+  private boolean matches(int user, UsersRequest.ByGroups wanted) {
+    String group = wanted.getGroup();
+    return (group.isEmpty() || groupsOf(user).anyMatch(group::equals))
+        && (!wanted.getNoOtherGroup() || groupsOf(user).allMatch(group::equals));
+  }
+
+  private Stream<String> groupsOf(int user) {
+    return reads.graph().groups().of(user).stream()
+        .filter(own -> own.role().isMember())
+        .map(own -> own.group().name());
   }
 
   private static boolean isSignedOn(Account account, ByteString session) {
@@ -269,6 +290,7 @@ final class TimelineQueries {
                     .setStaff(graph.community().isStaff(graph.name(id)))
                     .setFollowedByViewer(follows(viewer, id))
                     .setFollowsViewer(follows(id, viewer))
+                    .setMembershipEnded(visibility.membershipEnded(id))
                     .setMutedByViewer(visibility.isMuted(id))
                     .setMutedUntilMs(visibility.mutedUntilMs(id))
                     .setBlockedByViewer(visibility.isBlocked(id))
@@ -307,6 +329,7 @@ final class TimelineQueries {
       }
     }
     return reply
+        .setMembershipEnded(status.membershipEnded())
         .setUser(user)
         .setStanding(status.standing().message())
         .setRule(status.rule())

@@ -405,6 +405,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     }
     boolean isSame =
         before.standing() == set.standing()
+            && before.membershipEnded() == set.membershipEnded()
             && (set.standing() != Standing.SUSPENDED || before.rule() == entry.deed().rule());
     return isSame ? Outcome.ALREADY_FOLLOWING : Outcome.DONE;
   }

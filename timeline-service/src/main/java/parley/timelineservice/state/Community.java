@@ -46,8 +46,8 @@ public final class Community {
    *
    * @param index that of the command that gave it; 0 for a plain member
    */
-  public record Status(Standing standing, int rule, long index) {
-    static final Status MEMBER = new Status(Standing.MEMBER, 0, 0);
+  public record Status(Standing standing, int rule, boolean membershipEnded, long index) {
+    static final Status MEMBER = new Status(Standing.MEMBER, 0, false, 0);
   }
 
   /** Why a waiting user wants to join, and the index of its command. */
@@ -289,10 +289,12 @@ public final class Community {
       settings = new Settings(set.settings(), index);
       return () -> {};
     } else if (command instanceof Command.SetStanding set) {
-      return stand(set.name(), new Status(set.standing(), entry.deed().rule(), index));
+      return stand(
+          set.name(),
+          new Status(set.standing(), entry.deed().rule(), set.membershipEnded(), index));
     } else if (command instanceof Command.Joining joining) {
       if (invitations.of(joining).isEmpty()) {
-        return stand(joining.user(), new Status(Standing.WAITING, 0, index));
+        return stand(joining.user(), new Status(Standing.WAITING, 0, false, index));
       }
       // A use ends only together with its invitation.
       invitations.use(joining, index);

@@ -140,7 +140,7 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.SetStanding set) {
-    return of(27, set.name(), set.standing().ordinal());
+    return withIfSet(of(27, set.name(), set.standing().ordinal()), set.membershipEnded() ? 1 : 0);
   }
 
   @Override

@@ -147,6 +147,12 @@ public final class Visibility {
         : standing;
   }
 
+  /** Returns whether a user's membership has ended, as far as the caller may learn it. */
+  public boolean membershipEnded(int user) {
+    return standing(user) == Standing.SUSPENDED
+        && community.status(graph.name(user)).membershipEnded();
+  }
+
   /**
    * Returns why a waiting user wants to join; empty unless the caller is an administrator or a
    * host.

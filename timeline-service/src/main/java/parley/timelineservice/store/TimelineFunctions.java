@@ -237,7 +237,7 @@ public final class TimelineFunctions {
     } else if (command instanceof Command.MarkRead read) {
       return Long.toString(read.index());
     } else if (command instanceof Command.SetStanding set) {
-      return lowerCase(set.standing().name());
+      return set.membershipEnded() ? "membership ended" : lowerCase(set.standing().name());
     } else if (command instanceof Command.SetCommunity set) {
       String readers = set.settings().closed() ? "closed" : "open";
       return readers + ", " + lowerCase(set.settings().joiners().name());

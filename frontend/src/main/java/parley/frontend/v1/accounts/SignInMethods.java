@@ -122,7 +122,9 @@ public record SignInMethods(Passwords passwords) {
 
   static void refuseSuspended(Call call, PrivateAccount account) {
     if (account.standing() == Standing.SUSPENDED) {
-      throw ApiError.of(Refusals.suspended(call.services().settings(), account.rule()));
+      throw ApiError.of(
+          Refusals.suspended(
+              call.services().settings(), account.rule(), account.membershipEnded()));
     }
   }
 

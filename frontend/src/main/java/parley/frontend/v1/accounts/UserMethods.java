@@ -11,6 +11,7 @@ import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.ReaderQuestions;
 import parley.frontend.replicas.UserPage;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -22,6 +23,7 @@ import parley.frontend.v1.pages.Viewer;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
@@ -185,7 +187,10 @@ public record UserMethods(Pages pages) {
     Viewer.check(call.rules(), request.getViewer());
     Optional<Standing> standing = Standings.read(request.getStanding());
     long from = pages.resume(call, ResumeToken.USERS, request.getPageToken());
-    if (!standing.map(Standing::isMember).orElse(true) && !call.caller().administers()) {
+    boolean byGroups =
+        request.getWithGroups() || request.getNoOtherGroup() || !request.getGroup().isEmpty();
+    if ((byGroups || !standing.map(Standing::isMember).orElse(true))
+        && !call.caller().administers()) {
       throw CallError.notAdministrator(call.caller());
     }
     if (request.getStaff() && standing.isPresent()) {
@@ -198,20 +203,39 @@ public record UserMethods(Pages pages) {
     String viewer = request.getViewer();
     String query = request.getQuery();
     UserPage found =
-        call.ask(
-            call.reader(),
-            (replica, then) -> {
-              if (request.getStaff()) {
-                replica.staff(query, viewer, asOf, from, size, then);
-              } else if (standing.isPresent()) {
-                replica.usersWith(standing.get(), query, viewer, asOf, from, size, then);
-              } else {
-                replica.usersWith(query, viewer, asOf, from, size, then);
-              }
-            });
+        byGroups
+            ? listByGroups(call, request, from, size)
+            : call.ask(
+                call.reader(),
+                (replica, then) -> {
+                  if (request.getStaff()) {
+                    replica.staff(query, viewer, asOf, from, size, then);
+                  } else if (standing.isPresent()) {
+                    replica.usersWith(standing.get(), query, viewer, asOf, from, size, then);
+                  } else {
+                    replica.usersWith(query, viewer, asOf, from, size, then);
+                  }
+                });
     return ListUsersResponse.newBuilder()
         .addAllUsers(Profiles.encodeFor(call, viewer, found.profiles()))
         .setNextPageToken(pages.next(ResumeToken.USERS, found, asOf))
         .build();
+  }
+
+  private static UserPage listByGroups(Call call, ListUsersRequest request, long from, int size) {
+    call.requireFormat(EntryCodec.STAFF_FORMAT);
+    String group =
+        request.getGroup().isEmpty() ? "" : GroupAccess.find(call, request.getGroup()).ref().name();
+    var filter =
+        new ReaderQuestions.GroupFilter(
+            group,
+            request.getNoOtherGroup(),
+            request.getStaff(),
+            Standings.read(request.getStanding()),
+            request.getQuery());
+    return call.ask(
+        call.reader(),
+        (replica, then) ->
+            replica.usersByGroups(filter, request.getViewer(), call.asOf(), from, size, then));
   }
 }

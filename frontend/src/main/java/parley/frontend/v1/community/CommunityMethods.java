@@ -164,9 +164,18 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
           ErrorReason.SELF_NOT_ALLOWED,
           "you can't change your own standing: ask another administrator");
     }
+    if (request.getMembershipEnded()) {
+      if (standing != Standing.SUSPENDED || request.getRule() != 0) {
+        throw new InvalidInput(
+            "membership_ended", "membership_ended needs the standing SUSPENDED, and no rule");
+      }
+      call.requireFormat(EntryCodec.STAFF_FORMAT);
+    }
     call.requireRule(request.getRule());
     CommandResult sent =
-        call.submit(new Command.SetStanding(user.name(), standing), request.getRule());
+        call.submit(
+            new Command.SetStanding(user.name(), standing, request.getMembershipEnded()),
+            request.getRule());
     if (sent.outcome() == Outcome.INVALID_USER) {
       call.requireExisting(user);
       throw needsPassword(user);

@@ -79,7 +79,11 @@ public record DeedsMethod(Pages pages) {
       return SettingsDiff.describe(settingsAt(call, set.replaces()), set.settings());
     } else if (command instanceof Command.SetStanding set) {
       return switch (set.standing()) {
-        case SUSPENDED -> deed(Action.SUSPEND, "suspended " + user);
+        case SUSPENDED ->
+            deed(
+                    Action.SUSPEND,
+                    (set.membershipEnded() ? "ended the membership of " : "suspended ") + user)
+                .setMembershipEnded(set.membershipEnded());
         case ADMINISTRATOR ->
             deed(Action.MAKE_ADMINISTRATOR, "made %s an administrator".formatted(user));
         case MEMBER, WAITING -> deed(Action.MAKE_MEMBER, "made %s a member".formatted(user));

@@ -66,6 +66,7 @@ public record GroupMethods(Pages pages) {
     call.rules().checkProfile(request.getDisplayName(), request.getAbout());
     String user = GroupAccess.requireUser(call, request.getUser());
     call.requireRoom("groups");
+    refuseNameOfDeletedGroup(call, name);
     ApiError taken =
         new ApiError(
                 ErrorReason.NAME_TAKEN,
@@ -87,6 +88,22 @@ public record GroupMethods(Pages pages) {
         .failWith(CallError.noUser(new NamedUser("user", user)), Outcome.INVALID_USER)
         .check();
     return current(call, name);
+  }
+
+  private static void refuseNameOfDeletedGroup(Call call, String name) {
+    call.sync();
+    GroupView.Page<GroupView> ever =
+        call.ask(
+            call.reader(),
+            (replica, then) -> replica.groups(call.asOf()).findEver(List.of(name), then));
+    if (!ever.items().isEmpty() && call.groups(call.reader(), List.of(name), List.of()).isEmpty()) {
+      throw new ApiError(
+              ErrorReason.NAME_TAKEN,
+              "the name '{name}' is already taken by a deleted group, and can't be used again",
+              name)
+          .with("deleted_group", true)
+          .at("group");
+    }
   }
 
   private Group get(Call call, GetGroupRequest request) {

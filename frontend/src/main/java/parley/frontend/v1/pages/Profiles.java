@@ -74,6 +74,8 @@ public final class Profiles {
             .setFolloweeCount(publicProfile.followees())
             .setFollowedByViewer(publicProfile.followedByViewer())
             .setFollowsViewer(publicProfile.followsViewer())
+            .addAllGroups(publicProfile.groups())
+            .setMembershipEnded(publicProfile.membershipEnded())
             .setMutedByViewer(publicProfile.mutedByViewer())
             .setBlockedByViewer(publicProfile.blockedByViewer())
             .setJoinReason(publicProfile.joinReason());

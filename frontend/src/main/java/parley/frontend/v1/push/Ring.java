@@ -1,6 +1,7 @@
 package parley.frontend.v1.push;
 
 import com.google.common.net.UrlEscapers;
+import java.util.List;
 import java.util.Optional;
 import parley.frontend.i18n.Text;
 import parley.frontend.push.PushMessage;
@@ -25,6 +26,7 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
   private static final String FAVOURITE = "favourite";
   private static final String REBLOG = "reblog";
   private static final String FOLLOW = "follow";
+  private static final String GROUP_JOINED = "group_joined";
 
   long index() {
     return message.id();
@@ -34,13 +36,24 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
     if (alert.isEmpty()) {
       return true;
     }
-    return subscription.alerts().contains(alert)
+    return isAmong(subscription.alerts())
         && switch (subscription.policy()) {
           case "none" -> false;
           case "followed" -> from.map(PublicProfile::followedByViewer).orElse(true);
           case "follower" -> from.map(PublicProfile::followsViewer).orElse(true);
           default -> true;
         };
+  }
+
+  /**
+   * Apps know only Mastodon's alerts, so a join counts as a mention unless the subscription decides
+   * about it.
+   */
+  private boolean isAmong(List<String> alerts) {
+    return alerts.contains(alert)
+        || alert.equals(GROUP_JOINED)
+            && alerts.contains(MENTION)
+            && !alerts.contains("no_group_joined");
   }
 
   /**
@@ -101,11 +114,9 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
       case GROUP_REQUEST ->
           words.official(MENTION, Text.of("{name} wants to join {group}", name, group));
       case GROUP_JOINED ->
-          words.official(
-              MENTION,
-              notification.getAbout().isEmpty()
-                  ? Text.of("{name} joined {group}", name, group)
-                  : Text.of("{name} was added to {group}", name, group));
+          notification.getAbout().isEmpty()
+              ? words.official(GROUP_JOINED, Text.of("{name} joined {group}", name, group))
+              : words.official(MENTION, Text.of("{name} was added to {group}", name, group));
       case KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("notification %d has no kind".formatted(words.index));
     };

@@ -84,7 +84,7 @@ async function create({ group: typed, displayName, about, access }) {
   }
   const body = { user: me(), group, displayName, about, closed: access === 'closed' };
   return call('POST', '/v1/groups', { body, limited: true }).catch(async error => {
-    if (error.status !== 409) {
+    if (error.status !== 409 || error.metadata.deleted_group) {
       throw error;
     }
     // An attempt whose answer was lost may have taken the name.
@@ -103,7 +103,13 @@ export function openCreation(created) {
   const element = form(
     [
       h('h2', {}, t('New group')),
-      field(t('Short name'), name, t('Use a–z, digits, _ - and dots, as in class5b. You can’t change it later.')),
+      field(
+        t('Short name'),
+        name,
+        t(
+          'You can’t change or reuse it. For a class, take the year in which it leaves, as in 2031b. Use a–z, digits, _ - and dots.',
+        ),
+      ),
       ...descriptionFields({}),
       h(
         'fieldset',

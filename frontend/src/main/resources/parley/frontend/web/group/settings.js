@@ -1,6 +1,8 @@
 /** A group's settings: each member's own choices, and what managers and administrators decide for all. */
+import { administers } from '../community.js';
 import { actionButton, ask, choice, field, form, h, say, sure, wrong } from '../dom.js';
 import { rich, t } from '../i18n/translate.js';
+import { leaversOf } from '../member/bulk.js';
 import { call, inTurn, path, query, unlessGone } from '../net.js';
 import { me, tell } from '../session.js';
 import { descriptionFields } from './directory.js';
@@ -82,6 +84,8 @@ function settingsForm(group) {
 /** @param {Group} group */
 async function remove(group) {
   const status = h('p', { class: 'status', role: 'status' });
+  // Managers must not learn who is in which other group.
+  const leavers = administers() ? await leaversOf(group.name) : null;
   const isGone = await ask(
     rich('Delete {group}?', { group: titleOf(group) }),
     [
@@ -90,6 +94,8 @@ async function remove(group) {
         {},
         t('This deletes all of its posts for everyone. It can’t be undone, and no one can use its name again.'),
       ),
+      leavers?.element ??
+        h('p', {}, t('Its members stay in the community until an administrator ends their membership.')),
       field(
         rich('Type {name} to confirm.', { name: group.name }),
         h('input', { name: 'name', autocomplete: 'off', autocapitalize: 'none' }),
@@ -97,11 +103,12 @@ async function remove(group) {
       status,
     ],
     t('Delete group'),
-    async (/** @type {{name: string}} */ { name }) => {
-      if (name.trim().toLowerCase() !== group.name.toLowerCase()) {
+    async (/** @type {Record<string, string>} */ values) => {
+      if (values.name.trim().toLowerCase() !== group.name.toLowerCase()) {
         throw wrong('name', t('That is not the short name of this group.'));
       }
       status.textContent = t('Keep this page open. If the deletion is interrupted, start it again.');
+      await leavers?.apply(values);
       const address = path`/v1/groups/${group.name}` + query({ user: me() });
       for (let isDone = false; !isDone; ) {
         const answer = await unlessGone(call('DELETE', address));

@@ -2,13 +2,14 @@
 import { t } from './translate.js';
 
 /** @param {Record<string, string>} metadata */
-function suspension({ rule: number, rule_text: text, contact }) {
+function suspension({ rule: number, rule_text: text, contact, membership_ended: hasEnded }) {
   const rule = Number(number);
-  const why = text
+  const blame = text
     ? t('Your account is suspended because of rule {rule}: “{text}”.', { rule, text })
     : rule
       ? t('Your account is suspended because of rule {rule}.', { rule })
       : t('Your account is suspended.');
+  const why = hasEnded ? t('Your membership has ended.') : blame;
   return contact ? `${why} ${t('If you have questions: {contact}', { contact })}` : why;
 }
 
@@ -127,7 +128,9 @@ export function explain(reason, metadata) {
       return t('This filter was changed or deleted. Reload the page.');
     case 'NAME_TAKEN':
     case 'NAME_TOO_SIMILAR':
-      return t('The name {name} is already taken.', { name });
+      return metadata.deleted_group
+        ? t('A deleted group had the name {name}, so it can’t be used again.', { name })
+        : t('The name {name} is already taken.', { name });
     case 'NAME_OF_DELETED_USER':
       return t('The name {name} belonged to a deleted account, and can’t be used again.', { name });
     case 'WRONG_USER':

@@ -1,12 +1,11 @@
 /** The settings in which the reader downloads an archive, and imports CSV files. */
 import { field, form, h, say, wrong } from '../dom.js';
 import { t } from '../i18n/translate.js';
-import { call, fileAddress, path, Refused } from '../net.js';
-import { me, token } from '../session.js';
+import { token } from '../session.js';
 import { guessKind, readCsv, rowsOf } from './csv.js';
 import { reviewAndImport } from './dialogs.js';
+import { downloadArchive } from './download.js';
 
-const FRAME = 'archive-download';
 const KINDS = {
   '': t('Choose…'),
   follows: t('People you follow'),
@@ -14,35 +13,6 @@ const KINDS = {
   mutes: t('Muted people'),
   blocks: t('Blocked people'),
 };
-
-/** The error of a proxy or of another host cannot be read. @param {HTMLIFrameElement} frame */
-function errorIn(frame) {
-  try {
-    return new Refused(0, JSON.parse(frame.contentDocument?.querySelector('pre')?.textContent ?? '')).message;
-  } catch {
-    return t('The download couldn’t start. Please try again in a few minutes.');
-  }
-}
-
-/**
- * Submits a form, so that the browser streams the archive to disk, and the token stays out of the URL. The form's
- * target is a hidden frame, which loads a document only if the host answers with an error.
- */
-async function downloadArchive() {
-  await call('GET', path`/v1/users/${me()}/tokens`); // finds a host that answers, and notices an ended session
-  document.getElementById(FRAME)?.remove();
-  const frame = h('iframe', { id: FRAME, name: FRAME, hidden: true });
-  const request = h(
-    'form',
-    { method: 'post', action: fileAddress(path`/v1/users/${me()}/archive`), target: FRAME },
-    h('input', { type: 'hidden', name: 'access_token', value: token() }),
-  );
-  document.body.append(frame, request);
-  frame.addEventListener('load', () => frame.contentDocument?.URL !== 'about:blank' && say(errorIn(frame)));
-  request.submit();
-  request.remove();
-  say(t('Your archive will appear in your browser’s downloads.'));
-}
 
 /** @param {string} action @param {HTMLFormElement} element */
 function withAction(action, element) {
@@ -57,7 +27,10 @@ function archiveForm() {
   const contents = t(
     'Download one ZIP file with your profile, posts, messages, pictures, documents, follows and lists. It includes private conversations, so keep it safe.',
   );
-  return withAction('export', form([h('p', { class: 'muted' }, contents)], t('Download my data'), downloadArchive));
+  return withAction(
+    'export',
+    form([h('p', { class: 'muted' }, contents)], t('Download my data'), () => downloadArchive(say)),
+  );
 }
 
 function importForm() {

@@ -13,6 +13,7 @@ import { ruleList } from './rules.js';
  * @property {string} text in English
  * @property {string} [action] older hosts send none
  * @property {string} [user]
+ * @property {boolean} [membershipEnded]
  * @property {string} [group]
  * @property {string} [reportResult]
  * @property {string} [readers]
@@ -39,7 +40,10 @@ export const JOINERS = {
 /** @type {Record<string, (values: Values, entry: AuditEntry) => (Node | string)[]>} */
 const SENTENCES = {
   UPDATE_COMMUNITY: ({ by }) => rich('{by} changed the settings', { by }),
-  SUSPEND: ({ by, user }) => rich('{by} suspended {user}', { by, user }),
+  SUSPEND: ({ by, user }, { membershipEnded }) =>
+    membershipEnded
+      ? rich('{by} ended the membership of {user}', { by, user })
+      : rich('{by} suspended {user}', { by, user }),
   MAKE_ADMINISTRATOR: ({ by, user }) => rich('{by} made {user} an administrator', { by, user }),
   MAKE_MEMBER: ({ by, user }) => rich('{by} made {user} a member', { by, user }),
   GRANT_STAFF: ({ by, user }) => rich('{by} added {user} to the staff', { by, user }),

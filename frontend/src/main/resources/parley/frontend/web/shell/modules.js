@@ -18,7 +18,7 @@ const MODULES = {
   group: () => import('../group/view.js'),
   home: () => import('../home.js'),
   lists: () => import('../user-lists/views.js'),
-  notifications: () => import('../notifications.js'),
+  notifications: () => import('../notification/view.js'),
   offline: () => import('../offline/save.js'),
   reading: () => {
     // Requests all imports at once, unless `startup/boot.js` has done so.

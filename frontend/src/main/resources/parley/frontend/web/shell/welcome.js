@@ -4,7 +4,7 @@ import { h } from '../dom.js';
 import { groupAddress } from '../group/labels.js';
 import { isMember, myGroups } from '../group/memberships.js';
 import { rich, t } from '../i18n/translate.js';
-import { pushSettings } from '../push.js';
+import { pushSettings } from '../notification/push.js';
 import { token } from '../session.js';
 
 const settings = () => /** @type {{name?: string, pushKey?: string, administrators?: string[]}} */ (community);

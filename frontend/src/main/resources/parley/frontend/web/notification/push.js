@@ -8,20 +8,22 @@
  * 2. The page ends the subscription, and closes Bob's notifications. The message can no longer arrive.
  * 3. Carol signs in, and nothing rings. When Bob signs in again, the page subscribes anew.
  */
-import { community } from './community.js';
-import { choice, h } from './dom.js';
-import { language, t } from './i18n/translate.js';
-import { call, path, unlessGone } from './net.js';
-import { registerWorker } from './offline/save.js';
-import { bus, me, tell, token } from './session.js';
-import { onElsewhere, recall, remember } from './storage.js';
+import { community } from '../community.js';
+import { choice, h } from '../dom.js';
+import { groupsKnown } from '../group/memberships.js';
+import { language, t } from '../i18n/translate.js';
+import { call, path, unlessGone } from '../net.js';
+import { registerWorker } from '../offline/save.js';
+import { bus, me, tell, token } from '../session.js';
+import { onElsewhere, recall, remember } from '../storage.js';
+import { kindChoices, wantedAlerts } from './push-kinds.js';
 
-const ALERTS = ['mention', 'favourite', 'reblog', 'follow', 'status', 'admin.sign_up', 'admin.report', 'report_closed'];
 const SUBSCRIBING_MS = 30_000;
 const BLOCKED = t('Your browser blocks notifications from this page. Allow them in its settings.');
 
 const isPossible = Boolean(navigator.serviceWorker && navigator.locks && window.PushManager && window.Notification);
 
+const pushKey = () => /** @type {{pushKey?: string}} */ (community).pushKey;
 const address = () => path`/v1/users/${me()}/push`;
 const wishName = () => `push.${me()}`;
 const isWanted = () => Boolean(isPossible && token() && recall(wishName()) && Notification.permission === 'granted');
@@ -31,12 +33,14 @@ function obstacle() {
   if (!token()) {
     return t('Only accounts with a password can get notifications.');
   } else if (!isSecureContext) {
-    return t('This connection isn’t encrypted, so it allows no notifications. Open this page with https:// or ask an administrator.');
-  } else if (!community.pushKey) {
+    return t(
+      'This connection isn’t encrypted, so it allows no notifications. Open this page with https:// or ask an administrator.',
+    );
+  } else if (!pushKey()) {
     return t('This server sends no notifications at the moment. Ask an administrator.');
   } else if (!isPossible) {
     // Only Safari has `standalone`. On iPhones and iPads, it offers push only to pages on the home screen.
-    return navigator.standalone === false
+    return 'standalone' in navigator && navigator.standalone === false
       ? t('First tap Share, then Add to Home Screen. Open Parley from there, and come back to this switch.')
       : t('This browser can’t get notifications. In a private window, try a normal one.');
   }
@@ -44,19 +48,23 @@ function obstacle() {
 
 // ------------------------------------------------------------ the subscription
 
-/** The token for which the subscription is right; null for none, undefined if that is not known. */
+/** @type {string | null | undefined} The token for which the subscription is right; null for none, undefined if that is not known. */
 let alignedFor;
 
+/** @param {ServiceWorkerRegistration} registration */
 async function unsubscribe(registration) {
   await (await registration.pushManager.getSubscription())?.unsubscribe();
-  (await registration.getNotifications()).forEach(notification => notification.close());
+  for (const notification of await registration.getNotifications()) {
+    notification.close();
+  }
 }
 
+/** @param {ServiceWorkerRegistration} registration */
 async function subscribe({ pushManager }) {
   const late = new Promise((_, reject) => setTimeout(reject, SUBSCRIBING_MS));
   try {
     return await Promise.race([
-      pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: community.pushKey }),
+      pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: pushKey() }),
       late,
     ]);
   } catch (cause) {
@@ -64,7 +72,7 @@ async function subscribe({ pushManager }) {
   }
 }
 
-/** Tells the cluster this device's language. Without `always`, only a change counts, so devices do not take turns. */
+/** Tells the cluster this device's language. Without `always`, only a change counts, so devices do not take turns. @param {boolean} always */
 async function reportLanguage(always) {
   const key = `pushLanguage.${me()}`;
   if (always || language !== (recall(key) ?? 'en')) {
@@ -72,15 +80,16 @@ async function reportLanguage(always) {
       await call('PATCH', path`/v1/users/${me()}/preferences`, { body: { deviceLocale: language }, optional: true });
       remember(key, language);
     } catch (error) {
+      const { outdated, status } = /** @type {{outdated?: boolean, status?: number}} */ (error);
       // English notifications are better than none. The next visit tries again.
-      if (!error.outdated && error.status !== 412) {
+      if (!outdated && status !== 412) {
         throw error;
       }
     }
   }
 }
 
-/** Gives the cluster a new subscription, unless it has the browser's present one. */
+/** Gives the cluster a new subscription, unless it has the browser's present one. @param {boolean} ring */
 async function renew(ring) {
   await registerWorker();
   await reportLanguage(ring);
@@ -88,9 +97,10 @@ async function renew(ring) {
   const used = token();
   const present = await registration.pushManager.getSubscription();
   const stored = present && !ring && (await unlessGone(call('GET', address())));
-  if (stored && stored.endpoint === present.endpoint) {
-    if (!ALERTS.every(alert => stored.alerts?.includes(alert))) {
-      await call('PUT', address(), { body: { alerts: ALERTS } }); // an older release has subscribed
+  const alerts = wantedAlerts();
+  if (stored && stored.endpoint === present?.endpoint) {
+    if (alerts.join() !== stored.alerts?.join()) {
+      await call('PUT', address(), { body: { alerts } });
     }
     return;
   }
@@ -98,7 +108,7 @@ async function renew(ring) {
   const { endpoint, keys } = (await subscribe(registration)).toJSON();
   if (used === token()) {
     const { p256dh, auth } = keys;
-    const body = { endpoint, p256dh, auth, standard: true, alerts: ALERTS, origin: location.origin, ring };
+    const body = { endpoint, p256dh, auth, standard: true, alerts, origin: location.origin, ring };
     await call('PUT', address(), { body });
   }
 }
@@ -110,7 +120,7 @@ function align({ ring = false } = {}) {
     if (!isWanted()) {
       const registration = await navigator.serviceWorker.getRegistration();
       await (registration && unsubscribe(registration));
-    } else if (community.pushKey) {
+    } else if (pushKey()) {
       await renew(ring);
     } else {
       return; // the cluster has not answered yet, or sends nothing
@@ -153,10 +163,25 @@ async function turnOff() {
 
 // ------------------------------------------------------------ the switch
 
-const drawSwitch = problem => document.querySelector('[data-push]')?.draw(problem);
+/** @param {string} [problem] */
+function drawSwitch(problem) {
+  /** @type {(Element & {draw: (problem?: string) => void}) | null} */
+  const section = document.querySelector('[data-push]');
+  section?.draw(problem);
+}
+
+/** Brings the subscription up to date. After a failure, {@link keepAligned} tries again. */
+function realign() {
+  alignedFor = undefined;
+  keepAligned();
+}
 
 /** Creates the section of the settings. */
-export function pushSettings() {
+export function pushSettings({ withKinds = false } = {}) {
+  const kinds = h('fieldset', { class: 'stacked' }, h('legend', {}, t('Announcements, and also:')));
+  if (withKinds) {
+    groupsKnown().then(() => kinds.append(...kindChoices(realign)));
+  }
   const about = h('small', { id: 'push-about' });
   const status = h('p', { id: 'push-status', role: 'status' });
   const label = choice(
@@ -165,7 +190,7 @@ export function pushSettings() {
       role: 'switch',
       name: 'push',
       'aria-describedby': `${about.id} ${status.id}`,
-      onclick: event => section.ariaBusy && event.preventDefault(), // a disabled switch would lose the focus
+      onclick: (/** @type {Event} */ event) => section.ariaBusy && event.preventDefault(), // a disabled switch would lose the focus
       onchange: change,
     },
     t('Notify me on this device'),
@@ -178,8 +203,10 @@ export function pushSettings() {
     label,
     about,
     status,
+    withKinds && kinds,
   );
 
+  /** @param {string} words @param {unknown} [isProblem] */
   function tellReader(words, isProblem) {
     status.classList.toggle('problem', Boolean(isProblem));
     if (status.textContent !== words) {
@@ -196,14 +223,13 @@ export function pushSettings() {
     section.draw(problem);
   }
 
-  section.draw = problem => {
+  section.draw = (/** @type {string | undefined} */ problem) => {
     if (!section.ariaBusy) {
       const isBlocked = !obstacle() && Notification.permission === 'denied';
       input.checked = isWanted();
+      kinds.hidden = !input.checked;
       input.disabled = Boolean(obstacle()) && !input.checked;
-      about.textContent =
-        obstacle() ??
-        t('For messages, replies, mentions, likes, boosts, follows and announcements, also while this page is closed.');
+      about.textContent = obstacle() ?? t('For announcements, messages and more, also while this page is closed.');
       const isOn = input.checked && !obstacle() && alignedFor === token();
       tellReader(problem ?? (isBlocked ? BLOCKED : isOn ? t('On until you sign out here.') : ''), problem || isBlocked);
     }
@@ -224,8 +250,7 @@ if (isPossible) {
   onElsewhere('push.', () => drawSwitch());
   navigator.serviceWorker.addEventListener('message', ({ data }) => {
     if (data.type === 'unsubscribed') {
-      alignedFor = undefined;
-      keepAligned();
+      realign();
     } else {
       tell(data.type, data.address); // `pushed` or `open`
     }

@@ -1,25 +1,47 @@
 /** Shows notifications. Many likes of one post are one line: "bob, carol and 98 others like your post". */
-import { headline } from './announcement/unread.js';
-import { community, communityKnown, isOperator } from './community.js';
-import { h, icon } from './dom.js';
-import { followEdits } from './edits.js';
-import { Feed } from './feed.js';
-import { groupAddress } from './group/labels.js';
-import { groupNamed, groupsKnown, titleOf } from './group/memberships.js';
-import { list, rich, t } from './i18n/translate.js';
-import { inbox, markSeen } from './inbox.js';
-import { call, path, query } from './net.js';
-import { avatar, introduce, nameLabel, userLink } from './people.js';
-import { meetPosts, postElement } from './post/post.js';
-import { reportClosedText } from './report/notice.js';
-import { bus, me } from './session.js';
-import { dayOf, timeOf } from './text.js';
+import { headline } from '../announcement/unread.js';
+import { community, communityKnown, isOperator } from '../community.js';
+import { h, icon } from '../dom.js';
+import { followEdits } from '../edits.js';
+import { Feed } from '../feed.js';
+import { groupAddress } from '../group/labels.js';
+import { groupNamed, groupsKnown, titleOf } from '../group/memberships.js';
+import { list, rich, t } from '../i18n/translate.js';
+import { inbox, markSeen } from '../inbox.js';
+import { call, path, query } from '../net.js';
+import { avatar, introduce, nameLabel, userLink } from '../people.js';
+import { meetPosts, postElement } from '../post/post.js';
+import { reportClosedText } from '../report/notice.js';
+import { bus, me } from '../session.js';
+import { dayOf, timeOf } from '../text.js';
+
+/**
+ * The fields of parley.proto that this view reads. Each kind has only some of them.
+ *
+ * @typedef {object} Post
+ * @property {string} index
+ * @property {string} author
+ * @property {string} [text]
+ * @property {string} [warning]
+ * @property {boolean} [announcement]
+ * @property {string[]} [viewerReactions]
+ * @property {number} [likeCount]
+ * @property {number} [boostCount]
+ * @property {{description?: string}[]} [pictures]
+ * @property {{name: string}[]} [documents]
+ */
+/** @typedef {{kind: string, index: string, user: string, about: string, group: string, post: Post, rule?: number, time?: string}} Notice */
+/** @typedef {Notice & {users: Set<string>, draw?: () => void}} Line The newest notification of a line, and all its people. */
+/** @typedef {(Node | string)[]} Words */
 
 const NAMED_MAX = 3;
 const FACES_MAX = 7;
 
 /**
  * The kinds that are grouped into one line. Each has its sentence, and the name of its list of people.
+ *
+ * @type {Record<string, {icon: string, sentence: (values: {count: number, names: Words}) => Words,
+ *   number?: 'likeCount' | 'boostCount', reaction?: string, show?: string}>}
  */
 const GROUPED = {
   LIKED: {
@@ -43,7 +65,27 @@ const GROUPED = {
   },
 };
 
-/** The kinds that come from the community. Each returns its icon, the address that it opens, and its words. */
+/**
+ * The kinds that come in dozens when a class joins, with the sentence for several people.
+ *
+ * @type {Record<string, (count: number, group: string) => Words>}
+ */
+const ARRIVALS = {
+  WAITS: count => rich('{count, plural, one {# person asked to join} other {# people asked to join}}', { count }),
+  GROUP_REQUEST: (count, group) =>
+    rich('{count, plural, one {# person asked to join {group}} other {# people asked to join {group}}}', {
+      count,
+      group,
+    }),
+  GROUP_JOINED: (count, group) =>
+    rich('{count, plural, one {# person joined {group}} other {# people joined {group}}}', { count, group }),
+};
+
+/**
+ * The kinds that come from the community. Each returns its icon, the address that it opens, and its words.
+ *
+ * @type {Record<string, (notification: Notice) => [string, string, Words | string]>}
+ */
 const OFFICIAL = {
   WAITS: ({ user }) => ['you', '/community?show=decide', rich('{user} asked to join', { user: nameLabel(user) })],
   REPORTED: ({ user, about }) => [
@@ -69,6 +111,7 @@ const OFFICIAL = {
   MODERATED: notification => ['remove', '/community', deletionWords(notification)],
 };
 
+/** @param {Notice} notification */
 function deletionWords({ rule, group }) {
   if (group) {
     const values = { group: titleOf(groupNamed(group)), rule };
@@ -79,18 +122,27 @@ function deletionWords({ rule, group }) {
   if (!rule) {
     return t('An administrator deleted one of your posts');
   }
-  const text = community.rules?.[rule - 1];
+  const text = /** @type {{rules?: string[]}} */ (community).rules?.[rule - 1];
   return text
     ? rich('An administrator deleted one of your posts because of rule {rule}: “{text}”', { rule, text })
     : t('An administrator deleted one of your posts because of rule {rule}', { rule });
 }
 
-/** Returns the group of a notification. Follows are grouped by day. */
-function groupOf({ kind, index, post, time }) {
+/**
+ * Returns the key of a notification's line. Follows are grouped by day, and new arrivals apart from earlier ones. Someone
+ * whom an administrator has added keeps a line, because managers must notice that.
+ *
+ * @param {Notice} notification
+ * @param {boolean} isNew
+ */
+function groupOf({ kind, index, post, time, group, about }, isNew) {
+  if (kind in ARRIVALS && !about) {
+    return `${kind} ${group} ${isNew}`;
+  }
   return kind in GROUPED ? `${kind} ${post?.index ?? (time && dayOf(time))}` : index;
 }
 
-/** Returns "bob", "bob and carol", or "bob, carol and 98 others". */
+/** Returns "bob", "bob and carol", or "bob, carol and 98 others". @param {string[]} users @param {number} total @param {string} others */
 function names(users, total, others) {
   const parts = users.slice(0, total > NAMED_MAX ? NAMED_MAX - 1 : NAMED_MAX).map(userLink);
   if (total > parts.length) {
@@ -100,7 +152,7 @@ function names(users, total, others) {
   return list(parts);
 }
 
-/** Creates the line for a group. Its `draw` shows further users. */
+/** Creates the line for a group. Its `draw` shows further users. @param {Line} group @param {boolean} isNew */
 function groupElement(group, isNew) {
   const { kind, post, time } = group;
   const words = GROUPED[kind];
@@ -109,8 +161,8 @@ function groupElement(group, isNew) {
   const faces = h('div', { class: 'faces', 'aria-hidden': 'true' });
   group.draw = () => {
     const users = [...group.users];
-    const own = post?.viewerReactions?.includes(words.reaction) ? 1 : 0;
-    const total = Math.max(users.length, (post?.[words.number] ?? 0) - own);
+    const own = post?.viewerReactions?.includes(words.reaction ?? '') ? 1 : 0;
+    const total = Math.max(users.length, ((words.number && post?.[words.number]) ?? 0) - own);
     faces.replaceChildren(...users.slice(0, FACES_MAX).map(name => avatar(name)));
     const all = post ? `${address}?show=${words.show}` : `/@${me()}?show=followers`;
     people.replaceChildren(
@@ -128,15 +180,17 @@ function groupElement(group, isNew) {
   );
 }
 
+/** @param {Post} post */
 function excerptOf(post) {
   const element = h('p', { class: 'excerpt', dir: 'auto' });
   return followEdits(element, post, () => element.replaceChildren(post.warning || post.text || fileWords(post)));
 }
 
+/** @param {Post} post */
 const fileWords = ({ pictures = [], documents = [] }) =>
   documents[0]?.name ?? pictures.find(picture => picture.description)?.description ?? t('Picture');
 
-/** Returns the icon and the words above a post. */
+/** Returns the icon and the words above a post. @param {Notice} notification */
 function reasonFor({ kind, index, user: name, post }) {
   const user = userLink(name);
   if (post.announcement) {
@@ -148,6 +202,7 @@ function reasonFor({ kind, index, user: name, post }) {
   return ['reply', kind === 'REPLY' ? rich('{user} replied to you', { user }) : rich('{user} mentioned you', { user })];
 }
 
+/** @param {Notice} notification @param {boolean} isNew */
 function answerElement(notification, isNew) {
   const { kind, post } = notification;
   const [picture, words] = reasonFor(notification);
@@ -156,21 +211,28 @@ function answerElement(notification, isNew) {
   return postElement(post, { why, inThread: kind === 'REPLY', context });
 }
 
+/** @param {Line} notification @param {boolean} isNew */
 function officialElement(notification, isNew) {
-  const { kind, time } = notification;
+  const { kind, time, users, group } = notification;
   const [picture, href, words] = OFFICIAL[kind](notification);
+  const link = h('a', { href });
+  notification.draw = () => {
+    const sentence = users.size > 1 ? ARRIVALS[kind](users.size, titleOf(groupNamed(group))) : words;
+    link.replaceChildren(isNew ? unseenNew() : '', ...[sentence].flat());
+  };
+  notification.draw();
   return h(
     'article',
     { class: 'notice-row official', 'data-kind': kind, 'data-opens': href, tabindex: '-1' },
     h('span', { class: 'kind' }, icon(picture)),
-    h('header', {}, h('a', { href }, isNew && unseenNew(), words), time && timeOf(time)),
+    h('header', {}, link, time && timeOf(time)),
   );
 }
 
 /** Tells screen readers what others see by the colour. */
 const unseenNew = () => h('span', { class: 'unseen' }, t('New:'), ' ');
 
-/** The view of all notifications, or of `replies` and mentions only. */
+/** The view of all notifications, or of `replies` and mentions only. @param {{show?: string}} parameters */
 export function notificationsView({ show }) {
   const address = path`/v1/users/${me()}/notifications`;
   const kinds =
@@ -179,29 +241,30 @@ export function notificationsView({ show }) {
       : '&withPostAlerts=true&withReportResults=true&withAnnouncements=true';
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
   const place = h('div');
-  let feed;
-  let newest; // the list has all notifications of its kinds up to here
+  let ready = Promise.resolve();
+  let newest = 0; // the list has all notifications of its kinds up to here
 
   function start() {
     const groups = new Map();
-    let read;
+    let read = 0;
     newest = Number(inbox.newestIndex);
-    feed = new Feed({
+    const feed = new Feed({
       label: t('Notifications'),
       nothing: t('Nothing yet. You’ll see here who answers, mentions, likes or follows you.'),
-      render: group => {
+      render: (/** @type {Line} */ group) => {
         const isNew = Number(group.index) > read;
         const create = group.kind in GROUPED ? groupElement : group.kind in OFFICIAL ? officialElement : answerElement;
         const element = create(group, isNew);
         element.classList.toggle('new', isNew);
         return element;
       },
-      load: async ({ token }) => {
+      load: async (/** @type {{token?: string}} */ { token }) => {
         const plain = address + query({ pageSize: 100, pageToken: token });
         // Older hosts know no post alerts.
         const page = await call('GET', plain + kinds, { patience: Infinity, optional: show !== 'replies' }).catch(
           error => (error.outdated ? call('GET', plain, { patience: Infinity }) : Promise.reject(error)),
         );
+        /** @type {{notifications?: Notice[], nextPageToken?: string}} */
         const { notifications = [], nextPageToken } = page;
         const people = notifications
           .flatMap(({ user, about }) => [user, about])
@@ -219,19 +282,21 @@ export function notificationsView({ show }) {
         }
         const items = [];
         for (const one of notifications.filter(({ user, post }) => !(post?.announcement && user === me()))) {
-          const group = groups.get(groupOf(one));
+          const key = groupOf(one, Number(one.index) > read);
+          const group = groups.get(key);
           if (group) {
             group.users.add(one.user);
             group.draw?.();
           } else {
             items.push({ ...one, users: new Set([one.user]) });
-            groups.set(groupOf(one), items.at(-1));
+            groups.set(key, items.at(-1));
           }
         }
         return { items, next: nextPageToken };
       },
     });
     feed.start();
+    ready = Promise.resolve(feed.ready);
     place.replaceChildren(feed.element);
     drawFresh();
   }
@@ -246,18 +311,19 @@ export function notificationsView({ show }) {
 
   async function reveal() {
     start();
-    await feed.ready;
+    await ready;
     scrollTo({ top: 0, behavior: 'instant' });
     place.querySelector('article')?.focus({ preventScroll: true });
   }
 
+  /** @param {string} label @param {string} [value] */
   const tab = (label, value) =>
     h('a', { href: `/notifications${query({ show: value })}`, 'aria-current': show === value ? 'page' : null }, label);
   start();
   bus.addEventListener('inbox', drawFresh);
   return {
     title: t('Notifications'),
-    feed: { reveal, ready: feed.ready },
+    feed: { reveal, ready },
     element: h(
       'div',
       { class: 'feed' },

@@ -1,0 +1,168 @@
+package parley.frontend.v1.accounts;
+
+import com.google.common.collect.Lists;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import parley.frontend.call.Audience;
+import parley.frontend.error.ApiError;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.replicas.PublicProfile;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReplicaReader;
+import parley.frontend.v1.pages.PageSize;
+import parley.frontend.v1.pages.Pages;
+import parley.frontend.v1.pages.PostingPage;
+import parley.frontend.v1.pages.Profiles;
+import parley.frontend.v1.pages.ResumeToken;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.Rpc;
+import parley.frontend.v1.talks.TalkMapping;
+import parley.log.Command;
+import parley.log.Picture;
+import parley.log.PostingKind;
+import parley.proto.archive.DocumentFile;
+import parley.proto.archive.FindDocumentRequest;
+import parley.proto.archive.FormerMembersGrpc;
+import parley.proto.archive.Grant;
+import parley.proto.archive.ListRequest;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.ListMessagesResponse;
+import parley.proto.v1.ListPostsResponse;
+import parley.proto.v1.SignInRequest;
+import parley.proto.v1.User;
+
+/**
+ * Answers the internal service {@code FormerMembers}. Replicas refuse a former member as a reader,
+ * so it reads as the host, and only from the lists of that user's own posts and messages.
+ */
+public record FormerMemberMethods(Passwords passwords, Pages pages) {
+  private static final String NO_ROUTE = "";
+  private static final Reader HOST = Reader.HOST.withGroups().withMessages();
+
+  public static final List<Rpc<FormerMemberMethods>> CALLS =
+      Stream.of(
+              Rpc.of(
+                  FormerMembersGrpc.getAuthorizeMethod(), NO_ROUTE, FormerMemberMethods::authorize),
+              Rpc.of(
+                  FormerMembersGrpc.getListPostsMethod(), NO_ROUTE, FormerMemberMethods::listPosts),
+              Rpc.of(
+                  FormerMembersGrpc.getListMessagesMethod(),
+                  NO_ROUTE,
+                  FormerMemberMethods::listMessages),
+              Rpc.of(
+                  FormerMembersGrpc.getFindDocumentMethod(),
+                  NO_ROUTE,
+                  FormerMemberMethods::findDocument))
+          .map(rpc -> rpc.allow(Audience.ANYBODY))
+          .toList();
+
+  private Grant authorize(Call call, SignInRequest request) {
+    String name = call.user("name", request.getName()).name();
+    Passwords.checkGiven("password", request.getPassword());
+    PrivateAccount account =
+        passwords.verify(call, name, request.getPassword()).orElseThrow(() -> SignInMethods.WRONG);
+    requireEnded(call, account);
+    User user =
+        Profiles.encode(call.profile(HOST, name, "").orElseThrow(() -> SignInMethods.WRONG));
+    User.Builder own =
+        User.newBuilder()
+            .setName(name)
+            .setDisplayName(user.getDisplayName())
+            .setAbout(user.getAbout());
+    if (user.hasPicture()) {
+      own.setPicture(user.getPicture());
+    }
+    return Grant.newBuilder()
+        .setProfile(own)
+        .setPasswordVersion(account.password().hashCode())
+        .build();
+  }
+
+  private static void requireEnded(Call call, PrivateAccount account) {
+    if (!account.membershipEnded()) {
+      SignInMethods.refuseSuspended(call, account);
+      throw new ApiError(
+          ErrorReason.SIGN_IN_REQUIRED,
+          "only former members download with a password: sign in, and send the token");
+    }
+  }
+
+  /** Returns the user's id. Fails if the grant is void. */
+  private static int check(Call call, Grant grant) {
+    call.sync();
+    PrivateAccount account =
+        call.account(grant.getProfile().getName())
+            .filter(found -> found.password().hashCode() == grant.getPasswordVersion())
+            .orElseThrow(() -> SignInMethods.WRONG);
+    requireEnded(call, account);
+    return account.id();
+  }
+
+  private ListPostsResponse listPosts(Call call, ListRequest request) {
+    int author = check(call, request.getGrant());
+    Pages.Postings page =
+        read(
+            call,
+            request,
+            List.of(PostingKind.POSTS.key(author), PostingKind.groupPosts(author)),
+            Command.Post.class);
+    return ListPostsResponse.newBuilder()
+        .addAllPosts(PostingPage.posts(page.entries()))
+        .setNextPageToken(page.nextPageToken())
+        .build();
+  }
+
+  private ListMessagesResponse listMessages(Call call, ListRequest request) {
+    int author = check(call, request.getGrant());
+    Pages.Postings page =
+        read(call, request, List.of(PostingKind.SENT.key(author)), Command.TalkMessage.class);
+    Set<String> visible = visibleRecipients(call, request.getGrant().getProfile().getName(), page);
+    var response = ListMessagesResponse.newBuilder().setNextPageToken(page.nextPageToken());
+    for (PostingPage.Posting sent : page.entries()) {
+      response.addMessages(
+          TalkMapping.encode(
+              sent.index(), (Command.InTalk) sent.command(), name -> !visible.contains(name)));
+    }
+    return response.build();
+  }
+
+  /** Leaves out deleted users, and those who block the author. */
+  private static Set<String> visibleRecipients(Call call, String author, Pages.Postings page) {
+    List<String> names =
+        page.entries().stream()
+            .flatMap(sent -> ((Command.InTalk) sent.command()).others().stream())
+            .distinct()
+            .toList();
+    return Lists.partition(names, ReplicaReader.PROFILES_MAX).stream()
+        .flatMap(batch -> call.profiles(Reader.HOST, batch, List.of(), author).stream())
+        .map(PublicProfile::name)
+        .collect(Collectors.toSet());
+  }
+
+  private Pages.Postings read(
+      Call call, ListRequest request, List<Long> lists, Class<? extends Command> kind) {
+    var selection =
+        new PostingPage.Selection(
+            lists,
+            HOST,
+            posting -> kind.isInstance(posting.command()),
+            PageSize.of(request.getPageSize()),
+            PageSize.BYTES_MAX);
+    return pages.postings(
+        call, selection, pages.range(call, ResumeToken.POSTS, request.getPageToken()), List.of());
+  }
+
+  private DocumentFile findDocument(Call call, FindDocumentRequest request) {
+    check(call, request.getGrant());
+    return call.commands(HOST, List.of(request.getIndex())).values().stream()
+        .filter(command -> command.user().equals(request.getGrant().getProfile().getName()))
+        .flatMap(command -> Picture.shownBy(command).stream())
+        .filter(Picture::document)
+        .skip(request.getPosition())
+        .map(document -> DocumentFile.newBuilder().setFile(document.name()).build())
+        .findFirst()
+        .orElse(DocumentFile.getDefaultInstance());
+  }
+}

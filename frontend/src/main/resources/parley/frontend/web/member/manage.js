@@ -1,0 +1,309 @@
+/** The dialogs in which administrators act on one person. */
+import { community, isClosed, refreshCommunity } from '../community.js';
+import { ask, choice, h, openDialog, say } from '../dom.js';
+import { rich, t } from '../i18n/translate.js';
+import { linksForMany, linkWords, withdraw } from '../invitation/list.js';
+import { passwordLink } from '../invitation/passwords.js';
+import { ruleField, ticked } from '../moderation.js';
+import { call, path, query, unlessGone } from '../net.js';
+import { displayName, meet, nameLabel } from '../people.js';
+import { me, tell } from '../session.js';
+
+/** @typedef {import('./roster.js').Member} Member */
+/** @typedef {Record<string, string>} Values */
+/** @typedef {[label: string, act: (user: Member) => Promise<unknown>, success?: string]} Action */
+
+/** @type {Record<string, string>} */
+const STANDINGS = { ADMINISTRATOR: t('administrator'), SUSPENDED: t('suspended'), WAITING: t('waiting') };
+
+/** @param {Values} values */
+const ruleIn = values => Number(values.rule ?? 0);
+
+/**
+ * Changes a person in the cluster and in `user`.
+ *
+ * @param {Member} user
+ * @param {'standing' | 'staff'} part
+ * @param {object} body
+ */
+async function change(user, part, body) {
+  const changed = await call('PUT', path`/v1/users/${user.name}/${part}`, { body, optional: true });
+  const { standing, membershipEnded, staff } = changed;
+  Object.assign(user, { standing, membershipEnded, staff });
+  meet([changed]);
+}
+
+/** @param {Member} user @param {string} standing @param {number} [rule] */
+export async function setStanding(user, standing, rule) {
+  await change(user, 'standing', { standing, rule });
+  refreshCommunity();
+}
+
+/** @param {Member} user */
+export const endMembership = user => change(user, 'standing', { standing: 'SUSPENDED', membershipEnded: true });
+
+/** @param {Member} user @param {boolean} staff */
+export const setStaff = (user, staff) => change(user, 'staff', { staff });
+
+/** Shows how a person could come back under another name. The links that it lists have a box to withdraw them. */
+export async function waysBack() {
+  if (/** @type {{joiners?: string}} */ (community).joiners === 'EVERYBODY') {
+    return h('p', { class: 'caution' }, t('Everybody can sign up here, so they can come back under another name.'));
+  }
+  const links = await linksForMany();
+  return (
+    links.length > 0 &&
+    h(
+      'fieldset',
+      { class: 'stacked caution' },
+      h('legend', {}, t('These links could let them back in under another name. Withdraw:')),
+      links.map(link =>
+        choice({ type: 'checkbox', name: `link-${link.index}`, value: link.index }, ...linkWords(link)),
+      ),
+    )
+  );
+}
+
+/** @param {Values} values */
+export async function withdrawChosen(values) {
+  for (const index of ticked(values, 'link-')) {
+    await withdraw(index);
+  }
+}
+
+const LOSES_LINKS = t('All links that they made stop working.');
+
+/** @param {Member} user */
+async function suspend(user) {
+  return ask(
+    rich('Suspend {name}?', { name: nameLabel(user.name) }),
+    [
+      h(
+        'p',
+        {},
+        t(
+          'They’re signed out everywhere, and can’t sign in until an administrator ends the suspension. Their posts stay.',
+        ),
+        !isClosed() && [' ', t('They can still read, as everybody can.')],
+        user.standing === 'ADMINISTRATOR' && [' ', t('They’re no longer an administrator.'), ' ', LOSES_LINKS],
+      ),
+      ruleField(t('They see the rule when they try to sign in.')),
+      await waysBack(),
+    ],
+    t('Suspend'),
+    async (/** @type {Values} */ values) => {
+      await withdrawChosen(values);
+      await setStanding(user, 'SUSPENDED', ruleIn(values));
+    },
+  );
+}
+
+/** @param {Member} user */
+function endSuspension(user) {
+  const effect = h('p', {}, t('They can sign in and post again.'));
+  const title = rich('End the suspension of {name}?', { name: nameLabel(user.name) });
+  return ask(title, [effect], t('End suspension'), () => setStanding(user, 'MEMBER'), 'primary');
+}
+
+/** Explains the end of a membership. */
+export const endingEffect = () =>
+  h(
+    'p',
+    {},
+    t(
+      'Former members can’t sign in, but can download their own writing with their password. Their posts stay. You can undo this.',
+    ),
+    !isClosed() && [' ', t('They can still read, as everybody can.')],
+  );
+
+/** @param {Member} user */
+async function askToEnd(user) {
+  const title = rich('End the membership of {name}?', { name: nameLabel(user.name) });
+  return ask(title, [endingEffect(), await waysBack()], t('End membership'), async (/** @type {Values} */ values) => {
+    await withdrawChosen(values);
+    await endMembership(user);
+    refreshCommunity();
+  });
+}
+
+/** @param {Member} user */
+function readmit(user) {
+  const effect = h('p', {}, t('They can sign in and post again.'));
+  return ask(nameLabel(user.name), [effect], t('Restore membership'), () => setStanding(user, 'MEMBER'), 'primary');
+}
+
+/** @param {Member} user */
+const staffLabel = user => (user.staff ? t('Remove from staff') : t('Mark as staff'));
+
+/** @param {Member} user */
+function switchStaff(user) {
+  const effect = user.staff
+    ? [t('They stay a member.'), user.standing !== 'ADMINISTRATOR' && ` ${LOSES_LINKS}`]
+    : t(
+        'Staff have a badge, and can invite people to the groups that they manage. They get no administrator’s rights.',
+      );
+  const act = () => setStaff(user, !user.staff).then(refreshCommunity);
+  return ask(nameLabel(user.name), [h('p', {}, effect)], staffLabel(user), act, 'primary');
+}
+
+/** @param {Member} user */
+function promote(user) {
+  const effect = h(
+    'p',
+    {},
+    t('Administrators let people in, read reports, and delete posts and accounts.'),
+    ' ',
+    t('They can take over a member’s account with a link for a new password. They can also suspend you.'),
+  );
+  const title = rich('Make {name} an administrator?', { name: nameLabel(user.name) });
+  return ask(title, [effect], t('Make administrator'), () => setStanding(user, 'ADMINISTRATOR'), 'primary');
+}
+
+/** @param {Member} user */
+function demote(user) {
+  const effect = h('p', {}, t('They stay a member.'), ' ', LOSES_LINKS);
+  const title = rich('Remove {name} as administrator?', { name: nameLabel(user.name) });
+  return ask(title, [effect], t('Remove'), () => setStanding(user, 'MEMBER'));
+}
+
+/** @param {Member} user */
+function clearProfile(user) {
+  return ask(
+    rich('Clear the profile of {name}?', { name: nameLabel(user.name) }),
+    [h('p', {}, t('This deletes their display name, bio and picture. It can’t be undone.')), ruleField()],
+    t('Clear profile'),
+    async (/** @type {Values} */ values) => {
+      const body = { displayName: '', about: '', picture: '0', rule: ruleIn(values) };
+      await call('PATCH', path`/v1/users/${user.name}`, { body });
+      meet([Object.assign(user, { displayName: '', about: '', picture: undefined })]);
+    },
+  );
+}
+
+/** Deletes another person's account, or declines a request to join. Returns whether the account is gone. @param {Member} user */
+export async function removeAccount(user) {
+  // Another administrator may have let the person in. Declining would then delete a member.
+  const now = await unlessGone(call('GET', path`/v1/users/${user.name}`));
+  const waits = (now ?? user).standing === 'WAITING';
+  const name = nameLabel(user.name);
+  return ask(
+    waits ? rich('Decline the request of {name}?', { name }) : rich('Delete the account of {name}?', { name }),
+    [
+      h(
+        'p',
+        {},
+        waits
+          ? t('This deletes the account. The username is free again, so they can ask once more.')
+          : t(
+              'This deletes the account and all its posts. Open reports stay. It can’t be undone, and no one can use this username again.',
+            ),
+      ),
+      ruleField(),
+      !waits && (await waysBack()),
+    ],
+    waits ? t('Decline') : t('Delete account'),
+    async (/** @type {Values} */ values) => {
+      await withdrawChosen(values);
+      await unlessGone(call('DELETE', path`/v1/users/${user.name}` + query({ rule: values.rule })));
+      user.isRemoved = true;
+      refreshCommunity();
+    },
+  );
+}
+
+/** Returns what an administrator can do to this person: a label, a function, and the words for its success. @param {Member} user */
+function actionsFor(user) {
+  const { standing = '', hasPassword, membershipEnded } = user;
+  const isMember = !(standing in STANDINGS);
+  const isAdministrator = standing === 'ADMINISTRATOR';
+  const isActive = hasPassword && (isMember || isAdministrator);
+  const isSuspended = standing === 'SUSPENDED' && !membershipEnded;
+  /** @type {Record<string, Action | false | undefined>} */
+  const actions = {
+    staff: isActive && [staffLabel(user), switchStaff, t('The role was changed.')],
+    approve: standing === 'WAITING' && [
+      t('Approve'),
+      user => setStanding(user, 'MEMBER').then(() => true),
+      t('Approved'),
+    ],
+    readmit: membershipEnded && [t('Restore membership'), readmit, t('They can sign in and post again.')],
+    'end-membership': (isActive || isSuspended) && [t('End membership'), askToEnd, t('Membership ended')],
+    suspend: (isActive || membershipEnded) && [t('Suspend'), suspend, t('status|Suspended')],
+    'end-suspension': isSuspended && [t('End suspension'), endSuspension, t('Suspension ended')],
+    promote: hasPassword && isMember && [t('Make administrator'), promote, t('Made administrator')],
+    demote: isAdministrator && [t('Remove as administrator'), demote, t('Removed as administrator')],
+    'password-link': !isAdministrator && [t('Link for a new password'), passwordLink],
+    'clear-profile': [t('Clear profile'), clearProfile, t('Profile cleared')],
+    'remove-account': [t('Delete account'), removeAccount, t('Account deleted')],
+  };
+  const isAllowed = (/** @type {string} */ name) => user.name !== me() || name === 'staff';
+  return new Map(
+    Object.entries(actions).flatMap(([name, action]) => (action && isAllowed(name) ? [[name, action]] : [])),
+  );
+}
+
+/** These stand apart, in order of severity. */
+const DESTRUCTIVE = ['demote', 'clear-profile', 'end-membership', 'suspend', 'remove-account'];
+
+/** @param {string} name */
+async function manage(name) {
+  const user = await call('GET', path`/v1/users/${name}`);
+  const actions = actionsFor(user);
+  meet([user]);
+  /** @param {string} value @param {string} [look] */
+  const button = (value, look) => h('button', { value, class: look, 'data-action': value }, actions.get(value)?.[0]);
+  const ordinary = [...actions.keys()].filter(value => !DESTRUCTIVE.includes(value)).map(value => button(value));
+  const destructive = DESTRUCTIVE.filter(value => actions.has(value)).map(value => button(value, 'danger'));
+  const { closed } = openDialog(
+    t('Manage {name}', { name: displayName(name) }),
+    h('h2', {}, rich('Manage {name}', { name: nameLabel(name) })),
+    !user.hasPassword
+      ? h('p', { class: 'muted' }, t('A name without a password can’t be suspended, or be an administrator.'))
+      : '',
+    h(
+      'form',
+      { method: 'dialog', class: 'menu' },
+      ordinary,
+      destructive.length > 0 &&
+        h('fieldset', { class: 'menu destructive' }, h('legend', {}, t('Restrict or delete')), destructive),
+      h('button', { value: '', class: 'link' }, t('Cancel')),
+    ),
+  );
+  const [, act, success] = actions.get(await closed) ?? [];
+  if ((await act?.(user)) && success) {
+    say(success);
+    return user;
+  }
+}
+
+/**
+ * Creates the button that leads to all that an administrator can do to a person. Administrators can only mark
+ * themselves as staff.
+ *
+ * @param {string} name
+ * @param {(user: Member) => void} changed gets the person after a change
+ * @param {{label?: (Node | string)[], look?: string}} [options] a label must name the person
+ */
+export function manageButton(name, changed, { label, look = '' } = {}) {
+  const onclick = async () => {
+    const user = await manage(name).catch(error => say(error.message));
+    if (user) {
+      tell('outdated');
+      changed(user);
+    }
+  };
+  const attributes = {
+    class: `for-administrators ${look}`,
+    'data-manage': name,
+    onclick,
+  };
+  // Voice control needs the visible text within the accessible name, in every language.
+  const content = label ?? [t('Manage'), h('span', { class: 'unseen' }, ' ', nameLabel(name))];
+  return h('button', attributes, content);
+}
+
+/** Creates a tag for any standing but that of a plain member. @param {Member} user */
+export const standingTag = ({ standing = '', membershipEnded }) =>
+  membershipEnded
+    ? h('span', { class: 'tag', 'data-standing': 'FORMER' }, t('Membership ended'))
+    : standing in STANDINGS && h('span', { class: 'tag', 'data-standing': standing }, STANDINGS[standing]);

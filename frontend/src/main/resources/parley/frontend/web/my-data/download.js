@@ -1,0 +1,62 @@
+/** Downloads the archive of a member, or of a former member. */
+import { form, h, say } from '../dom.js';
+import { language, t } from '../i18n/translate.js';
+import { call, cluster, fileAddress, path, Refused } from '../net.js';
+import { me, token } from '../session.js';
+
+const FRAME = 'archive-download';
+
+/** The error of a proxy or of another host cannot be read. @param {HTMLIFrameElement} frame */
+function errorIn(frame) {
+  try {
+    return new Refused(0, JSON.parse(frame.contentDocument?.querySelector('pre')?.textContent ?? '')).message;
+  } catch {
+    return t('The download couldn’t start. Please try again in a few minutes.');
+  }
+}
+
+/**
+ * Submits a form, so that the browser streams the archive to disk, and secrets stay out of the URL. The form's
+ * target is a hidden frame, which loads a document only if the host answers with an error.
+ *
+ * @param {string} user
+ * @param {Record<string, string>} credentials
+ * @param {(message: string) => void} report
+ */
+function submit(user, credentials, report) {
+  const fields = { ...credentials, language, time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone };
+  document.getElementById(FRAME)?.remove();
+  const frame = h('iframe', { id: FRAME, name: FRAME, hidden: true });
+  const request = h(
+    'form',
+    { method: 'post', action: fileAddress(path`/v1/users/${user}/archive`), target: FRAME },
+    Object.entries(fields).map(([name, value]) => h('input', { type: 'hidden', name, value })),
+  );
+  document.body.append(frame, request);
+  frame.addEventListener('load', () => frame.contentDocument?.URL !== 'about:blank' && report(errorIn(frame)));
+  request.submit();
+  request.remove();
+  report(t('Your archive will appear in your browser’s downloads.'));
+}
+
+/** Downloads the reader's archive. @param {(message: string) => void} report shows the result */
+export async function downloadArchive(report) {
+  await call('GET', path`/v1/users/${me()}/tokens`); // finds a host that answers, and notices an ended session
+  submit(me(), { access_token: token() }, report);
+}
+
+/**
+ * Creates the form with which a former member downloads her own writing.
+ *
+ * @param {string} name
+ * @param {string} password stays in memory only as long as the form does
+ */
+export const formerMemberForm = (name, password) =>
+  form(
+    [h('p', {}, t('You can still download your posts, the messages that you sent, and their files.'))],
+    t('Download my data'),
+    async () => {
+      await cluster(); // finds a host that answers
+      submit(name, { password }, say);
+    },
+  );
