@@ -173,7 +173,7 @@ final class EvaluationMain implements Callable<Integer> {
     for (String name : chosen) {
       report.say("%s", name);
       if (name.equals(OPENING)) {
-        report.add(OPENING, PageLoad.run(home, Optional.ofNullable(baseline)));
+        report.add(OPENING, PageLoad.run(home, Optional.ofNullable(baseline), report.progress()));
         continue;
       }
       if (name.equals(FAULTS)) {

@@ -14,7 +14,6 @@ import org.openqa.selenium.remote.CommandExecutor;
 import org.openqa.selenium.remote.DriverCommand;
 import org.openqa.selenium.remote.Response;
 import org.openqa.selenium.remote.SessionId;
-import org.shredzone.acme4j.toolbox.JSON;
 
 /**
  * Sends Selenium's commands to Firefox's own automation port, because Debian has no geckodriver.

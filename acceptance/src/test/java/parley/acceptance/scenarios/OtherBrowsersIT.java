@@ -80,10 +80,9 @@ class OtherBrowsersIT {
       signUp(origin, "teacher");
       driver.get(origin);
       click("[data-action=write]");
-      type("[data-composer] textarea", "See https://example.org/trip, @tea");
-      click("[role=option]");
+      type("[data-composer] textarea", "See https://example.org/trip");
       click("[data-action=post]");
-      await("main [data-post] .text a[href='https://example.org/trip'] ~ a[href='/@teacher']");
+      await("main [data-post] .text a[href='https://example.org/trip'] ");
       driver.get(origin + "/settings");
       click("[data-action=sign-out]");
       await("body:not(.signed-in) main");
@@ -96,9 +95,10 @@ class OtherBrowsersIT {
       click("main [data-action=like]");
       await("main [data-action=like][aria-pressed=true]");
       click("main [data-action=reply]");
-      type("[data-composer] textarea", "We are coming");
-      click("[data-action=post]");
-      awaitText("main [data-post] .text", "We are coming");
+      type("[data-answer] textarea", "We are coming, @tea");
+      click("[role=option]");
+      click("[data-action=answer]");
+      awaitText("main [data-post] .text", "We are coming, @teacher");
       driver.get(origin + "/messages/new?to=teacher");
       type("main textarea", "Ben is ill" + Keys.ENTER);
       awaitText("main .message:not([data-state]) .text", "Ben is ill");

@@ -25,7 +25,7 @@ import parley.frontend.i18n.Text;
 
 /**
  * Serves the page's files, which are next to this class. Browsers cache those in the folder of
- * {@link PageAssets} forever, and revalidate all others.
+ * {@link PageAssets} forever, icons for a day, and revalidate all others.
  */
 final class StaticFiles {
   private static final Map<String, String> TYPES =
@@ -146,7 +146,7 @@ final class StaticFiles {
             : whole(file, request);
     return answer
         .with("etag", file.tag)
-        .with("cache-control", "no-cache")
+        .with("cache-control", file.type.startsWith("image/") ? "max-age=86400" : "no-cache")
         .with("vary", "accept-encoding");
   }
 

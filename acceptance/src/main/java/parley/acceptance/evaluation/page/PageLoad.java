@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import parley.acceptance.cluster.CommandRun;
 import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.Progress;
 import parley.acceptance.cluster.Table;
 import parley.acceptance.evaluation.page.PhoneBrowser.Visit;
 import parley.client.ServerAddress;
@@ -42,16 +43,21 @@ public final class PageLoad {
           "all requests",
           "all kB");
 
-  private PageLoad() {}
+  private final Progress progress;
+
+  private PageLoad(Progress progress) {
+    this.progress = progress;
+  }
 
   /** Measures each built Parley on a new single host. Needs Chromium and OpenSSL. */
-  public static Table run(Path home, Optional<Path> baseline)
+  public static Table run(Path home, Optional<Path> baseline, Progress progress)
       throws IOException, InterruptedException {
-    PageLoad load = new PageLoad();
+    PageLoad load = new PageLoad(progress);
+    load.measureBuild("this", home, List.of("https", "http"));
     if (baseline.isPresent()) {
       load.measureBuild("baseline", baseline.get(), List.of("https"));
     }
-    load.measureBuild("this", home, List.of("https", "http"));
+
     return load.table;
   }
 
@@ -71,7 +77,6 @@ public final class PageLoad {
           host.conf().resolve("parley.conf"),
           List.of(
               "https.port=" + HTTPS_PORT,
-              "https.listen=" + host.address(1),
               "web.plaintext=yes",
               "tls.certificate=" + folder.resolve("certificate.pem"),
               "tls.key=" + folder.resolve("key.pem")),
@@ -90,6 +95,9 @@ public final class PageLoad {
           for (int i = 0; i < REPETITIONS; i++) {
             first.add(browser.visit(session, true));
             later.add(browser.visit(session, false));
+            progress.say(
+                "%s, %s: first %.2f s, later %.2f s",
+                build, scheme, first.get(i).seconds(), later.get(i).seconds());
           }
           List<Long> requestsMs = browser.finish();
           addRow(build, scheme, "first", first, requestsMs);

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.shredzone.acme4j.toolbox.JSON;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.failover.Chromium;
 import parley.acceptance.failover.ClientProcess;

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.shredzone.acme4j.toolbox.JSON;
 import parley.client.ServerAddress;
 
 /** Fills an empty host with a class of 12 members, 60 posts and an announcement. */
@@ -66,7 +65,15 @@ final class School {
           "/v1/groups/class/posts",
           Map.of(
               "post",
-              Map.of("author", author, "text", String.join(" ", words), "announce", i == POSTS)));
+              Map.of(
+                  "author",
+                  author,
+                  "text",
+                  String.join(" ", words),
+                  "requestId",
+                  "post" + i,
+                  "announce",
+                  i == POSTS)));
     }
     return JSON.writeValueAsString(Map.of("name", "member1", "token", tokens.get("member1")));
   }
