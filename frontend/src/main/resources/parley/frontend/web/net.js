@@ -3,6 +3,8 @@
  *
  * The page learns all hosts' addresses in good times, and stores them. So it needs no help when its own host does not
  * answer. Every call of the interface may be repeated, at any host.
+ *
+ * Requests keep the default `credentials`, although the API reads no cookie: "omit" would open a second connection.
  */
 import { explain } from './i18n/errors.js';
 import { t } from './i18n/translate.js';
@@ -203,7 +205,6 @@ export async function call(
           ...(key && { 'Idempotency-Key': key }),
         }),
         body: body && JSON.stringify(body),
-        credentials: 'omit',
         cache: 'no-store',
         signal,
       });
@@ -438,7 +439,6 @@ export function watch(eventsPath, { cursor, ...parameters }, { event: take, lost
     const late = setTimeout(giveUp, timeouts < 2 ? ANSWER_MS : BUSY_ANSWER_MS);
     const response = await fetch(base + eventsPath + query({ ...parameters, ...more, cursor }), {
       headers: headers(base, { Accept: 'text/event-stream' }),
-      credentials: 'omit',
       cache: 'no-store',
       signal: controller.signal,
     }).finally(() => clearTimeout(late));

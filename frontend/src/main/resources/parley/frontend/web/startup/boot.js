@@ -38,7 +38,6 @@ const prefetch = (path, token) =>
   fetch(location.origin + path, {
     method: 'GET',
     headers: token ? { Authorization: `Bearer ${token}`, 'Parley-Features': 'groups' } : {},
-    credentials: 'omit',
     cache: 'no-store',
     signal: AbortSignal.timeout(ANSWER_MS),
   })
