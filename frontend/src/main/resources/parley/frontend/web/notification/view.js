@@ -4,6 +4,7 @@ import { community, communityKnown, isOperator } from '../community.js';
 import { h, icon } from '../dom.js';
 import { followEdits } from '../edits.js';
 import { Feed } from '../feed.js';
+import { addedElement, addsReader } from '../group/added.js';
 import { groupAddress } from '../group/labels.js';
 import { groupNamed, groupsKnown, titleOf } from '../group/memberships.js';
 import { list, rich, t } from '../i18n/translate.js';
@@ -254,7 +255,7 @@ export function notificationsView({ show }) {
       render: (/** @type {Line} */ group) => {
         const isNew = Number(group.index) > read;
         const create = group.kind in GROUPED ? groupElement : group.kind in OFFICIAL ? officialElement : answerElement;
-        const element = create(group, isNew);
+        const element = (addsReader(group) ? addedElement : create)(group, isNew);
         element.classList.toggle('new', isNew);
         return element;
       },
