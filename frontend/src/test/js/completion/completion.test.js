@@ -130,7 +130,7 @@ test('names and initials follow a new display name, which earns no badge', async
   meet([BEN]);
   assert.deepEqual(
     shown.map(each => each.textContent),
-    ['F', `${BEN.displayName} @ben`],
+    ['FW', `${BEN.displayName} @ben`],
   );
   assert.equal(body.querySelector('[data-badge]'), null);
 });

@@ -109,7 +109,7 @@ interface Ringing extends Operated {
             pupil.run("return localStorage.subscribed") == null
                 && pupil.runAsync(NOTIFICATIONS).equals(List.of()));
 
-    pupil.click("#you");
+    pupil.click("#navigation a[href='/login']");
     pupil.type("main [name=name]", "pupil" + Keys.TAB + Communities.PASSWORD + Keys.ENTER);
     pupil.awaitShown("Nothing here yet.");
     assertThat(pupil.run("return document.body.innerText").toString()).doesNotContain(CLOSED);

@@ -79,6 +79,7 @@ class CallErrorTest {
       ListUsers          | query                | query: 'a\\nb'
       ListUsers          | viewer               | viewer: 'x{65}'
       ListUsers          | group                | group: 'x{65}'
+      ListPosts          | author_id            | author_id: -1                         | the author_id is -1; ids start at 1
       ListUsers          | page_size            | page_size: -1                         | the page_size is -1; use 0 to 1000
       ListUsers          | page_size            | page_size: 1001                       | the page_size is 1001; use 0 to 1000
       ListUsers          | page_token           | page_token: 'x'                       | the page_token 'x' is not valid: use one from a response

@@ -7,6 +7,7 @@ import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
 import parley.frontend.call.PendingCall;
 import parley.frontend.call.UnaryCall;
 import parley.frontend.replicas.PostQuery;
@@ -69,6 +70,9 @@ public record TimelineMethods(
 
   void listPosts(UnaryCall<?, ListPostsResponse> call, ListPostsRequest request) {
     long id = request.getAuthor().isEmpty() ? request.getAuthorId() : 0;
+    if (id < 0) {
+      throw new InvalidInput("author_id", "the author_id is %d; ids start at 1".formatted(id));
+    }
     NamedUser author =
         id == 0
             ? NamedUser.checked(services.rules(), "author", request.getAuthor())
