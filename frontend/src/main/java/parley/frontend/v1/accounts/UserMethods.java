@@ -184,6 +184,9 @@ public record UserMethods(Pages pages) {
   private ListUsersResponse list(Call call, ListUsersRequest request) {
     int size = PageSize.of(request.getPageSize());
     call.rules().checkLabel("query", request.getQuery());
+    if (!request.getGroup().isEmpty()) {
+      call.rules().checkAsked("group", request.getGroup());
+    }
     Viewer.check(call.rules(), request.getViewer());
     Optional<Standing> standing = Standings.read(request.getStanding());
     long from = pages.resume(call, ResumeToken.USERS, request.getPageToken());
