@@ -199,8 +199,7 @@ class UpgradeIT {
               penfriends.requireNoGroupsYet(2);
             }
             if (release.format() < EntryCodec.STAFF_FORMAT) {
-              assertThat(asOperator("community", "--posters", "staff").errors())
-                  .as("at a host of the old release")
+              assertThat(asOperator(2, "community", "--posters", "staff").errors())
                   .contains("not all hosts run this release yet");
             }
             if (release.format() < EntryCodec.FORMAT) {
@@ -252,10 +251,15 @@ class UpgradeIT {
   }
 
   private CommandRun.Result asOperator(String... arguments) throws Exception {
+    return asOperator(1, arguments);
+  }
+
+  private CommandRun.Result asOperator(int host, String... arguments) throws Exception {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(
-        List.of("--server", hosts.frontend(1).toString(), "--data", hosts.data(1).toString()));
-    return hosts.scriptOn(1, "parley", all.toArray(String[]::new)).await(COMMAND_TIMEOUT);
+        List.of(
+            "--server", hosts.frontend(host).toString(), "--data", hosts.data(host).toString()));
+    return hosts.scriptOn(host, "parley", all.toArray(String[]::new)).await(COMMAND_TIMEOUT);
   }
 
   private static byte[] square() throws IOException {

@@ -66,7 +66,8 @@ class CommunityMethodsTest {
   }
 
   private static Message community(String text) {
-    return ParleyClient.message(Community.newBuilder(), text);
+    return ParleyClient.message(
+        Community.newBuilder().setOnlyStaffCreateGroups(false).setOnlyStaffStartPosts(false), text);
   }
 
   @Test

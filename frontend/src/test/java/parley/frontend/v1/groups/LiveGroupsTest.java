@@ -162,6 +162,7 @@ class LiveGroupsTest {
 
   @Test
   void laggingFrontendDeliversNothingFromAfterTheRemoval() {
+    bea.clearNotifications();
     store.follow("bea", "ann");
     Classmate remote = bea.at(3);
     WatchStream open = remote.watch("with_boosts: true with_inbox: true with_announcements: true");
