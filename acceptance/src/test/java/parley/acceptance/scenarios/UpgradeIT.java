@@ -222,7 +222,7 @@ class UpgradeIT {
     asOperator("community", "--posters", "staff").orThrow();
     assertThat(
             hosts
-                .script("parley", "post", "ann", "refused", "--server", hosts.frontends())
+                .script("parley", "post", "--server", hosts.frontends(), "ann", "refused")
                 .await(COMMAND_TIMEOUT)
                 .errors())
         .as("by the old command")
