@@ -2,10 +2,8 @@ package parley.frontend.web;
 
 import com.google.common.base.Suppliers;
 import com.google.common.io.Resources;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
-import java.util.zip.GZIPOutputStream;
+import java.util.zip.Deflater;
 import parley.common.PictureFormats;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
@@ -151,7 +149,7 @@ final class StaticFiles {
   }
 
   private static Response whole(Content file, Request request) {
-    boolean zips = request.header("accept-encoding").orElse("").contains("gzip");
+    boolean zips = Compression.isAccepted(request);
     Response whole = Response.of(file.type, zips ? file.zipped : file.plain);
     return zips ? whole.with("content-encoding", "gzip") : whole;
   }
@@ -223,15 +221,10 @@ final class StaticFiles {
     if (plain == null) {
       return null;
     }
-    ByteArrayOutputStream zipped = new ByteArrayOutputStream();
-    try (OutputStream zip = new GZIPOutputStream(zipped)) {
-      zip.write(plain);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot compress " + version.path, e);
-    }
+    byte[] zipped = Compression.gzip(plain, Deflater.DEFAULT_COMPRESSION);
     CRC32 sum = new CRC32();
     sum.update(plain);
     return new Content(
-        type, plain, zipped.toByteArray(), "W/\"%08x-%x\"".formatted(sum.getValue(), plain.length));
+        type, plain, zipped, "W/\"%08x-%x\"".formatted(sum.getValue(), plain.length));
   }
 }
