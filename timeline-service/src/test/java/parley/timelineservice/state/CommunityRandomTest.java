@@ -30,7 +30,7 @@ class CommunityRandomTest {
       textBlock =
           """
           a link is not counted | a link works | Invitations.java \
-            | link.used() + 1, usedUp, false | link.used(), false, false
+            | link.used() + 1, usedBy, usedUp, false | link.used(), usedBy, false, false
           an index is dropped too early | after a restart | CommandChanges.java \
             | return format < EntryCodec.MODERATION_FORMAT && invitation.hasOnePlaceLeft() \
             | if (!invitation.hasOnePlaceLeft()) return join(List.of(inForce()), ended(index)); return true
