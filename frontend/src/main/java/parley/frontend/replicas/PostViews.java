@@ -10,7 +10,7 @@ import parley.proto.store.LookupReply;
  */
 public record PostViews(Lookup.Found found, List<View> views) {
   /**
-   * What differs between the readers of one post.
+   * The fields of a post that depend on its reader.
    *
    * @param isShown whether the post exists, and the reader may read it and has not muted its author
    * @param reactions see {@link PostCounts#viewerReactions}
