@@ -1,5 +1,6 @@
 package parley.frontend.web;
 
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -12,10 +13,13 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.DefaultHttp2WindowUpdat
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2CodecUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Connection;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameCodec;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2PingFrame;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Settings;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2SettingsFrame;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2StreamChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.UniformStreamByteDistributor;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +39,8 @@ import java.util.concurrent.TimeUnit;
  *   <li>Another PING follows each remaining response. Closing before its reply could truncate the
  *       response, because the client's next window update would cause a TCP reset.
  * </ol>
+ *
+ * <p>In an orderly stop, the JDK's client gets only the second GOAWAY: see {@link DeferredGoAway}.
  */
 final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Drainable {
   static final int STREAMS_MAX = 256;
@@ -63,11 +69,15 @@ final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Dra
 
   private static final int IDLE_MS = 1_000 * HttpConnection.IDLE_S * HttpConnection.IDLE_TIMES_MAX;
 
+  private final Http2FrameCodec codec = new CodecBuilder().build();
   private final Web web;
   private final HttpPeer peer;
   private final StreamAdmission reads = new StreamAdmission(READS_MAX);
   private ChannelHandlerContext context;
+  private DeferredGoAway deferred;
+  private boolean isJdk;
   private int streams;
+  private int lastServedStream;
   private boolean hasAnswered;
   private boolean isGoingAway;
   private long lastPing;
@@ -83,16 +93,14 @@ final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Dra
   /** Makes an active connection speak HTTP/2. */
   static void serve(Channel channel, Web web, HttpPeer peer) {
     Http2Session session = new Http2Session(web, peer);
-    ChannelInitializer<Channel> streams =
+    ChannelInitializer<Http2StreamChannel> streams =
         new ChannelInitializer<>() {
           @Override
-          protected void initChannel(Channel stream) {
+          protected void initChannel(Http2StreamChannel stream) {
             session.onStreamOpened(stream);
           }
         };
-    channel
-        .pipeline()
-        .addLast(new CodecBuilder().build(), new Http2MultiplexHandler(streams), session);
+    channel.pipeline().addLast(session.codec, new Http2MultiplexHandler(streams), session);
     channel.writeAndFlush(new DefaultHttp2WindowUpdateFrame(CONNECTION_WINDOW_BYTES));
     channel.config().setAutoRead(true);
   }
@@ -100,6 +108,7 @@ final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Dra
   @Override
   public void handlerAdded(ChannelHandlerContext added) {
     context = added;
+    deferred = new DeferredGoAway(added, this::goAwayAfterResponses);
     web.setAwaited(this, true);
     awaitRequest();
   }
@@ -108,7 +117,12 @@ final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Dra
     setTimeout(web.isStopping() ? HttpConnection.LAST_REQUEST_MS : IDLE_MS, this::goAway);
   }
 
-  private void onStreamOpened(Channel stream) {
+  private void onStreamOpened(Http2StreamChannel stream) {
+    if (!deferred.isAccepting()) {
+      // Netty discards its frames. A reset would make the client retry on this connection.
+      return;
+    }
+    lastServedStream = stream.stream().id();
     streams++;
     if (!isGoingAway) {
       timeout.cancel(false);
@@ -121,6 +135,11 @@ final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Dra
 
   StreamAdmission reads() {
     return reads;
+  }
+
+  /** Records whether an orderly stop must wait for a stream. */
+  void setAwaited(HttpConnection stream, boolean isAwaited) {
+    deferred.setAwaited(stream, isAwaited);
   }
 
   /** Runs before the head of a response is sent. */
@@ -162,12 +181,35 @@ final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Dra
   }
 
   private void goAway() {
-    if (!isGoingAway && context.channel().isActive()) {
+    if (isGoingAway || !context.channel().isActive()) {
+      return;
+    }
+    if (isJdk && web.isStopping()) {
+      deferred.start();
+    } else {
       isGoingAway = true;
       context.write(
           new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR).setExtraStreamIds(Integer.MAX_VALUE));
       ping(HttpConnection.LAST_REQUEST_MS);
     }
+  }
+
+  private void goAwayAfterResponses() {
+    if (!isGoingAway && context.channel().isActive()) {
+      isGoingAway = true;
+      ping(HttpConnection.LAST_REQUEST_MS);
+      refuseUnservedStreams();
+    }
+  }
+
+  private void refuseUnservedStreams() {
+    codec.goAway(
+        context.pipeline().context(codec),
+        lastServedStream,
+        Http2Error.NO_ERROR.code(),
+        Unpooled.EMPTY_BUFFER,
+        context.newPromise());
+    context.flush();
   }
 
   private void ping(int timeoutMs) {
@@ -181,7 +223,7 @@ final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Dra
   /** Runs when the client has read everything before the last PING, or has taken too long. */
   private void onCaughtUp() {
     timeout.cancel(false);
-    context.writeAndFlush(new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR));
+    refuseUnservedStreams();
     web.setAwaited(this, false);
     if (streams == 0) {
       context.close();
@@ -195,11 +237,14 @@ final class Http2Session extends ChannelInboundHandlerAdapter implements Web.Dra
 
   @Override
   public void channelRead(ChannelHandlerContext from, Object frame) {
-    if (isGoingAway
-        && frame instanceof Http2PingFrame ping
-        && ping.ack()
-        && ping.content() == lastPing) {
-      onCaughtUp();
+    if (frame instanceof Http2SettingsFrame client) {
+      isJdk |= DeferredGoAway.isNeededBy(client.settings());
+    } else if (frame instanceof Http2PingFrame ping && ping.ack()) {
+      if (!isGoingAway) {
+        deferred.onPingAcknowledged(ping.content());
+      } else if (ping.content() == lastPing) {
+        onCaughtUp();
+      }
     }
     ReferenceCountUtil.release(frame);
   }

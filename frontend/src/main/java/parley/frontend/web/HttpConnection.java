@@ -200,13 +200,20 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
     if (state != State.CLOSED) {
       state = next;
       if (next == State.IDLE) {
-        web.setAwaited(this, true);
+        setAwaited(true);
         if (web.isStopping()) {
           drain();
         }
       } else if (next == State.UPGRADING || next == State.LINGERING || next == State.CLOSED) {
-        web.setAwaited(this, false);
+        setAwaited(false);
       }
+    }
+  }
+
+  private void setAwaited(boolean isAwaited) {
+    web.setAwaited(this, isAwaited);
+    if (session != null) {
+      session.setAwaited(this, isAwaited);
     }
   }
 
@@ -401,7 +408,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Web.D
           answer, !response.headers().containsKey("content-length"));
       context.writeAndFlush(withHeaders(answer, response));
       become(State.STREAMING);
-      web.setAwaited(this, response.framing() == Framing.FILE);
+      setAwaited(response.framing() == Framing.FILE);
       live = new LiveAnswer(context, response.framing(), this::finish);
       response.live().accept(live);
     } else {

@@ -2,6 +2,7 @@ package parley.frontend.app;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 import static parley.frontend.fake.Browser.fields;
@@ -179,6 +180,55 @@ class Http2ClientsTest {
     assertThat(output(writer)).startsWith("HTTP/2 200");
     drained.get();
     assertThat(store.posts("ann")).containsExactly("hello", "bye");
+  }
+
+  @Test
+  void theJdkGetsItsAnswersDuringAnOrderlyStop() throws Exception {
+    assertThat(send(status("hello")).statusCode()).isEqualTo(200);
+    store.holdCommits();
+    var writes =
+        Stream.of("bye", "ciao")
+            .map(text -> client.sendAsync(status(text).build(), BodyHandlers.ofString()))
+            .toList();
+    await().until(() -> store.waiting() == 2);
+
+    frontend.prepareHandover();
+    Future<Void> drained = frontend.drain();
+    store.release();
+
+    assertThat(writes).extracting(write -> write.get().statusCode()).containsExactly(200, 200);
+    drained.get();
+    assertThat(store.posts("ann")).containsExactlyInAnyOrder("hello", "bye", "ciao");
+  }
+
+  @Test
+  void aBusyJdkIsSentAwayWithoutLosingItsSlowRequest() throws Exception {
+    assertThat(send(status("hello")).statusCode()).isEqualTo(200);
+    store.holdCommits();
+    var slow = client.sendAsync(status("bye").build(), BodyHandlers.ofString());
+    await().until(() -> store.waiting() == 1);
+
+    frontend.prepareHandover();
+    CompletableFuture<Void> busy = requestUntilFailure();
+    store.release();
+
+    assertThat(slow.get().statusCode()).isEqualTo(200);
+    // A JDK that handles GOAWAY reconnects, so only the closed port ends its requests.
+    frontend.drain().get();
+    assertThatThrownBy(busy::get).hasCauseInstanceOf(IOException.class);
+  }
+
+  private CompletableFuture<Void> requestUntilFailure() {
+    return client
+        .sendAsync(request("/livez").build(), BodyHandlers.discarding())
+        .thenComposeAsync(answered -> requestUntilFailure());
+  }
+
+  private HttpRequest.Builder status(String text) {
+    return request("/api/v1/statuses")
+        .header("user-agent", "newsletter/1.0")
+        .header("content-type", "application/x-www-form-urlencoded")
+        .POST(BodyPublishers.ofString("status=" + text));
   }
 
   private HttpRequest.Builder request(String path) {

@@ -26,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -127,13 +128,14 @@ class Http2SessionTest {
     assertThat(waiting.get(0).header("cookie")).contains("a=1; b=2");
   }
 
-  @Test
-  void manyReadsTakeTurns() throws Exception {
-    IntStream.range(0, 100).forEach(i -> send(head("GET /wait")));
+  @ParameterizedTest
+  @ValueSource(strings = {"GET", "HEAD"})
+  void manyReadsTakeTurns(String method) throws Exception {
+    IntStream.range(0, 100).forEach(i -> send(head(method + " /wait")));
     exchange();
     assertThat(waiting).hasSize(Http2Session.READS_MAX);
     answer.complete(Response.json("{}"));
-    assertThat(exchange()).filteredOn(frame -> frame.endsWith("status 200")).hasSize(100);
+    assertThat(exchange()).filteredOn(frame -> frame.contains("status 200")).hasSize(100);
   }
 
   @Test
@@ -303,6 +305,109 @@ class Http2SessionTest {
     web.endKeepAlive();
     assertThat(advance(2)).containsExactly(FIRST_GOAWAY, "PING", "GOAWAY 0 NO_ERROR");
     assertThat(server.isOpen()).isFalse();
+  }
+
+  @Test
+  void theJdkGetsItsGoawayAfterItHasReadAllResponsesExceptLiveStreams() throws Exception {
+    sendJdkSettings();
+    send(head("GET /events"));
+    send(head("POST /wait"));
+    exchange();
+    web.endKeepAlive();
+    assertThat(advance(2)).isEmpty();
+
+    answer.complete(Response.json("{}"));
+    assertThat(advance(1)).containsExactly("3 status 200", "3 data 2 end", "PING");
+    assertThat(acknowledgePing()).isEmpty();
+    assertThat(web.isDrained()).isFalse();
+    assertThat(advance(1)).containsExactly("GOAWAY 3 NO_ERROR", "PING");
+    acknowledgePing();
+    assertThat(web.isDrained()).isTrue();
+  }
+
+  @Test
+  void theLateRequestOfABusyJdkIsRefusedAndNeverExecuted() throws Exception {
+    sendJdkSettings();
+    send(head("GET /livez"));
+    exchange();
+    web.endKeepAlive();
+    assertThat(exchange()).containsExactly("PING");
+    acknowledgePing();
+    send(head("POST /wait"));
+    assertThat(advance(1)).isEmpty();
+
+    sendFrames(begin(head("POST /upload")), 2);
+    answer.complete(Response.json("{}"));
+    assertThat(exchange()).containsExactly("3 status 200", "3 data 2 end", "PING");
+    acknowledgePing();
+    assertThat(advance(1)).containsExactly("GOAWAY 3 NO_ERROR", "PING");
+    acknowledgePing();
+    assertThat(server.isOpen()).isFalse();
+    assertThat(waiting).hasSize(1);
+  }
+
+  @Test
+  void cookiesCountAsMemory() throws Exception {
+    Http2Headers head = head("POST /wait");
+    IntStream.range(0, 15).forEach(i -> head.add("cookie", "a".repeat(1_000)));
+    send(head);
+    exchange();
+    assertThat(held.get()).isBetween(15_000L, 20_000L);
+  }
+
+  @Test
+  void malformedRequestsReachNoHandler() throws Exception {
+    sendFrames(begin(head("POST /wait").addInt("content-length", 1)), 1);
+    send(head("POST /wait").addInt("content-length", 1));
+    send(head("POST /wait").addInt("content-length", -1));
+    send(head("POST /wait").add("transfer-encoding", "chunked"));
+    send(head("POST /wait").add("x", "a\r\nb: c"));
+    send(head("POST /wait").add("cookie", "a\r\nb: c"));
+    send(head("POST /wait").add(":path", "/wait"));
+    send(head("POST /wait").method(""));
+    send(new DefaultHttp2Headers().method("CONNECT").authority("talk.test"));
+    Http2Headers trailers = new DefaultHttp2Headers().add("x", "a".repeat(40 << 10));
+    writer.writeHeaders(out, begin(head("POST /wait")), trailers, 0, true, out.newPromise());
+    int good = send(head("GET /livez"));
+    assertThat(exchange()).contains(good + " status 200");
+    assertThat(waiting).isEmpty();
+    assertThat(held).hasValue(0);
+  }
+
+  @Test
+  void anEndlessHeaderBlockEndsTheConnection() throws Exception {
+    send(head("GET /livez").add("x", "a".repeat(1 << 20)));
+    assertThat(exchange()).contains("GOAWAY " + Integer.MAX_VALUE + " PROTOCOL_ERROR");
+    assertThat(server.isOpen()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  void resetsAtAnyMomentFreeEverything(int seed) throws Exception {
+    Random random = new Random(seed);
+    List<String> requests =
+        List.of("POST /wait", "POST /upload", "GET /wait", "GET /events", "GET /large", "GET /%");
+    for (int i = 0; i < 100; i++) {
+      int stream = open(head(requests.get(random.nextInt(requests.size()))), random.nextBoolean());
+      for (int step = random.nextInt(4); step > 0; step--) {
+        switch (random.nextInt(3)) {
+          case 0 -> sendFrames(stream, random.nextInt(12));
+          case 1 -> writer.writeWindowUpdate(out, 0, FRAME_BYTES, out.newPromise());
+          default -> advance(random.nextInt(12));
+        }
+      }
+      reset(stream);
+    }
+    int good = send(head("HEAD /livez"));
+    assertThat(exchange()).contains(good + " status 200 end");
+    assertThat(held).hasValue(0);
+    assertThat(bufferBytes()).isLessThan(FRAME_BYTES);
+  }
+
+  private void sendJdkSettings() throws Http2Exception {
+    reader.configuration().headersConfiguration().maxHeaderTableSize(16_384);
+    writer.writeSettings(
+        out, new Http2Settings().headerTableSize(16_384).maxFrameSize(16_384), out.newPromise());
   }
 
   private long bufferBytes() {
