@@ -52,6 +52,7 @@ public record CommunityView(
    * @param finished whether all links are used up, withdrawn or expired
    * @param unusedLinks how many links are neither used nor withdrawn; 0 unless the question
    *     includes finished invitations
+   * @param linksLeft how many links are neither used up nor withdrawn; 0 from release 0.4 or older
    * @param singleLinks empty unless the question names this invitation
    */
   public record Invitation(
@@ -68,6 +69,7 @@ public record CommunityView(
       boolean finished,
       String firstLabel,
       int unusedLinks,
+      int linksLeft,
       List<Link> singleLinks) {
 
     /** Returns whether a link works in the cluster with this identity. */
@@ -122,6 +124,7 @@ public record CommunityView(
         told.getFinished(),
         told.getFirstLabel(),
         told.getUnusedLinks(),
+        told.getLinksLeft(),
         told.getSingleLinksList().stream()
             .map(
                 link ->

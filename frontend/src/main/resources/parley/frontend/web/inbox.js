@@ -21,7 +21,7 @@ export const wanted = () => ({ withOwn: true, withBoosts: true, fewerReplies: re
 
 /**
  * The latest number from the cluster. An `unread` of 100 means 100 or more. `newestIndex` belongs to the newest unread
- * notification.
+ * notification. Joins that share a line of the list count once.
  */
 export let inbox = NOTHING;
 
@@ -29,7 +29,7 @@ let stop = () => {};
 let onGroups = () => {};
 
 function receive(news) {
-  inbox = news;
+  inbox = { ...news, unread: news.unread - (news.repeatedJoins ?? 0) };
   tell('inbox');
 }
 

@@ -28,6 +28,7 @@ import { relationshipControls } from './personal/controls.js';
 import { withPins } from './pin/list.js';
 import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post/post.js';
 import { hear, me, tell } from './session.js';
+import { mayPostToEveryone } from './staff/rights.js';
 import { dayOf } from './text.js';
 import { listsButton } from './user-lists/dialogs.js';
 
@@ -55,7 +56,7 @@ export function pollingFeed(address, label, nothing, more = {}, group = undefine
   const posted = ({ detail }) =>
     (detail.group ? detail.group === group : ['/v1/posts', path`/v1/users/${detail.author}/posts`].includes(address)) &&
     !(more.withoutReplies && Number(detail.replyTo)) &&
-    !(context === 'PUBLIC' && detail.unlisted) &&
+    !(context === 'PUBLIC' && (detail.unlisted || !mayPostToEveryone())) &&
     feed.add([detail]);
   const removed = ({ detail }) => feed.remove(detail.author, detail.index);
   const poll = inTurn(async () => {

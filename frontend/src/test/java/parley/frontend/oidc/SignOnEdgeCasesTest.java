@@ -1,6 +1,7 @@
 package parley.frontend.oidc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -198,6 +199,40 @@ class SignOnEdgeCasesTest extends SignOnFixture {
     pass(MINUTE);
 
     assertThat(works(token)).isFalse();
+  }
+
+  @Test
+  void passwordLinkGivesADisabledLeaverHerArchiveButNoToken() throws Exception {
+    start();
+    openSchool();
+    join("ann");
+    provider.disable("ann");
+    pass(HOUR);
+    var operator = cluster.operator(2);
+    operator.call(
+        ParleyGrpc.getSetStandingMethod(),
+        "name: 'ann' standing: SUSPENDED membership_ended: true");
+    String code =
+        operator.call(ParleyGrpc.getAddInvitationsMethod(), "for_user: 'ann'").getCodes(0);
+    pass(HOUR);
+    var ann = cluster.parleyClient(2);
+    ann.call(
+        ParleyGrpc.getSetPasswordMethod(),
+        "name: 'ann' new_password: 'a good password' invitation: '%s'".formatted(code));
+
+    var archive =
+        cluster
+            .browser(2)
+            .send(
+                "POST /v1/users/ann/archive",
+                "password=a+good+password",
+                "content-type",
+                "application/x-www-form-urlencoded");
+    assertThat(archive.statusCode()).isEqualTo(200);
+    assertThat(archive.body()).contains("index.html");
+    assertThatThrownBy(
+            () -> ann.call(ParleyGrpc.getSignInMethod(), "name: 'ann' password: 'a good password'"))
+        .hasMessageContaining("Your membership has ended");
   }
 
   @Test

@@ -243,6 +243,10 @@ final class HistoryQuery {
     if (request.getListed()) {
       filters.add(post -> isListed(post.post()));
     }
+    if (isPublicTimeline() && graph.community().settings().settings().onlyStaffStartPosts()) {
+      // Otherwise any member could reach everyone by replying.
+      filters.add(post -> !isUnofficialReply(post.post()));
+    }
     if (request.getList() != 0) {
       filters.add(post -> post.boost().isPresent() || isForList(post.post()));
     } else if (settings.hasTags()) {
@@ -259,6 +263,14 @@ final class HistoryQuery {
       filters.add(post -> post.boost().map(this::isShown).orElse(true));
     }
     return filters.stream().reduce(Predicate::and).orElse(post -> true);
+  }
+
+  private boolean isPublicTimeline() {
+    return request.getEverybody() && request.getListed() && search.isEmpty();
+  }
+
+  private boolean isUnofficialReply(Command.Post post) {
+    return More.decode(post.more()).replyTo() != 0 && !graph.community().isOfficial(post.author());
   }
 
   private boolean isShown(Command.React boost) {

@@ -229,6 +229,7 @@ final class StoreCodec {
         .setPeople(invitation.command().people())
         .setUntilMs(invitation.command().untilMs())
         .setUsed(invitation.used())
+        .setLinksLeft(invitation.linksLeft())
         .addAllGroups(invitation.command().groups())
         .setCluster(invitation.command().cluster());
   }

@@ -85,11 +85,9 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
         community.settings().settings().onlyStaffStartPosts()
             && parent == 0
             && entry.group().isNone();
-    return byKey == Outcome.DONE && isReserved && !isOfficial(author) ? Outcome.NOT_STAFF : byKey;
-  }
-
-  private boolean isOfficial(String user) {
-    return community.isStaff(user) || community.administers(user);
+    return byKey == Outcome.DONE && isReserved && !community.isOfficial(author)
+        ? Outcome.NOT_STAFF
+        : byKey;
   }
 
   private Outcome posted(String name, Command.PostKey key) {
@@ -579,7 +577,8 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     if (!isProtected(create.name())) {
       return ofUser(create.name(), false, Outcome.NOT_PROVEN);
     }
-    if (community.settings().settings().onlyStaffCreateGroups() && !isOfficial(create.name())) {
+    if (community.settings().settings().onlyStaffCreateGroups()
+        && !community.isOfficial(create.name())) {
       return Outcome.NOT_STAFF;
     }
     return graph.groups().of(graph.id(create.name())).size() < Groups.GROUPS_EACH_MAX

@@ -130,6 +130,11 @@ public final class Community {
     return staffSince(user) != 0;
   }
 
+  /** Returns whether a user is staff or an administrator. */
+  public boolean isOfficial(String user) {
+    return isStaff(user) || administers(user);
+  }
+
   /** Returns the index at which a user became staff; 0 for others. */
   synchronized long staffSince(String user) {
     return staff.getOrDefault(user, 0L);

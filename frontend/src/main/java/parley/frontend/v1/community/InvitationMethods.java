@@ -89,6 +89,16 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   /** A hundred years. */
   private static final int DAYS_MAX = 36_500;
 
+  /** The log allows 10,000 working links. The rest is for administrators and password resets. */
+  private static final int STAFF_LINKS_MAX = 9_000;
+
+  private static final ApiError RESERVED_LINKS =
+      new ApiError(
+          ErrorReason.TOO_MANY_INVITATIONS,
+          "more than "
+              + STAFF_LINKS_MAX
+              + " links would work at once: withdraw some first, or ask an administrator");
+
   public static final ApiError MANY_LINKS =
       new ApiError(
           ErrorReason.TOO_MANY_INVITATIONS,
@@ -114,6 +124,9 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     call.requireRoom("blocks, reports or links");
     // A frontend that has just started learns the cluster's time with the newest index.
     call.sync();
+    if (usesReserve(call, call.asOf(), wish.links())) {
+      throw RESERVED_LINKS;
+    }
     List<String> codes =
         Stream.generate(() -> InvitationCode.generate(RANDOM)).limit(wish.links()).toList();
     long untilMs =
@@ -147,6 +160,12 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
       throw new ApiError(
           ErrorReason.INVITATION_WITHDRAWN, "the links were withdrawn at once: make new ones");
     }
+    // Concurrent calls can all pass the first check. The order of the log decides between them.
+    long index = view.ofLink().get().index();
+    if (usesReserve(call, index, 0)) {
+      submit(call, asManager(call, index), new Command.RemoveLinks(index, 0, true));
+      throw RESERVED_LINKS;
+    }
     AddInvitationsResponse.Builder response =
         AddInvitationsResponse.newBuilder()
             .setInvitation(encode(view.ofLink().get()))
@@ -156,6 +175,19 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
       codes.forEach(code -> response.addAddresses(page + "/invite/" + code));
     }
     return response.build();
+  }
+
+  /** Returns whether the working links up to an index, plus new ones, are too many for staff. */
+  private static boolean usesReserve(Call call, long upToIndex, int newLinks) {
+    if (call.caller().administers()) {
+      return false;
+    }
+    int working =
+        CommunityReader.readAsHost(call, "").invitations().stream()
+            .filter(one -> one.index() <= upToIndex && one.worksIn(call.cluster()))
+            .mapToInt(CommunityView.Invitation::linksLeft)
+            .sum();
+    return working + newLinks > STAFF_LINKS_MAX;
   }
 
   /** Fails unless each group exists, and the caller may manage it. */

@@ -3,6 +3,8 @@ package parley.frontend.v1.notifications;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -14,6 +16,9 @@ import parley.frontend.v1.pages.AnnouncementReader;
 import parley.frontend.v1.pages.PostingPage;
 import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.personal.PersonalRules;
+import parley.log.Command;
+import parley.log.GroupRef;
+import parley.log.GroupRole;
 
 /**
  * Counts the notifications that a user has not read. Removed and cleared ones do not count, nor
@@ -36,6 +41,12 @@ public final class UnreadCount {
       return postings.size();
     }
 
+    /** Returns how many joins and requests to join repeat the kind and group of a newer one. */
+    public int repeatedJoins() {
+      List<Join> joins = postings.stream().map(Join::of).flatMap(Optional::stream).toList();
+      return joins.size() - Set.copyOf(joins).size();
+    }
+
     /** Returns the index of the newest one; 0 if there is none. */
     public long newestIndex() {
       return postings.isEmpty() ? 0 : postings.get(0).index();
@@ -46,6 +57,21 @@ public final class UnreadCount {
       Map<Long, Posting> all = new TreeMap<>(Comparator.reverseOrder());
       Stream.concat(postings.stream(), more).forEach(one -> all.put(one.index(), one));
       return new Unread(all.values().stream().limit(MAX).toList(), readIndex);
+    }
+  }
+
+  /** Identifies a line such as "29 people joined Class 4a". */
+  private record Join(GroupRef group, boolean isRequest) {
+    /** Returns empty for other notifications, including those about a user whom somebody added. */
+    static Optional<Join> of(Posting posting) {
+      if (posting.command() instanceof Command.CreateUser) {
+        return Optional.of(new Join(posting.group(), true));
+      }
+      return posting.command() instanceof Command.SetMembership set
+              && set.name().equals(set.member())
+              && posting.deed().isNone()
+          ? Optional.of(new Join(posting.group(), set.role() == GroupRole.REQUESTED))
+          : Optional.empty();
     }
   }
 

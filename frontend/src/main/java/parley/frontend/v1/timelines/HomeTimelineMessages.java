@@ -111,6 +111,7 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
         .setInbox(
             WatchHomeTimelineResponse.Inbox.newBuilder()
                 .setUnread(unread.count())
+                .setRepeatedJoins(unread.repeatedJoins())
                 .setUnreadTalks(unreadTalks)
                 .setNewestIndex(unread.newestIndex())
                 .setReadIndex(unread.readIndex()))

@@ -4,7 +4,7 @@ import { choice, h, say } from '../dom.js';
 import { t } from '../i18n/translate.js';
 import { hasGroups } from '../net.js';
 import { privateKey, rememberOwn } from '../private.js';
-import { readerIsOfficial } from '../staff/rights.js';
+import { mayPostToEveryone } from '../staff/rights.js';
 import { recall } from '../storage.js';
 import { fullName, groupAudience } from './labels.js';
 import { groupNamed, isManager, mayPost, myGroups } from './memberships.js';
@@ -14,8 +14,6 @@ const UNDECIDED = '?';
 
 /** Stores that the writer last chose everybody. A chosen group is stored in the draft. */
 const everybodyKey = () => privateKey('posts-to-everybody');
-
-const mayPostToEveryone = () => !community.onlyStaffStartPosts || readerIsOfficial();
 
 /** Returns the words for the whole community. An open community has no count, and older hosts send none. */
 function everybody() {

@@ -105,6 +105,8 @@ function endSuspension(user) {
   return ask(title, [effect], t('End suspension'), () => setStanding(user, 'MEMBER'), 'primary');
 }
 
+const hasSignOn = () => Boolean(/** @type {{signOnProvider?: string}} */ (community).signOnProvider);
+
 /** Explains the end of a membership. */
 export const endingEffect = () =>
   h(
@@ -113,6 +115,7 @@ export const endingEffect = () =>
     t(
       'Former members can’t sign in, but can download their own writing with their password. Their posts stay. You can undo this.',
     ),
+    hasSignOn() && [' ', t('If they use single sign-on, send them a link for a new password afterwards.')],
     !isClosed() && [' ', t('They can still read, as everybody can.')],
   );
 
@@ -161,9 +164,11 @@ function promote(user) {
 
 /** @param {Member} user */
 function demote(user) {
-  const effect = h('p', {}, t('They stay a member.'), ' ', LOSES_LINKS);
+  const effect = user.staff
+    ? t('They stay staff. Their invitations to groups that they manage keep working. Their other links stop working.')
+    : [t('They stay a member.'), ' ', LOSES_LINKS];
   const title = rich('Remove {name} as administrator?', { name: nameLabel(user.name) });
-  return ask(title, [effect], t('Remove'), () => setStanding(user, 'MEMBER'));
+  return ask(title, [h('p', {}, effect)], t('Remove'), () => setStanding(user, 'MEMBER'));
 }
 
 /** @param {Member} user */

@@ -21,6 +21,8 @@ export const readerIsOfficial = () => administers() || Boolean(current().staff);
 
 export const mayCreateGroups = () => readerIsOfficial() || !current().onlyStaffCreateGroups;
 
+export const mayPostToEveryone = () => readerIsOfficial() || !current().onlyStaffStartPosts;
+
 /** Returns a sentence for each setting that is present. @param {Reservations} settings */
 export const reservationWords = settings =>
   SETTINGS.filter(({ name }) => name in settings).map(({ name, on, off }) => (settings[name] ? on : off));

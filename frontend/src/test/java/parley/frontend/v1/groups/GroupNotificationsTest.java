@@ -200,6 +200,29 @@ class GroupNotificationsTest {
   }
 
   @Test
+  void inboxCountsTheJoinsAndRequestsThatShareALine() {
+    WatchStream inbox = inbox(ann);
+    store.setStanding("cy", Standing.ADMINISTRATOR);
+    settle();
+    cy.add(cy);
+    String code =
+        cy.client().call(getAddInvitationsMethod(), "people: 3 groups: 'class5b'").getCodes(0);
+    for (String name : List.of("dan", "eve", "fay")) {
+      cluster
+          .parleyClient(1)
+          .call(
+              getCreateUserMethod(),
+              "name: '%s' password: 'a good password' invitation: '%s'".formatted(name, code));
+    }
+    Classmate.signUp(cluster, "gus").inClass(getJoinGroupMethod(), "");
+    Classmate.signUp(cluster, "hal").inClass(getJoinGroupMethod(), "");
+    pass();
+
+    assertThat(unread(inbox)).isEqualTo(6);
+    assertThat(Iterables.getLast(inbox.inboxes()).getRepeatedJoins()).isEqualTo(3);
+  }
+
+  @Test
   void addedMemberLearnsWhoAddedHerWhileThatMembershipLasts() {
     FakePhone phone = phone(cy);
     WatchStream inbox = inbox(cy);

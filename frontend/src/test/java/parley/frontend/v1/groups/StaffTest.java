@@ -1,6 +1,7 @@
 package parley.frontend.v1.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static parley.frontend.v1.groups.Person.assertRefused;
 import static parley.proto.v1.ParleyGrpc.getAddInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateGroupMethod;
@@ -15,7 +16,10 @@ import static parley.proto.v1.ParleyGrpc.getListDeedsMethod;
 import static parley.proto.v1.ParleyGrpc.getListGroupPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getListInvitationLinksMethod;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
+import static parley.proto.v1.ParleyGrpc.getListPostsMethod;
+import static parley.proto.v1.ParleyGrpc.getListPublicTimelineMethod;
 import static parley.proto.v1.ParleyGrpc.getListUsersMethod;
+import static parley.proto.v1.ParleyGrpc.getSearchPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getSetStaffMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateCommunityMethod;
 import static parley.proto.v1.ParleyGrpc.getUpdateUserMethod;
@@ -23,18 +27,22 @@ import static parley.proto.v1.ParleyGrpc.getWithdrawInvitationLinkMethod;
 
 import com.google.gson.JsonParser;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
+import parley.frontend.fake.Simulation;
+import parley.frontend.fake.TestWebSocket;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Standing;
 import parley.proto.v1.Deed;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.InvitationLink;
+import parley.proto.v1.Post;
 import parley.proto.v1.User;
 
 /** The office administers, weber is staff and manages class5b, and ben is a parent in it. */
@@ -135,6 +143,68 @@ class StaffTest {
         .isPositive();
     assertThat(ben.post("in the class")).isPositive();
     assertThat(postToEveryone(office, "holidays", "")).isPositive();
+  }
+
+  @Test
+  void reservedPostsKeepRepliesOfMembersOutOfThePublicTimeline() {
+    openSchoolWithStaff();
+    String reply = "reply_to: " + postToEveryone(ben, "earlier", "");
+    office.call(getUpdateCommunityMethod(), "only_staff_start_posts: true");
+    postToEveryone(weber, "yes", reply);
+    postToEveryone(office, "no", reply);
+    postToEveryone(ben, "sale", reply);
+
+    assertThat(publicTexts()).containsExactly("no", "yes", "earlier");
+    assertThat(weber.call(getListPostsMethod(), "author: 'ben'").getPostsList()).hasSize(2);
+    assertThat(weber.call(getSearchPostsMethod(), "query: 'sale'").getPostsList()).hasSize(1);
+
+    office.call(getUpdateCommunityMethod(), "only_staff_start_posts: false");
+    assertThat(publicTexts()).containsExactly("sale", "no", "yes");
+  }
+
+  private List<String> publicTexts() {
+    return ben.call(getListPublicTimelineMethod(), "page_size: 3").getPostsList().stream()
+        .map(Post::getText)
+        .toList();
+  }
+
+  @Test
+  void reservedPostsKeepRepliesOfMembersOutOfThePublicStream() throws Exception {
+    openSchoolWithStaff();
+    String reply = "reply_to: " + postToEveryone(weber, "trip", "");
+    office.call(getUpdateCommunityMethod(), "only_staff_start_posts: true");
+    var socket =
+        new TestWebSocket(
+            cluster.browser(1), "/api/v1/streaming?stream=public", store.signUp("anna"));
+    Simulation.advance(Duration.ofSeconds(5));
+    postToEveryone(ben, "sale", reply);
+    postToEveryone(weber, "bring boots", reply);
+
+    assertThat(socket.next()).contains("bring boots");
+  }
+
+  @Test
+  void staffLeaveAReserveOfLinksEvenWithConcurrentCalls() throws Exception {
+    openSchoolWithStaff();
+    String thousand = "groups: 'class5b' links: 1000";
+    for (int i = 0; i < 8; i++) {
+      weber.call(getAddInvitationsMethod(), thousand);
+    }
+    store.holdCommits();
+    var first = weber.client().begin(getAddInvitationsMethod(), thousand);
+    Simulation.settle();
+    var second = weber.client().begin(getAddInvitationsMethod(), thousand);
+    Simulation.settle();
+    store.release();
+    Simulation.runUntil(() -> first.isDone() && second.isDone());
+
+    assertThat(first.get().getCodesList()).hasSize(1000);
+    assertThatThrownBy(second::get).hasMessageContaining("more than 9000 links");
+    assertRefused(
+        ErrorReason.TOO_MANY_INVITATIONS,
+        () -> weber.call(getAddInvitationsMethod(), "groups: 'class5b'"));
+    assertThat(office.call(getAddInvitationsMethod(), "links: 999").getCodesList()).hasSize(999);
+    assertThat(office.call(getAddInvitationsMethod(), "for_user: 'ben'").getCodesList()).hasSize(1);
   }
 
   @Test
