@@ -50,6 +50,7 @@
     <acme4j.version>4.0.0</acme4j.version>
     <httpclient.version>5.6.5</httpclient.version>
     <nimbusOidc.version>11.39</nimbusOidc.version>
+    <angusMail.version>2.0.5</angusMail.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
@@ -75,6 +76,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
+    <subethasmtp.version>7.2.2</subethasmtp.version>
     <selenium.version>4.40.0</selenium.version>
     <!-- The last version that runs on JDK 17. -->
     <errorProne.version>2.42.0</errorProne.version>
@@ -305,6 +307,16 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>oauth2-oidc-sdk</artifactId>
         <version>${nimbusOidc.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angusMail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>subethasmtp</artifactId>
+        <version>${subethasmtp.version}</version>
       </dependency>
       <dependency>
         <groupId>com.h2database</groupId>

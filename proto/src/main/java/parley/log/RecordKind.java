@@ -45,7 +45,13 @@ public enum RecordKind {
   /** A group that the owner managed until a claim went missing, by its id. It has no value. */
   FORMER_MANAGER(14, 2_000, 0, Readers.HOSTS, EntryCodec.STRICT_FORMAT),
   /** A sign-in waits for the primary to check the owner and delete this. Key 0, without a value. */
-  AWAITED_CHECK(15, 1, 0, Readers.HOSTS, EntryCodec.STRICT_FORMAT);
+  AWAITED_CHECK(15, 1, 0, Readers.HOSTS, EntryCodec.STRICT_FORMAT),
+  /** The verified email address and its notification switches, under key 0. */
+  EMAIL(16, 1, 1_024, Readers.OWNER, EntryCodec.MAIL_FORMAT),
+  /** How far notifications are mailed, under key 0, and the owner's requests, under key 1. */
+  MAIL_STATE(17, 2, 2_048, Readers.HOSTS, EntryCodec.MAIL_FORMAT),
+  /** A queued mail, by the first 64 bits of its link's digest, or by a random number. */
+  MAIL_JOB(18, 2_000, 2_048, Readers.HOSTS, EntryCodec.MAIL_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {
