@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import parley.acceptance.cluster.CommandRun;
+import parley.acceptance.cluster.EarlierRelease;
 import parley.acceptance.cluster.LocalCluster;
 import parley.acceptance.cluster.ProgressWait;
 import parley.acceptance.cluster.RealHosts;
@@ -65,11 +66,52 @@ class PageVersionsIT {
         assertThat(opensSettingsInNextVersion(member)).isFalse();
         assertThat(opensSettingsInNextVersion(visitor)).isTrue();
         member.goTo("/");
+        PATIENCE.await("the saved page has reloaded itself", () -> isNextVersion(member));
         member.awaitRead(List.of("after", "before"));
         assertThat(opensSettingsInNextVersion(member)).isTrue();
         awaitSaved(member);
       }
     }
+  }
+
+  @Test
+  void openPagesWithUnversionedFilesSurviveAnUpgrade() throws Exception {
+    try (LocalCluster host = LocalCluster.create(EarlierRelease.build("0.4"))) {
+      host.startSingleHost();
+      try (Reader member = Reader.open(host.web(1), PATIENCE);
+          Reader visitor = Reader.open(host.web(1), PATIENCE)) {
+        member.signUp("ann", Communities.PASSWORD);
+        member.goTo("/");
+        writeInline(member, "before");
+        member.awaitRead(List.of("before"));
+        member.awaitModules();
+        visitor.await("main h1");
+
+        host.stop(1).orThrow();
+        host.install(1, RealHosts.home());
+        host.start(1).orThrow();
+
+        writeInline(member, "after");
+        member.awaitRead(List.of("after", "before"));
+        openSettings(member);
+        assertThat(hasVersionedFiles(member)).isFalse();
+
+        assertThat(hasVersionedFiles(visitor)).isFalse();
+        open(visitor, "/login");
+        visitor.await("[name=password]");
+        assertThat(hasVersionedFiles(visitor)).isTrue();
+      }
+    }
+  }
+
+  /** Uses the form above Home, because release 0.4 has no button in its top bar. */
+  private static void writeInline(Reader reader, String text) {
+    reader.type("main textarea", text);
+    reader.run("document.querySelector('main textarea').form.requestSubmit()");
+  }
+
+  private static void open(Reader reader, String path) {
+    reader.runAsync("(await import('/session.js')).tell('open', arguments[0]);", path);
   }
 
   private static void awaitSaved(Reader reader) {
@@ -78,8 +120,20 @@ class PageVersionsIT {
   }
 
   private static boolean opensSettingsInNextVersion(Reader reader) {
-    reader.runAsync("(await import('/session.js')).tell('open', '/settings');");
+    openSettings(reader);
+    return isNextVersion(reader);
+  }
+
+  private static void openSettings(Reader reader) {
+    open(reader, "/settings");
     reader.await("[name=theme]");
+  }
+
+  private static boolean hasVersionedFiles(Reader reader) {
+    return reader.run("return !!document.querySelector('script[src^=\"/static/\"]')").equals(true);
+  }
+
+  private static boolean isNextVersion(Reader reader) {
     return reader.run("return 'isNext' in window").equals(true);
   }
 

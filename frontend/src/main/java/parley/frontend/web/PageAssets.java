@@ -40,6 +40,7 @@ final class PageAssets {
       Pattern.compile("'(?<=from '|import[ (]')(\\.[\\w./-]+\\.js)'(\\))?");
 
   private final Map<String, Asset> assets = new TreeMap<>();
+  private final Set<String> onDemand = new HashSet<>();
   private final String boot;
   private final String folder;
 
@@ -80,6 +81,8 @@ final class PageAssets {
       String imported = URI.create(path).resolve(found.group(1)).getPath();
       if (found.group(2) == null) {
         imports.add(imported);
+      } else {
+        onDemand.add(imported);
       }
       add(imported, read);
     }
@@ -117,6 +120,11 @@ final class PageAssets {
   /** Finds a file by its path in the {@link #folder}. */
   Optional<byte[]> find(String path) {
     return Optional.ofNullable(assets.get(path)).map(Asset::content);
+  }
+
+  /** Returns whether a module is the target of a dynamic import. */
+  boolean loadsOnDemand(String path) {
+    return onDemand.contains(path);
   }
 
   /** Returns the source expression by which a content security policy allows the inline script. */

@@ -202,6 +202,11 @@ final class StaticFiles {
     if (!name.equals(path)) {
       return ASSETS.get().find(name).or(() -> catalogue(name)).orElse(null);
     }
+    if (ASSETS.get().loadsOnDemand(path)) {
+      // Only an open page of release 0.4 requests a view outside the folder. A 404 makes it reload
+      // instead of mixing two versions.
+      return null;
+    }
     try (InputStream file = StaticFiles.class.getResourceAsStream(path)) {
       if (file == null) {
         return catalogue(path).orElse(null);

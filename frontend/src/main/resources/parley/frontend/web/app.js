@@ -14,6 +14,9 @@ for (const type of ['pointerdown', 'keydown', 'input']) {
   addEventListener(type, loadAll, { once: true, capture: true });
 }
 
+// `offline/fallback.js` has opened an outdated page.
+navigator.serviceWorker?.addEventListener('message', ({ data }) => data.type === 'reload' && location.reload());
+
 if (location.pathname !== '/') {
   listen(); // the home timeline starts this itself
 }

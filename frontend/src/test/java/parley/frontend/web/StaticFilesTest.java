@@ -26,12 +26,18 @@ class StaticFilesTest {
     HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
     Request request = new Request(head, reader, Unpooled.EMPTY_BUFFER, null, null);
     StaticFiles files = new StaticFiles(new WebSettings(false, Set.of(), 64, 4_096));
+    String folder = new PageAssets(StaticFiles::text).folder();
     try (Stream<Path> all = Files.walk(PAGE)) {
       List<String> names =
           all.filter(Files::isRegularFile).map(file -> PAGE.relativize(file).toString()).toList();
       assertThat(names)
           .anyMatch(name -> name.contains("/"))
-          .allMatch(name -> files.find(name, request).isPresent());
+          .allMatch(
+              name ->
+                  files
+                      .find(name, request)
+                      .or(() -> files.find(folder + name, request))
+                      .isPresent());
     }
   }
 }

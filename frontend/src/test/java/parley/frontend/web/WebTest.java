@@ -167,6 +167,23 @@ class WebTest {
     assertThat(caching(folder + "openapi.json")).isEqualTo("404 no-store");
   }
 
+  @Test
+  void viewsNeedTheirVersionButTheModulesOfOtherPagesDoNot() throws Exception {
+    for (String view : List.of("/entrance.js", "/cluster.js", "/shell/reading.js")) {
+      assertThat(caching(view)).as(view).isEqualTo("404 no-store");
+    }
+    for (String shared :
+        List.of(
+            "/dom.js",
+            "/session.js",
+            "/storage.js",
+            "/i18n/translate.js",
+            "/i18n/message.js",
+            "/sign-on/destination.js")) {
+      assertThat(caching(shared)).as(shared).isEqualTo("200 no-cache");
+    }
+  }
+
   private String caching(String path) throws Exception {
     HttpResponse<String> file = browser.get(path);
     return file.statusCode() + " " + file.headers().firstValue("cache-control").orElseThrow();

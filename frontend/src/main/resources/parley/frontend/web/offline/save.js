@@ -38,6 +38,7 @@ async function save() {
     const cache = await caches.open('page');
     const present = (await cache.keys()).map(({ url }) => url);
     await cache.addAll([...needed].filter(url => !present.includes(url))); // from the HTTP cache
+    await cache.put('/offline/home', page.clone()); // the worker deletes this copy when it is outdated
     await cache.put('/offline/page', page);
     const outdated = present.filter(url => new URL(url).pathname.startsWith('/static/') && !url.startsWith(FOLDER));
     await Promise.all(outdated.map(url => cache.delete(url, { ignoreVary: true })));
