@@ -221,7 +221,10 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "parley.frontend.app..", "parley.frontend.https..", "parley.frontend.oidc..")
+              "parley.frontend.app..",
+              "parley.frontend.https..",
+              "parley.frontend.oidc..",
+              "parley.frontend.mail..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -307,6 +310,7 @@ class ArchitectureTest {
             "PushClient.<init>",
             "OutboundClient.<init>",
             "NimbusSender.<init>",
+            "SmtpClient.<init>",
             "PublicServer.<init>",
             "HostView.<init>",
             "SystemPlatform.<init>",

@@ -7,8 +7,11 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import parley.common.config.MailSettings;
 import parley.frontend.loop.Platform;
 import parley.frontend.loop.SystemPlatform;
+import parley.frontend.mail.smtp.MailTransport;
+import parley.frontend.mail.smtp.SmtpClient;
 import parley.frontend.outbound.Network;
 import parley.frontend.outbound.NimbusSender;
 import parley.frontend.push.PushClient;
@@ -24,13 +27,15 @@ import parley.frontend.replicas.ReplicaChannels;
  * @param push creates the transport to push services; the frontend closes it
  * @param provider creates the transport to the OpenID provider, if one is configured; the frontend
  *     closes it if it is {@link AutoCloseable}
+ * @param mail creates the transport to the mail server; the frontend closes it
  */
 public record Environment(
     Platform platform,
     ReplicaChannels replicas,
     ReplicaChannels otherFrontends,
     Function<PushSettings, PushTransport> push,
-    Supplier<HTTPRequestSender> provider) {
+    Supplier<HTTPRequestSender> provider,
+    Function<MailSettings, MailTransport> mail) {
   /**
    * Uses real time, threads and sockets.
    *
@@ -48,7 +53,8 @@ public record Environment(
         new ReplicaChannels(thread, stores, tls.stores(), tls.hostName()),
         new ReplicaChannels(thread, frontends, Tls.NONE.stores(), Tls.NONE.hostName()),
         PushClient::new,
-        () -> new NimbusSender(Network.SYSTEM));
+        () -> new NimbusSender(Network.SYSTEM),
+        SmtpClient::new);
   }
 
   void close() {

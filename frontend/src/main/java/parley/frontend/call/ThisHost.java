@@ -11,6 +11,12 @@ import java.util.Set;
  * @param warnings what this host lacks to keep a closed community secret, in sentences for people
  * @param signOnProvider the name of the single sign-on provider; empty if there is none
  * @param signOnGroups the groups of {@code oidc.groups}, in lower case
+ * @param mail whether a mail server is configured
  */
 public record ThisHost(
-    int id, String page, List<String> warnings, String signOnProvider, Set<String> signOnGroups) {}
+    int id,
+    String page,
+    List<String> warnings,
+    String signOnProvider,
+    Set<String> signOnGroups,
+    boolean mail) {}

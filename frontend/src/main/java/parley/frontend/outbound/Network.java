@@ -38,7 +38,7 @@ public record Network(Resolver resolver, Function<URI, Proxy> proxies, Tls tls) 
   }
 
   /** Performs the TLS handshake, and verifies that the certificate has the host's name. */
-  SSLSocket secure(Socket plain, String host, int port) throws IOException {
+  public SSLSocket secure(Socket plain, String host, int port) throws IOException {
     SSLSocket socket = (SSLSocket) tls.sockets().createSocket(plain, host, port, true);
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");

@@ -50,6 +50,7 @@ public final class MemoryNetwork implements TestNetwork {
   private final Map<Frontend, Endpoints> frontends = new HashMap<>();
   private final FakePushService pushService;
   private final HTTPRequestSender provider;
+  private FakeMailServer mailServer = new FakeMailServer();
 
   public MemoryNetwork() {
     this(FakePushService.inMemory());
@@ -66,6 +67,10 @@ public final class MemoryNetwork implements TestNetwork {
   MemoryNetwork(FakePushService pushService, HTTPRequestSender provider) {
     this.provider = provider;
     this.pushService = pushService;
+  }
+
+  void useMailServer(FakeMailServer server) {
+    mailServer = server;
   }
 
   /** Starts a store without frontends. It closes this network when it closes. */
@@ -111,7 +116,8 @@ public final class MemoryNetwork implements TestNetwork {
             channels(stores),
             channels(Map.of()),
             push -> new MemoryPushTransport(push, pushService, platform.timers()),
-            () -> provider);
+            () -> provider,
+            mail -> mailServer);
     Frontend frontend =
         new Frontend(
             environment,

@@ -93,7 +93,7 @@ final class KeyValueFile {
   ConfigException wrong(String key, String rest) {
     String value = values.get(key);
     String comment = value.contains("#") ? " A comment needs a line of its own." : "";
-    String shown = key.endsWith(".secret") ? "(left out)" : value;
+    String shown = key.endsWith(".secret") || key.contains("pass") ? "(left out)" : value;
     return new ConfigException(path + ": " + key + "=" + shown + " " + rest + comment);
   }
 

@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  *     https://ntfy.school.lan:443}
  * @param pushContact push.contact: the operator's e-mail address or URL for push services, or empty
  * @param oidc oidc.*: single sign-on
+ * @param mail mail.*: email
  * @param backup backup.*: daily backups
  * @param service service.*: the address that moves to a serving host
  * @param nameBytesMax name.bytes.max: longest user name, in bytes of UTF-8
@@ -107,6 +108,7 @@ public record Settings(
     Set<String> pushLocal,
     String pushContact,
     OidcSettings oidc,
+    MailSettings mail,
     BackupSettings backup,
     ServiceSettings service,
     int nameBytesMax,
@@ -182,7 +184,13 @@ public record Settings(
   static Settings read(KeyValueFile file) throws ConfigException {
     Keys keys = new Keys(file);
     String httpsName = keys.text("https.name").toLowerCase(Locale.ROOT);
-    int httpsPort = keys.number("https.port", 0, 0, 65_535);
+    int givenPort = keys.number("https.port", 0, 0, 65_535);
+    int httpsPort = givenPort == 0 && !httpsName.isEmpty() ? HTTPS_PORT : givenPort;
+    String webAddress = keys.origin("web.address");
+    String origin =
+        webAddress.isEmpty() && !httpsName.isEmpty()
+            ? httpsOrigin(httpsName, httpsPort)
+            : webAddress;
     Settings settings =
         new Settings(
             keys.number("timeline.port", 3056, 1, 65_535),
@@ -190,8 +198,8 @@ public record Settings(
             keys.number("web.port", 8055, 0, 65_535),
             keys.word("web.plaintext", "no", "yes").equals("yes"),
             keys.addresses("web.proxies"),
-            keys.origin("web.address"),
-            httpsPort == 0 && !httpsName.isEmpty() ? HTTPS_PORT : httpsPort,
+            webAddress,
+            httpsPort,
             keys.word("https.listen", "auto", "all").equals("all"),
             httpsName,
             keys.text("https.authority", LETS_ENCRYPT),
@@ -204,6 +212,7 @@ public record Settings(
             keys.services("push.local"),
             keys.text("push.contact"),
             OidcSettings.read(keys, file),
+            MailSettings.read(keys, origin),
             BackupSettings.read(keys, file),
             ServiceSettings.read(keys, file),
             keys.number("name.bytes.max", 64, 1, 1_024),
@@ -301,9 +310,11 @@ public record Settings(
 
   /** Returns the HTTPS address to which other ports of this address redirect. */
   public String httpsAddress(String address) {
-    return "https://"
-        + (httpsName.isEmpty() ? address : httpsName)
-        + (httpsPort == HTTPS_PORT ? "" : ":" + httpsPort);
+    return httpsOrigin(httpsName.isEmpty() ? address : httpsName, httpsPort);
+  }
+
+  private static String httpsOrigin(String name, int port) {
+    return "https://" + name + (port == HTTPS_PORT ? "" : ":" + port);
   }
 
   private void refuseContradictions(KeyValueFile file) throws ConfigException {
@@ -319,6 +330,11 @@ public record Settings(
     }
     refuseWrongHttps(file);
     oidc.refuseContradictions(file);
+    mail.refuseContradictions(file);
+    if (mail.isOn() && webPort == 0 && !hasHttps()) {
+      throw file.wrong(
+          "web.port", "leaves no page for the links in mails; give a port, or remove mail.server.");
+    }
     if (frontendMemoryMb != 0 && frontendMemoryMb < FRONTEND_MEMORY_MB_MIN) {
       throw file.wrong(
           "frontend.memory.mb",

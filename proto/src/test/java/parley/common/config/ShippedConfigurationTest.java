@@ -22,7 +22,7 @@ class ShippedConfigurationTest {
     assertThat(ClusterConfig.load(ZK_CONF).settings()).isEqualTo(Settings.defaults());
     // Unknown keys are refused, so as many lines as settings means: every key is there.
     assertThat(KeyValueFile.read(ZK_CONF.resolve("parley.conf")).values())
-        .hasSize(keys(Settings.class));
+        .hasSize(keys(Settings.class) - 1); // MailSettings.origin has no key of its own.
   }
 
   private static int keys(Class<?> type) {

@@ -96,6 +96,7 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
                 services.knows(EntryCodec.SIGN_ON_FORMAT)
                     ? services.thisHost().signOnProvider()
                     : "")
+            .setSendsEmail(services.thisHost().mail() && services.knows(EntryCodec.MAIL_FORMAT))
             .setInvitationMistyped(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
             .setInvitationUsed(view.linkUsedUp())

@@ -1,0 +1,91 @@
+package parley.frontend.mail.smtp;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Throwables;
+import jakarta.mail.AuthenticationFailedException;
+import java.security.cert.CertificateException;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import parley.common.config.MailSettings;
+import parley.frontend.mail.smtp.MailException.Kind;
+
+/** Classifies the failures of one mail, and words them for operators. */
+record SmtpFailures(MailSettings settings, Mail mail) {
+  private static final int REPLY_LENGTH_MAX = 300;
+
+  /** RFC 3463. Microsoft uses 5.1.10. */
+  private static final Pattern UNKNOWN_MAILBOX = Pattern.compile("^5\\d\\d[ -]5\\.1\\.10?\\b");
+
+  /** Shutdown, missing authentication, and Google's and Microsoft's quotas and sender checks. */
+  private static final Pattern AFFECTS_ALL =
+      Pattern.compile(
+          "^(421|530|\\d{3}[ -](5\\.4\\.5|5\\.7\\.57|5\\.7\\.60))\\b"
+              + "|SubmissionQuotaExceeded|SendAsDenied|Sender address rejected");
+
+  MailException of(Exception failure) {
+    List<Throwable> causes = Throwables.getCausalChain(failure);
+    for (Throwable cause : causes) {
+      if (cause instanceof SMTPAddressFailedException reply && reply.getReturnCode() >= 400) {
+        return ofReply(reply.getReturnCode(), reply.getMessage());
+      }
+      if (cause instanceof SMTPSendFailedException reply && reply.getReturnCode() >= 400) {
+        return reply.getCommand().startsWith("MAIL")
+            ? ofAllMails(reply.getMessage())
+            : ofReply(reply.getReturnCode(), reply.getMessage());
+      }
+    }
+    Throwable root = Throwables.getRootCause(failure);
+    String detail = Objects.requireNonNullElse(root.getMessage(), root.toString());
+    if (failure instanceof AuthenticationFailedException) {
+      return error(
+          Kind.UNAVAILABLE, "refuses the sign-in (%s): check mail.user and mail.password", detail);
+    }
+    if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
+      return error(
+          Kind.UNAVAILABLE,
+          "has an untrusted certificate (%s): check its name, expiry and authority",
+          detail);
+    }
+    return error(
+        Kind.UNAVAILABLE,
+        "is unavailable (%s): check the server, the scheme, the port and the firewall",
+        detail);
+  }
+
+  private MailException ofReply(int code, String reply) {
+    if (AFFECTS_ALL.matcher(reply).find()) {
+      return ofAllMails(reply);
+    }
+    if (UNKNOWN_MAILBOX.matcher(reply).find()) {
+      return error(Kind.UNKNOWN_RECIPIENT, "does not know the recipient (%s)", reply);
+    }
+    return code < 500
+        ? error(Kind.DEFERRED, "defers the mail (%s)", reply)
+        : error(Kind.REJECTED, "rejects the mail (%s)", reply);
+  }
+
+  private MailException ofAllMails(String reply) {
+    return error(
+        Kind.UNAVAILABLE,
+        "accepts no mail now (%s): check mail.from, mail.user and mail.per.hour",
+        reply);
+  }
+
+  /** Servers quote the recipient, and spam filters quote links, which contain codes. */
+  private MailException error(Kind kind, String sentence, String detail) {
+    String redacted =
+        detail
+            .replaceAll("(?i)" + Pattern.quote(mail.to()), "RECIPIENT")
+            .replaceAll(Pattern.quote(settings.origin()) + "/\\S*", "LINK");
+    return new MailException(
+        kind, "mail.server=" + settings.server() + " " + sentence.formatted(oneLine(redacted)));
+  }
+
+  /** Makes a server's text safe for log files and terminals. */
+  static String oneLine(String reply) {
+    return Ascii.truncate(reply.replaceAll("[^!-~]+", " ").strip(), REPLY_LENGTH_MAX, "...");
+  }
+}
