@@ -12,6 +12,7 @@ import { recognize } from './outbox.js';
 import { isFilteredOut } from './personal/matches.js';
 import { postElement, postsFrom, refreshNumbers } from './post/post.js';
 import { bus, me } from './session.js';
+import { firstScreen } from './startup/paint.js';
 import { recall, remember } from './storage.js';
 import { moment } from './text.js';
 import { unsentList } from './unsent.js';
@@ -45,9 +46,11 @@ export function homeView({ place, onwaiting }) {
   let cursor;
   let readIndex = 0;
 
+  const firstPosts = firstScreen(postElement);
+  const render = place ? postElement : firstPosts.render;
   const feed = new Feed({
     label: t('Home timeline'),
-    render: post => (announcements.has(post) || isRepeated(post) ? h('div', { hidden: true }) : postElement(post)),
+    render: post => (announcements.has(post) || isRepeated(post) ? h('div', { hidden: true }) : render(post)),
     nothing: rich('Nothing here yet. <link>Find people to follow</link>, or write your first post.', {
       link: parts => h('a', { href: '/people' }, parts),
     }),
@@ -184,6 +187,7 @@ export function homeView({ place, onwaiting }) {
     feed,
     ready: feed.ready && Promise.all([feed.ready, announcements.ready]),
     shown: () => {
+      firstPosts.complete(feed);
       form.resume();
       refreshAnnouncements();
     },

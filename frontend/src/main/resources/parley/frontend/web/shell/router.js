@@ -5,7 +5,7 @@ import { groupsKnown } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
 import { listen } from '../inbox.js';
 import { hear, isNewcomer, me, setNewcomer, tell } from '../session.js';
-import { deferLayout, painted } from '../startup/paint.js';
+import { painted } from '../startup/paint.js';
 import { LoadError, load, loadAll, restart } from './modules.js';
 import { drawAround, drawWaiting, useAvatars } from './navigation.js';
 import { isEntrance, routeOf } from './routes.js';
@@ -154,8 +154,6 @@ export async function show(url, { back = false, place } = {}) {
     .forEach(drop);
   if (shown) {
     shown.y = scrollY;
-  } else if (address === '/' && !place) {
-    deferLayout(view.element);
   }
   shown = Object.assign(view, { address });
   reading?.refresh(view.element);

@@ -1,5 +1,5 @@
 /** Keeps work that the reader cannot see out of the first frame. */
-import { soon } from '../dom.js';
+import { h, soon } from '../dom.js';
 
 /** About the height of the shortest post. */
 const POST_PX = 100;
@@ -8,16 +8,34 @@ const POST_PX = 100;
 export const painted = () =>
   Promise.race([new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve))), soon()]);
 
-/** Skips the layout of posts below the screen for one frame. Later, feeds need true heights. @param {Element} view */
-export async function deferLayout(view) {
-  const posts = [...view.querySelectorAll('article')].slice(Math.ceil(innerHeight / POST_PX));
-  for (const { style } of posts) {
-    style.setProperty('content-visibility', 'auto');
-    style.setProperty('contain-intrinsic-height', '100vh');
-  }
-  await painted();
-  for (const { style } of posts) {
-    style.removeProperty('content-visibility');
-    style.removeProperty('contain-intrinsic-height');
-  }
+/**
+ * Wraps a feed's `render`, so that the items below the first screen are placeholders until `complete` is called.
+ *
+ * @template T
+ * @param {(item: T) => Element} render
+ */
+export function firstScreen(render) {
+  /** @type {Set<T>} */
+  const deferred = new Set();
+  let remaining = Math.ceil(innerHeight / POST_PX);
+  return {
+    /** @param {T} item */
+    render(item) {
+      if (remaining-- > 0) {
+        return render(item);
+      }
+      deferred.add(item);
+      const placeholder = h('div', {});
+      placeholder.style.height = '100vh'; // keeps the feed from loading its next page
+      return placeholder;
+    },
+
+    /** @param {{redraw: (test: (item: T) => boolean) => void}} feed */
+    async complete(feed) {
+      remaining = Infinity;
+      await painted();
+      feed.redraw(item => deferred.has(item));
+      deferred.clear();
+    },
+  };
 }
