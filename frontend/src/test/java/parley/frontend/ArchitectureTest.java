@@ -171,6 +171,7 @@ class ArchitectureTest {
               ".*\\.(Reader|Principal.*|ReplicaReader|ListMethod|OlderPosts|PostReferences.*"
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps|MemberMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
+                  + "|AddressBook|MailJobs"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods"
                   + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()

@@ -1,5 +1,6 @@
 package parley.frontend.app;
 
+import parley.frontend.background.PrimaryRole;
 import com.google.common.collect.Maps;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
@@ -310,9 +311,10 @@ public final class Frontend implements AutoCloseable {
             settings.httpsName(),
             settings.webAddress());
 
+    PrimaryRole role = new PrimaryRole(loop, timeline, replicas);
     pushSender =
         new PushSender(
-            loop, services, replicas, pushSettings, environment.push().apply(pushSettings));
+            loop, services, role, pushSettings, environment.push().apply(pushSettings));
 
     ClusterWatch cluster =
         new ClusterWatch(loop, replicas, timeline::posts, ownHost, nowMs -> warning(tls, nowMs));
@@ -343,7 +345,7 @@ public final class Frontend implements AutoCloseable {
             .filter(OidcSettings::isOn)
             .map(
                 oidc ->
-                    new SingleSignOn(loop, services, replicas, oidc, environment.provider().get()));
+                    new SingleSignOn(loop, services, role, oidc, environment.provider().get()));
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());

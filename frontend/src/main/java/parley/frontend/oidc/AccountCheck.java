@@ -1,5 +1,6 @@
 package parley.frontend.oidc;
 
+import parley.frontend.background.HostSteps;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;

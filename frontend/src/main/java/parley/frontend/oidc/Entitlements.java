@@ -1,5 +1,6 @@
 package parley.frontend.oidc;
 
+import parley.frontend.background.HostSteps;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;

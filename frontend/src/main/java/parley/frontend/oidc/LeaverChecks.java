@@ -1,5 +1,6 @@
 package parley.frontend.oidc;
 
+import parley.frontend.background.HostSteps;
 import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
@@ -14,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.replicas.CommunityView;
-import parley.frontend.replicas.Replicas;
+import parley.frontend.background.PrimaryRole;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;
@@ -27,14 +28,13 @@ import parley.log.RecordKind;
  * time, so a new primary continues the schedule without stored state. It skips only the checks that
  * the old one had not finished.
  */
-final class LeaverChecks implements NoticeListener {
+final class LeaverChecks implements PrimaryRole.Work, NoticeListener {
   private static final Logger LOG = LoggerFactory.getLogger(LeaverChecks.class);
-  private static final int TICK_MS = 200;
   private static final int PHASES_MAX = 60;
   private static final int CHECKS_AT_ONCE = 8;
 
   private final HostSteps host;
-  private final Replicas replicas;
+  private final PrimaryRole role;
   private final AccountCheck check;
   private final long intervalMs;
   private final int phases;
@@ -46,9 +46,9 @@ final class LeaverChecks implements NoticeListener {
 
   private boolean isListing;
 
-  LeaverChecks(HostSteps host, Replicas replicas, AccountCheck check, int intervalSeconds) {
+  LeaverChecks(HostSteps host, PrimaryRole role, AccountCheck check, int intervalSeconds) {
     this.host = host;
-    this.replicas = replicas;
+    this.role = role;
     this.check = check;
     intervalMs = TimeUnit.SECONDS.toMillis(intervalSeconds);
     phases = Math.min(PHASES_MAX, intervalSeconds);
@@ -61,7 +61,7 @@ final class LeaverChecks implements NoticeListener {
 
   void start() {
     host.services().timeline().onNotices(this);
-    host.loop().every(TICK_MS, this::tick);
+    role.run(EntryCodec.SIGN_ON_FORMAT, this);
   }
 
   /** Returns a line for the status, or nothing. */
@@ -70,32 +70,28 @@ final class LeaverChecks implements NoticeListener {
     return queue.problem(host.nowMs(), check.provider().problem());
   }
 
-  private void tick() {
-    long nowMs = host.nowMs();
-    if (nowMs == 0 || !host.services().knows(EntryCodec.SIGN_ON_FORMAT)) {
-      return;
-    }
-    long phase = nowMs * phases / intervalMs;
+  @Override
+  public void tick() {
+    long phase = phase();
     // Late reports move cluster time back a little. A larger step means that the clock was set.
     if (queuedPhase == 0 || phase < queuedPhase - 1) {
       queuedPhase = phase;
     }
-    if (isPrimary()) {
+    if (role.isServing()) {
       maybeList(phase);
-      queue.advance(nowMs);
+      queue.advance(host.nowMs());
       startChecks();
-    } else if (servingPrimary().isPresent()) {
-      queuedPhase = phase;
-      queue.clear();
     }
   }
 
-  private Optional<Replicas.Primary> servingPrimary() {
-    return replicas.primary().filter(Replicas.Primary::serving);
+  @Override
+  public void standBy() {
+    queuedPhase = phase();
+    queue.clear();
   }
 
-  private boolean isPrimary() {
-    return servingPrimary().filter(primary -> primary.host() == replicas.ownHost()).isPresent();
+  private long phase() {
+    return host.nowMs() * phases / intervalMs;
   }
 
   private void maybeList(long phase) {
@@ -138,14 +134,14 @@ final class LeaverChecks implements NoticeListener {
   }
 
   private void startChecks() {
-    while (isPrimary() && queue.running() < CHECKS_AT_ONCE) {
+    while (role.isServing() && queue.running() < CHECKS_AT_ONCE) {
       Optional<String> next = queue.take();
       if (next.isEmpty()) {
         return;
       }
       String user = next.get();
       inBackground(
-          () -> check.run(user, this::isPrimary),
+          () -> check.run(user, role::isServing),
           againMs -> queue.onChecked(user, againMs, host.nowMs()),
           cause -> onFailed(user, cause));
     }
@@ -181,7 +177,7 @@ final class LeaverChecks implements NoticeListener {
     if (kind == RecordKind.SIGN_ON_CHECK) {
       queue.addFirst(owner);
       startChecks();
-    } else if (kind == RecordKind.AWAITED_CHECK && isPrimary()) {
+    } else if (kind == RecordKind.AWAITED_CHECK && role.isServing()) {
       // The record's deletion arrives here too.
       host.ifHasRecord(
           owner,

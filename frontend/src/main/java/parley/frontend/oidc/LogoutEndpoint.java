@@ -1,5 +1,6 @@
 package parley.frontend.oidc;
 
+import parley.frontend.background.HostSteps;
 import com.google.common.base.Splitter;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;

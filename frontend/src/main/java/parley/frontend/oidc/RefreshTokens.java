@@ -1,5 +1,6 @@
 package parley.frontend.oidc;
 
+import parley.frontend.background.HostSteps;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.nimbusds.jwt.SignedJWT;

@@ -1,5 +1,6 @@
 package parley.frontend.oidc;
 
+import parley.frontend.background.HostSteps;
 import com.google.common.base.Ascii;
 import com.google.protobuf.ByteString;
 import com.nimbusds.oauth2.sdk.id.State;

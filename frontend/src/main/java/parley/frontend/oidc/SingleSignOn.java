@@ -1,5 +1,6 @@
 package parley.frontend.oidc;
 
+import parley.frontend.background.HostSteps;
 import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.Executor;
@@ -11,7 +12,7 @@ import org.slf4j.LoggerFactory;
 import parley.common.config.OidcSettings;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.loop.FrontendLoop;
-import parley.frontend.replicas.Replicas;
+import parley.frontend.background.PrimaryRole;
 import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Router;
 import parley.frontend.web.WebSettings;
@@ -39,7 +40,7 @@ public final class SingleSignOn implements AutoCloseable {
   public SingleSignOn(
       FrontendLoop loop,
       FrontendServices services,
-      Replicas replicas,
+      PrimaryRole role,
       OidcSettings settings,
       HTTPRequestSender sender) {
     this.loop = loop;
@@ -50,7 +51,7 @@ public final class SingleSignOn implements AutoCloseable {
     refreshTokens = new RefreshTokens(host, settings, provider.problems());
     entitlements = new Entitlements(host, settings, provider.problems());
     check = new AccountCheck(host, provider, refreshTokens, entitlements);
-    leavers = new LeaverChecks(host, replicas, check, settings.checkSeconds());
+    leavers = new LeaverChecks(host, role, check, settings.checkSeconds());
   }
 
   /** Adds the routes below {@code /oidc}. */

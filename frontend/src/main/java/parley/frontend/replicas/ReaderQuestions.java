@@ -705,6 +705,14 @@ public final class ReaderQuestions {
         callback);
   }
 
+  /** Does the same for any key. The kind needs log format 16 or later: older replicas refuse. */
+  public void recordOwners(RecordKind kind, long asOfIndex, ReplicaCallback<List<String>> callback) {
+    recordOwners(
+        RecordsRequest.newBuilder().setAppliedIndex(asOfIndex).addKinds(kind.number()),
+        new ArrayList<>(),
+        callback);
+  }
+
   private void recordOwners(
       RecordsRequest.Builder page, List<String> owners, ReplicaCallback<List<String>> callback) {
     askRecords(

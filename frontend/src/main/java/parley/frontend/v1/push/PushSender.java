@@ -9,41 +9,37 @@ import parley.frontend.delivery.NoticeListener;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.push.PushSettings;
 import parley.frontend.push.PushTransport;
-import parley.frontend.replicas.Replicas;
+import parley.frontend.background.PrimaryRole;
 import parley.frontend.v1.personal.PersonalRulesCache;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.RecordKind;
 
 /**
- * Lets phones ring while this host is the primary. It has one {@link Shift} for each epoch in which
- * its host serves. A shift goes on until another one can begin. If two hosts both believe that they
- * lead, phones ring twice. Owned by the loop.
+ * Sends push notifications while this host is the primary, with one {@link Shift} for each term. If
+ * two terms overlap, a notification may repeat. Owned by the loop.
  */
-public final class PushSender implements NoticeListener, AutoCloseable {
-  private static final int TICK_MS = 200;
+public final class PushSender implements PrimaryRole.Work, NoticeListener, AutoCloseable {
   private static final int NAMED_SERVICES_MAX = 3;
 
   private final FrontendLoop loop;
   private final FrontendServices services;
-  private final Replicas replicas;
+  private final PrimaryRole role;
   private final PushSettings settings;
   private final PushTransport client;
   private Optional<Shift> shift = Optional.empty();
-
-  /** The newest epoch in which a primary has served. */
-  private long epoch;
+  private Supplier<Shift> shifts;
 
   /** Creates a sender that does nothing yet. */
   public PushSender(
       FrontendLoop loop,
       FrontendServices services,
-      Replicas replicas,
+      PrimaryRole role,
       PushSettings settings,
       PushTransport client) {
     this.loop = loop;
     this.services = services;
-    this.replicas = replicas;
+    this.role = role;
     this.settings = settings;
     this.client = client;
   }
@@ -52,33 +48,30 @@ public final class PushSender implements NoticeListener, AutoCloseable {
   public void start(NotificationPages pages, PersonalRulesCache personal) {
     if (settings.isOn()) {
       services.timeline().onNotices(this);
-      loop.every(
-          TICK_MS, () -> tick(() -> new Shift(loop, services, personal, pages, settings, client)));
+      shifts = () -> new Shift(loop, services, personal, pages, settings, client);
+      role.run(EntryCodec.TALK_FORMAT, this);
     }
   }
 
-  private void tick(Supplier<Shift> shifts) {
-    if (services.timeline().isStarted() && services.knows(EntryCodec.TALK_FORMAT)) {
-      replicas
-          .primary()
-          .filter(primary -> primary.serving() && needsNewShift(primary))
-          .ifPresent(primary -> changeShift(primary, shifts));
-      shift.ifPresent(Shift::tick);
+  @Override
+  public void beginTerm() {
+    shift = Optional.of(shifts.get());
+    shift.get().begin();
+  }
+
+  @Override
+  public void tick() {
+    if (role.isServing() && shift.orElseThrow().isAheadOfItsTime()) {
+      endTerm();
+      beginTerm();
     }
+    shift.orElseThrow().tick();
   }
 
-  private boolean needsNewShift(Replicas.Primary primary) {
-    return primary.epoch() > epoch || shift.filter(Shift::isAheadOfItsTime).isPresent();
-  }
-
-  private void changeShift(Replicas.Primary primary, Supplier<Shift> shifts) {
-    epoch = primary.epoch();
-    shift.ifPresent(Shift::end);
+  @Override
+  public void endTerm() {
+    shift.orElseThrow().end();
     shift = Optional.empty();
-    if (primary.host() == replicas.ownHost()) {
-      shift = Optional.of(shifts.get());
-      shift.get().begin();
-    }
   }
 
   /** Returns why phones stay silent, in one line for operators; empty if nothing is wrong. */

@@ -1,4 +1,4 @@
-package parley.frontend.oidc;
+package parley.frontend.background;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
@@ -42,42 +42,42 @@ import parley.proto.v1.ErrorReason;
  * throws {@link io.grpc.StatusRuntimeException}; commands may still take effect. Reads are as of
  * the newest applied index: call {@link #sync} first.
  */
-record HostSteps(FrontendLoop loop, FrontendServices services) {
+public record HostSteps(FrontendLoop loop, FrontendServices services) {
   private static final int TIMEOUT_MS = 20_000;
   private static final int PROFILES_AT_ONCE = 1_000;
 
   /** Waits until this frontend has applied everything that was committed before. */
-  void sync() {
+  public void sync() {
     await(done -> services.access().whenCurrent(() -> !done.isDone(), () -> done.complete(true)));
   }
 
   /** Reads state that the loop owns. */
-  <T> T onLoop(Supplier<T> read) {
+  public <T> T onLoop(Supplier<T> read) {
     return await(result -> result.complete(read.get()));
   }
 
-  long nowMs() {
+  public long nowMs() {
     return services.time().nowMs();
   }
 
   /** Returns {@link PrivateAccount#NOBODYS} for an unknown user. */
-  PrivateAccount account(String user) {
+  public PrivateAccount account(String user) {
     return ask(PrivateAccount.NOBODYS, then -> services.replicas().account(user, asOf(), then));
   }
 
-  Optional<String> linkedUser(Identity identity) {
+  public Optional<String> linkedUser(Identity identity) {
     return Optional.ofNullable(
         this.<String>ask(null, then -> services.replicas().linkedUser(identity, asOf(), then)));
   }
 
   /** Returns the linked accounts with a token of this session, or with any token if it is empty. */
-  List<String> signedOnUsers(ByteString session) {
+  public List<String> signedOnUsers(ByteString session) {
     return allNames(
         (from, then) ->
             asHost().signedOnUsers(session, asOf(), from, ReplicaReader.NAMES_MAX, then));
   }
 
-  List<String> staff() {
+  public List<String> staff() {
     return knows(EntryCodec.STAFF_FORMAT)
         ? allNames((from, then) -> asHost().staff("", "", asOf(), from, PROFILES_AT_ONCE, then))
         : List.of();
@@ -94,15 +94,31 @@ record HostSteps(FrontendLoop loop, FrontendServices services) {
     return users;
   }
 
-  List<UserRecord> records(String user, RecordKind kind) {
+  public List<UserRecord> records(String user, RecordKind kind) {
     return ask(List.of(), then -> asHost().records(user, List.of(kind), List.of(), asOf(), then));
+  }
+
+  public Optional<UserRecord> record(String user, RecordKind kind, long key) {
+    List<UserRecord> found =
+        ask(List.of(), then -> asHost().records(user, List.of(kind), List.of(key), asOf(), then));
+    return found.stream().findFirst();
+  }
+
+  /** Returns the users who have any record of a kind. The kind needs log format 16 or later. */
+  public List<String> recordOwners(RecordKind kind) {
+    return ask(List.of(), then -> asHost().recordOwners(kind, asOf(), then));
+  }
+
+  /** Returns the cluster's identity, which a restore changes. */
+  public long cluster() {
+    return onLoop(services.timeline()::cluster);
   }
 
   /**
    * Runs an action on the loop if a user has a record of a kind. Call it on the loop; it does not
    * block.
    */
-  void ifHasRecord(String user, RecordKind kind, Runnable action) {
+  public void ifHasRecord(String user, RecordKind kind, Runnable action) {
     services
         .access()
         .whenCurrent(
@@ -120,21 +136,21 @@ record HostSteps(FrontendLoop loop, FrontendServices services) {
                             () -> {})));
   }
 
-  void pause(int ms) {
+  public void pause(int ms) {
     await(done -> loop.after(ms, () -> done.complete(true)));
   }
 
-  boolean knows(int format) {
+  public boolean knows(int format) {
     return onLoop(() -> services.knows(format));
   }
 
   /** Finds the user with a name, in any case. */
-  Optional<PublicProfile> named(String name) {
+  public Optional<PublicProfile> named(String name) {
     List<PublicProfile> found = ask(List.of(), then -> asHost().named(List.of(name), asOf(), then));
     return found.stream().findFirst();
   }
 
-  CommunityView community() {
+  public CommunityView community() {
     return await(
         result ->
             asHost()
@@ -145,12 +161,12 @@ record HostSteps(FrontendLoop loop, FrontendServices services) {
   }
 
   /** Finds those of at most 1,000 groups that exist. */
-  List<GroupView> groups(List<String> names) {
+  public List<GroupView> groups(List<String> names) {
     return await(result -> asHost().groups(asOf()).find(names, List.of(), items(result)));
   }
 
   /** Does the same with a user's roles. Finds none if the user may not read. */
-  List<GroupView> groupsAs(String user, List<String> names) {
+  public List<GroupView> groupsAs(String user, List<String> names) {
     return await(
         result ->
             services
@@ -160,34 +176,34 @@ record HostSteps(FrontendLoop loop, FrontendServices services) {
                 .find(names, List.of(), items(result)));
   }
 
-  Optional<GroupView.Member> member(GroupRef group, String user) {
+  public Optional<GroupView.Member> member(GroupRef group, String user) {
     List<GroupView.Member> found =
         await(result -> asHost().groups(asOf()).findMembers(group, List.of(user), items(result)));
     return found.stream().findFirst();
   }
 
   /** Returns whether a command is within {@code batch.bytes.max}. */
-  boolean fits(Command command) {
+  public boolean fits(Command command) {
     return onLoop(() -> services.producer().excessBytes(Deed.NONE, GroupRef.NONE, command) == 0);
   }
 
-  Outcome submit(Command command) {
+  public Outcome submit(Command command) {
     return submit(GroupRef.NONE, command);
   }
 
-  Outcome submit(GroupRef group, Command command) {
+  public Outcome submit(GroupRef group, Command command) {
     return await(result -> send(group, command, result));
   }
 
   /** Waits for the outcome without a timeout. */
-  Outcome submitUntilAnswered(Command command) {
+  public Outcome submitUntilAnswered(Command command) {
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     loop.execute(() -> send(GroupRef.NONE, command, result));
     return services.platform().await(result);
   }
 
   /** Ends those of a user's tokens that still exist, with their streams and push subscriptions. */
-  void removeTokens(String user, Stream<Command.Token> tokens) {
+  public void removeTokens(String user, Stream<Command.Token> tokens) {
     tokens.forEach(token -> submit(new Command.RemoveToken(user, token.digest())));
   }
 
@@ -217,7 +233,8 @@ record HostSteps(FrontendLoop loop, FrontendServices services) {
                     () -> result.complete(forUnknownUser))));
   }
 
-  private <T> T await(Consumer<CompletableFuture<T>> step) {
+  /** Starts any step on the loop, and waits until it completes its future. */
+  public <T> T await(Consumer<CompletableFuture<T>> step) {
     CompletableFuture<T> result = new CompletableFuture<>();
     // Timers can't be cancelled, and this one must not keep the answer in memory.
     AtomicReference<Future<T>> pending = new AtomicReference<>(result);
