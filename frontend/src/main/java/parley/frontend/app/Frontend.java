@@ -1,6 +1,5 @@
 package parley.frontend.app;
 
-import parley.frontend.background.PrimaryRole;
 import com.google.common.collect.Maps;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
@@ -26,7 +25,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.PictureFolder;
-import parley.common.config.OidcSettings;
 import parley.common.config.Settings;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.Connections;
@@ -48,7 +46,6 @@ import parley.frontend.oidc.SingleSignOn;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureTranscoder;
 import parley.frontend.presence.LocalPresence;
-import parley.frontend.push.PushSettings;
 import parley.frontend.replicas.Availability;
 import parley.frontend.replicas.ClusterTime;
 import parley.frontend.replicas.ClusterWatch;
@@ -69,7 +66,6 @@ import parley.frontend.replicas.TimelineTail;
 import parley.frontend.v1.ClusterMethods;
 import parley.frontend.v1.ParleyService;
 import parley.frontend.v1.pictures.PictureUploads;
-import parley.frontend.v1.push.PushSender;
 import parley.frontend.v1.timelines.HomeTimelineMessages;
 import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Web;
@@ -113,9 +109,8 @@ public final class Frontend implements AutoCloseable {
 
   private final Optional<HttpsPorts> httpsPorts;
   private final ServiceSockets serviceSockets;
-  private final PushSender pushSender;
+  private final Integrations integrations;
   private final ParleyService parley;
-  private final Optional<SingleSignOn> signOn;
   private final GrpcServices grpc;
   private final ClientLimits limits;
   private final ClientMemory clients;
@@ -303,19 +298,7 @@ public final class Frontend implements AutoCloseable {
             openCalls,
             fairRateLimit,
             settings.historyPosts());
-    PushSettings pushSettings =
-        PushSettings.of(
-            settings.push(),
-            settings.pushLocal(),
-            settings.pushContact(),
-            settings.httpsName(),
-            settings.webAddress());
-
-    PrimaryRole role = new PrimaryRole(loop, timeline, replicas);
-    pushSender =
-        new PushSender(
-            loop, services, role, pushSettings, environment.push().apply(pushSettings));
-
+    integrations = Integrations.create(environment, settings, loop, services, replicas);
     ClusterWatch cluster =
         new ClusterWatch(loop, replicas, timeline::posts, ownHost, nowMs -> warning(tls, nowMs));
     Map<Integer, String> addresses = new TreeMap<>();
@@ -338,14 +321,9 @@ public final class Frontend implements AutoCloseable {
                 new PictureSender(loop, replicas),
                 (long) settings.picturesDayMb() << 20),
             pictures,
-            pushSettings,
-            pushSender);
-    signOn =
-        Optional.of(settings.oidc())
-            .filter(OidcSettings::isOn)
-            .map(
-                oidc ->
-                    new SingleSignOn(loop, services, role, oidc, environment.provider().get()));
+            integrations.pushSettings(),
+            integrations.push(),
+            integrations.mail());
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());
@@ -371,7 +349,15 @@ public final class Frontend implements AutoCloseable {
               webSettings,
               clusterTime::nowMs);
       new HostMetrics(
-              loop, cluster, access, clients, presence, producer, timeline.fanout(), tls.clients())
+              loop,
+              cluster,
+              access,
+              clients,
+              presence,
+              producer,
+              timeline.fanout(),
+              integrations.mail(),
+              tls.clients())
           .addTo(web.router());
       MastodonApi.addTo(
           web.router(),
@@ -379,7 +365,7 @@ public final class Frontend implements AutoCloseable {
           clusterTime::nowMs,
           webSettings,
           parley::mayBeBlocked);
-      signOn.ifPresent(oidc -> oidc.addTo(web.router(), webSettings));
+      integrations.signOn().ifPresent(oidc -> oidc.addTo(web.router(), webSettings));
     }
 
     replicas.start();
@@ -388,7 +374,7 @@ public final class Frontend implements AutoCloseable {
     primaryLink.start();
     loop.addWork(timeline.fanout()::turn);
     parley.start();
-    signOn.ifPresent(SingleSignOn::start);
+    integrations.signOn().ifPresent(SingleSignOn::start);
     loop.every(
         CALLS_MS,
         () -> {
@@ -471,11 +457,7 @@ public final class Frontend implements AutoCloseable {
   /** Returns what an operator should mend, although the host serves; empty if there is nothing. */
   private String warning(Tls tls, long nowMs) {
     return Stream.of(
-            tls.warning(nowMs),
-            serviceSockets.problem(),
-            pushSender.problem(),
-            signOn.map(SingleSignOn::problem).orElse(""),
-            limits.warning())
+            tls.warning(nowMs), serviceSockets.problem(), integrations.problem(), limits.warning())
         .filter(line -> !line.isEmpty())
         .collect(Collectors.joining("; "));
   }
@@ -606,9 +588,7 @@ public final class Frontend implements AutoCloseable {
     }
     closePorts();
     parley.close();
-    pushSender.close();
-    signOn.ifPresent(SingleSignOn::close);
-
+    integrations.close();
     environment.close();
   }
 

@@ -17,6 +17,7 @@ import parley.frontend.call.AccessControl;
 import parley.frontend.delivery.Fanout;
 import parley.frontend.https.PublicCertificate;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.mail.MailSender;
 import parley.frontend.presence.LocalPresence;
 import parley.frontend.replicas.ClusterWatch;
 import parley.frontend.replicas.CommandProducer;
@@ -42,6 +43,7 @@ record HostMetrics(
     LocalPresence presence,
     CommandProducer producer,
     Fanout fanout,
+    MailSender mail,
     Optional<PublicCertificate> certificate) {
 
   private static final double MS_PER_SECOND = 1_000;
@@ -50,7 +52,7 @@ record HostMetrics(
   private static final Pattern ABOUT_MEMBERS =
       Pattern.compile(
           "^(?:# \\w+ )?parley_(?:users|sessions|clients|pictures|picture_bytes|deliveries_\\w+"
-              + "|posts_\\w+|batch_\\w+)\\b.*\n",
+              + "|mails_\\w+|posts_\\w+|batch_\\w+)\\b.*\n",
           Pattern.MULTILINE);
 
   void addTo(Router router) {
@@ -118,6 +120,13 @@ record HostMetrics(
         producer.underWay());
     metrics.counter(
         "deliveries", "Posts that this frontend has handed to followers.", fanout.deliveries());
+    MailSender.Counts mails = mail.counts();
+    metrics.counter("mails_sent", "Mails that the mail server has accepted.", mails.sent());
+    metrics.counter(
+        "mails_failed", "Mails that the mail server has finally rejected.", mails.failed());
+    metrics.gauge("mails_queued", "Waiting mails, without notifications.", mails.queued());
+    metrics.gauge(
+        "mail_outage", "1 while the mail server takes no mail.", mail.problem().isEmpty() ? 0 : 1);
     return metrics.text();
   }
 

@@ -40,13 +40,13 @@ public final class PrimaryRole {
     this.replicas = replicas;
   }
 
-  /** Runs the work once the cluster's time is known and all hosts know this log format. */
+  /** Runs the work once all hosts know this log format. */
   public void run(int format, Work work) {
     Terms terms = new Terms(work);
     loop.every(
         TICK_MS,
         () -> {
-          if (timeline.isStarted() && replicas.time().nowMs() != 0 && replicas.logFormat() >= format) {
+          if (timeline.isStarted() && replicas.logFormat() >= format) {
             terms.tick();
           }
         });

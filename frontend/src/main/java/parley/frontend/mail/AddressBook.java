@@ -124,7 +124,11 @@ public final class AddressBook implements NoticeListener {
     queuedOwners.remove(owner);
     asHost()
         .records(
-            owner, List.of(RecordKind.EMAIL), List.of(), asOf(), beginRead(found -> update(owner, found)));
+            owner,
+            List.of(RecordKind.EMAIL),
+            List.of(),
+            asOf(),
+            beginRead(found -> update(owner, found)));
   }
 
   private void update(String owner, List<UserRecord> records) {

@@ -1,6 +1,7 @@
 package parley.frontend.mail;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -68,9 +69,19 @@ public final class MailJobs {
         owner, key, job.setCluster(cluster).build().toByteString(), Command.RecordWrite.ANY);
   }
 
-  /** Returns the command that deletes a job. Its outcome is {@code NOT_FOLLOWING} if none exists. */
+  /**
+   * Returns the command that deletes a job. Its outcome is {@code NOT_FOLLOWING} if none exists.
+   */
   public static Command.Drop cancel(String owner, long key) {
     return RecordKind.MAIL_JOB.drop(owner, key, Command.RecordWrite.ANY);
+  }
+
+  /** Reads an owner's jobs, including expired and void ones, the oldest first. Blocks. */
+  static List<Job> all(HostSteps host, String owner) {
+    return host.records(owner, RecordKind.MAIL_JOB).stream()
+        .map(stored -> Job.of(owner, stored))
+        .sorted(Comparator.comparingLong(Job::index))
+        .toList();
   }
 
   /** Reads an owner's live jobs on the loop, with a host's rights: authorize the caller first. */
@@ -81,7 +92,8 @@ public final class MailJobs {
             then.accept(
                 records.stream()
                     .map(stored -> Job.of(owner, stored))
-                    .filter(job -> job.isLive(services.timeline().cluster(), services.time().nowMs()))
+                    .filter(
+                        job -> job.isLive(services.timeline().cluster(), services.time().nowMs()))
                     .toList());
     services
         .replicas()

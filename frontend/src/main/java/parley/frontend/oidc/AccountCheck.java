@@ -1,6 +1,5 @@
 package parley.frontend.oidc;
 
-import parley.frontend.background.HostSteps;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.frontend.background.HostSteps;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.replicas.UserRecord;

@@ -1,6 +1,5 @@
 package parley.frontend.oidc;
 
-import parley.frontend.background.HostSteps;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import com.google.protobuf.ByteString;
@@ -14,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.OidcSettings;
 import parley.common.config.OidcSettings.ClaimRule;
+import parley.frontend.background.HostSteps;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.replicas.PrivateAccount;

@@ -1,6 +1,5 @@
 package parley.frontend.oidc;
 
-import parley.frontend.background.HostSteps;
 import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
@@ -13,9 +12,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.frontend.background.HostSteps;
+import parley.frontend.background.PrimaryRole;
 import parley.frontend.delivery.NoticeListener;
 import parley.frontend.replicas.CommunityView;
-import parley.frontend.background.PrimaryRole;
 import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.RecordKind;

@@ -1,12 +1,12 @@
 package parley.frontend.oidc;
 
-import parley.frontend.background.HostSteps;
 import com.google.common.base.Splitter;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import parley.frontend.background.HostSteps;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.log.Command;

@@ -1,6 +1,5 @@
 package parley.frontend.oidc;
 
-import parley.frontend.background.HostSteps;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.nimbusds.jwt.SignedJWT;
@@ -9,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import parley.common.config.OidcSettings;
+import parley.frontend.background.HostSteps;
 import parley.frontend.replicas.UserRecord;
 import parley.log.Command;
 import parley.log.Outcome;

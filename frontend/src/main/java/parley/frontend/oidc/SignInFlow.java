@@ -1,6 +1,5 @@
 package parley.frontend.oidc;
 
-import parley.frontend.background.HostSteps;
 import com.google.common.base.Ascii;
 import com.google.protobuf.ByteString;
 import com.nimbusds.oauth2.sdk.id.State;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import parley.frontend.background.HostSteps;
 import parley.frontend.mastodon.AppAuthorization;
 import parley.frontend.mastodon.SignInPage;
 import parley.frontend.oidc.Provider.Tokens;

@@ -1,6 +1,5 @@
 package parley.frontend.oidc;
 
-import parley.frontend.background.HostSteps;
 import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.Executor;
@@ -10,9 +9,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import parley.common.config.OidcSettings;
+import parley.frontend.background.HostSteps;
+import parley.frontend.background.PrimaryRole;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.loop.FrontendLoop;
-import parley.frontend.background.PrimaryRole;
 import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Router;
 import parley.frontend.web.WebSettings;

@@ -706,7 +706,8 @@ public final class ReaderQuestions {
   }
 
   /** Does the same for any key. The kind needs log format 16 or later: older replicas refuse. */
-  public void recordOwners(RecordKind kind, long asOfIndex, ReplicaCallback<List<String>> callback) {
+  public void recordOwners(
+      RecordKind kind, long asOfIndex, ReplicaCallback<List<String>> callback) {
     recordOwners(
         RecordsRequest.newBuilder().setAppliedIndex(asOfIndex).addKinds(kind.number()),
         new ArrayList<>(),

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.ServiceBuilder;
 import parley.frontend.loop.FrontendLoop;
+import parley.frontend.mail.MailSender;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.push.PushSettings;
 import parley.frontend.v1.accounts.FormerMemberMethods;
@@ -168,6 +169,7 @@ public final class ParleyService implements AutoCloseable {
   private final HostPictures files;
   private final PushSettings pushSettings;
   private final PushSender pushSender;
+  private final MailSender mail;
   private final ReadBarrier readings;
   private final PushKeys pushKeys;
   private final UserNames userNames;
@@ -191,7 +193,8 @@ public final class ParleyService implements AutoCloseable {
       PictureUploads uploads,
       HostPictures files,
       PushSettings pushSettings,
-      PushSender pushSender) {
+      PushSender pushSender,
+      MailSender mail) {
     this.loop = loop;
     this.services = services;
     this.cluster = cluster;
@@ -199,6 +202,7 @@ public final class ParleyService implements AutoCloseable {
     this.files = files;
     this.pushSettings = pushSettings;
     this.pushSender = pushSender;
+    this.mail = mail;
     this.readings = new ReadBarrier(services);
     this.pushKeys = new PushKeys(pushSettings);
     this.userNames = new UserNames(services, readings);
@@ -228,6 +232,7 @@ public final class ParleyService implements AutoCloseable {
     services.timeline().onNotices(inboxes);
     services.timeline().onAccess(inboxes);
     pushSender.start(notifications::readForPhones, personal);
+    mail.start();
   }
 
   /**

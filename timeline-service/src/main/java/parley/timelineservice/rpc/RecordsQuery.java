@@ -54,17 +54,19 @@ record RecordsQuery(RecordsRequest request, Records records, Visibility visibili
   }
 
   private RecordsReply owners() {
-    if (request.getKindsCount() != 1 || request.getKeysCount() != 1) {
-      throw RpcErrors.invalid("a request without an owner needs exactly one kind and one key");
+    if (request.getKindsCount() != 1 || request.getKeysCount() > 1) {
+      throw RpcErrors.invalid(
+          "a request without an owner needs exactly one kind and at most one key");
     }
+    if (!Deed.isHost(request.getCaller())) {
+      return RecordsReply.getDefaultInstance();
+    }
+    int kind = request.getKinds(0);
+    String after = request.getAfterOwner();
     List<String> owners =
-        Deed.isHost(request.getCaller())
-            ? records.owners(
-                request.getKinds(0),
-                request.getKeys(0),
-                request.getAfterOwner(),
-                TimelineQueries.MAX_NAMES)
-            : List.of();
+        request.getKeysCount() == 0
+            ? records.owners(kind, after, TimelineQueries.MAX_NAMES)
+            : records.owners(kind, request.getKeys(0), after, TimelineQueries.MAX_NAMES);
     return RecordsReply.newBuilder()
         .addAllOwners(owners)
         .setMoreOwners(owners.size() == TimelineQueries.MAX_NAMES)

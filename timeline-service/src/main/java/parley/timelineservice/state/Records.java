@@ -58,6 +58,18 @@ public final class Records {
     return owners;
   }
 
+  /** Does the same for any key. */
+  public synchronized List<String> owners(int kind, String afterOwner, int limit) {
+    return byKey.tailSet(new Id("", kind, Long.MIN_VALUE)).stream()
+        .takeWhile(id -> id.kind() == kind)
+        .map(Id::owner)
+        .filter(owner -> owner.compareTo(afterOwner) > 0)
+        .distinct()
+        .sorted()
+        .limit(limit)
+        .toList();
+  }
+
   /** Returns the index of the record that a command would replace; 0 if there is none. */
   synchronized long indexOf(GroupRef group, Command.RecordWrite write) {
     Stored stored = byOwner.get(new Id(group, write));
