@@ -235,6 +235,8 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule noWallClock =
       noClasses()
+          .that()
+          .doNotHaveSimpleName("MailCommand") // It dates a mail without a running cluster.
           .should()
           .callMethod(System.class, "currentTimeMillis")
           .orShould()

@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -56,6 +57,15 @@ public record PemFiles(Path certificate, Path key) {
     String text = Base64.getMimeEncoder().encodeToString(content);
     return Files.writeString(
         file, "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(kind, text));
+  }
+
+  /** Returns TLS settings for a server with the certificate that was written under this name. */
+  public static synchronized SSLContext serving(String name) throws Exception {
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+    keys.init(MADE.get(name), PASSWORD.toCharArray());
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), null, null);
+    return context;
   }
 
   /** Returns TLS settings for a client that trusts only this certificate. */
