@@ -201,7 +201,7 @@ class ArchitectureTest {
           .that()
           .haveNameNotMatching(
               // The caller's token and header, or the user's own notifications.
-              ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount"
+              ".*\\.(Principal.*|AccessControl|Recipient|UnreadCount|UnreadNews.*"
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.common.PictureFolder;
 import parley.common.config.Settings;
+import parley.frontend.background.HostSteps;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.Connections;
 import parley.frontend.call.FairRateLimit;
@@ -42,6 +43,7 @@ import parley.frontend.hw2.OutgoingMessages;
 import parley.frontend.loop.FrontendLoop;
 import parley.frontend.loop.Platform;
 import parley.frontend.mastodon.MastodonApi;
+import parley.frontend.newsmail.NewsMails;
 import parley.frontend.oidc.SingleSignOn;
 import parley.frontend.pictures.HostPictures;
 import parley.frontend.pictures.PictureTranscoder;
@@ -374,6 +376,13 @@ public final class Frontend implements AutoCloseable {
     primaryLink.start();
     loop.addWork(timeline.fanout()::turn);
     parley.start();
+    if (settings.mail().isOn()) {
+      NewsMails news =
+          new NewsMails(
+              new HostSteps(loop, services), integrations.mail(), settings.mail().delaySeconds());
+      news.start(parley.unreadNews(), settings.mail().origin());
+      Optional.ofNullable(web).map(Web::router).ifPresent(news::addTo);
+    }
     integrations.signOn().ifPresent(SingleSignOn::start);
     loop.every(
         CALLS_MS,

@@ -151,10 +151,15 @@ public record SignInPage(Community community, Language language) {
 
   /** Creates a page that is never cached or framed. Both texts are HTML. */
   public Response page(String head, String content) {
+    return page(language, title(), head, content);
+  }
+
+  /** Does the same with another title. */
+  public static Response page(Language language, Text title, String head, String content) {
     // Do not limit form-action. Browsers would apply it to the redirect to the app, too.
     return Response.html(
             PAGE.formatted(
-                language.htmlAttributes(), Html.escape(title().in(language)), head, content))
+                language.htmlAttributes(), Html.escape(title.in(language)), head, content))
         .with(
             "content-security-policy",
             "default-src 'none'; style-src 'self'; base-uri 'none'; frame-ancestors 'none'")

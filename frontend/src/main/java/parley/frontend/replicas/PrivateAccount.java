@@ -39,6 +39,11 @@ public record PrivateAccount(
     return !password.isEmpty();
   }
 
+  /** Returns the index up to which notifications are read or cleared. */
+  public long seenIndex() {
+    return Math.max(notificationsIndex, clearedIndex);
+  }
+
   /** Returns whether the user uses single sign-on. */
   public boolean isLinked() {
     return !identity.isNone();

@@ -52,6 +52,7 @@ import parley.frontend.v1.posts.ThreadMethods;
 import parley.frontend.v1.push.PushKeys;
 import parley.frontend.v1.push.PushMethods;
 import parley.frontend.v1.push.PushSender;
+import parley.frontend.v1.push.UnreadNews;
 import parley.frontend.v1.relations.BlockMethods;
 import parley.frontend.v1.relations.FollowMethods;
 import parley.frontend.v1.relations.MuteMethods;
@@ -242,6 +243,11 @@ public final class ParleyService implements AutoCloseable {
   public boolean mayBeBlocked(String reader, User other) {
     // Ids begin with 1 in this interface, and with 0 inside.
     return openWatches.mayBeBlocked(reader, (int) (other.getId() - 1));
+  }
+
+  /** Returns the reader behind notification mails. */
+  public UnreadNews unreadNews() {
+    return new UnreadNews(services, notifications::readForPhones, new TalkNews(talks), personal);
   }
 
   /** Returns the service for the server. */

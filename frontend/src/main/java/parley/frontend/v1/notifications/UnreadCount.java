@@ -119,7 +119,7 @@ public final class UnreadCount {
       Consumer<Unread> then) {
     String user = announcements.reader().caller();
     announcements.readCurrent(
-        seenIndex(account),
+        account.seenIndex(),
         services.timeline().appliedIndex(),
         current ->
             announcements.readDismissed(
@@ -135,10 +135,6 @@ public final class UnreadCount {
                                             && !dismissed.contains(one.index()))))));
   }
 
-  private static long seenIndex(PrivateAccount account) {
-    return Math.max(account.notificationsIndex(), account.clearedIndex());
-  }
-
   /** Does the same for an account that is already known. */
   void read(
       Reader user,
@@ -152,6 +148,6 @@ public final class UnreadCount {
             isWanted,
             rules.select(privateAccount.id(), user, posting -> true, MAX, Integer.MAX_VALUE),
             (postings, next) -> then.accept(new Unread(postings, readIndex)))
-        .read(seenIndex(privateAccount), services.timeline().appliedIndex(), false);
+        .read(privateAccount.seenIndex(), services.timeline().appliedIndex(), false);
   }
 }

@@ -27,7 +27,7 @@ import parley.proto.v1.Notification;
  * Reads the news of one user, as that user would read them. Leaves out those that are older than
  * two days. Owned by the loop.
  *
- * @param call has a token of the user
+ * @param call is signed in as the user
  */
 record NewsReader(
     FrontendServices services,
@@ -36,8 +36,11 @@ record NewsReader(
     String user,
     PrivateAccount account) {
 
+  /** An announcement or a notification with its wording. */
+  record Entry<T>(T source, Ring ring) {}
+
   /** Reads the newest announcements between two indexes, newest first. */
-  void announcements(long behind, long upTo, Consumer<List<Ring>> then) {
+  void announcements(long behind, long upTo, Consumer<List<Entry<Posting>>> then) {
     new AnnouncementReader(services, call::isPending, call.reader(), Phone.URGENT_MAX)
         .readCurrent(behind, upTo, all -> sinceJoining(all, kept -> word(kept, then)));
   }
@@ -69,7 +72,7 @@ record NewsReader(
         .find(List.of(), ids, call.callback(found));
   }
 
-  private void word(List<Posting> announcements, Consumer<List<Ring>> then) {
+  private void word(List<Posting> announcements, Consumer<List<Entry<Posting>>> then) {
     List<Posting> fresh =
         announcements.stream()
             .filter(one -> isFresh(PostMapping.time(one.command().timeMs())))
@@ -82,8 +85,10 @@ record NewsReader(
                     .filter(one -> known.containsKey(one.user()))
                     .map(
                         one ->
-                            Ring.announcement(
-                                one.index(), one.post().orElseThrow(), known.get(one.user())))
+                            new Entry<>(
+                                one,
+                                Ring.announcement(
+                                    one.index(), one.post().orElseThrow(), known.get(one.user()))))
                     .toList()));
   }
 
@@ -92,14 +97,15 @@ record NewsReader(
    *
    * @param then see {@link NotificationPages#read}
    */
-  void notifications(long behind, long upTo, ObjLongConsumer<List<Ring>> then) {
+  void notifications(long behind, long upTo, ObjLongConsumer<List<Entry<Notification>>> then) {
     Stretch stretch =
         new Stretch(
             ResumeToken.NOTIFICATIONS, services.timeline().cluster(), behind, upTo, false, upTo);
     pages.read(call, user, account, stretch, (page, next) -> word(page, next, then));
   }
 
-  private void word(List<Notification> page, long next, ObjLongConsumer<List<Ring>> then) {
+  private void word(
+      List<Notification> page, long next, ObjLongConsumer<List<Entry<Notification>>> then) {
     List<Notification> fresh = page.stream().filter(it -> isFresh(it.getTime())).toList();
     profiles(
         fresh.stream().map(this::actor),
@@ -107,7 +113,7 @@ record NewsReader(
             then.accept(
                 fresh.stream()
                     .filter(notification -> known.containsKey(actor(notification)))
-                    .map(notification -> ring(notification, known.get(actor(notification))))
+                    .map(one -> new Entry<>(one, ring(one, known.get(actor(one)))))
                     .toList(),
                 fresh.size() < page.size() ? 0 : next));
   }

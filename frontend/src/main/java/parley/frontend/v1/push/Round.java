@@ -135,7 +135,10 @@ final class Round implements PendingCall {
           read(reader, behind, upTo);
         };
     if (announcedIndex > behind) {
-      reader.announcements(behind, upTo, onAnnouncements);
+      reader.announcements(
+          behind,
+          upTo,
+          found -> onAnnouncements.accept(found.stream().map(NewsReader.Entry::ring).toList()));
     } else {
       onAnnouncements.accept(List.of());
     }
@@ -213,8 +216,12 @@ final class Round implements PendingCall {
     reader.notifications(
         behind,
         newest,
-        (rings, next) -> {
-          offer(rings.stream().filter(ring -> !announced.contains(ring.index())).toList());
+        (found, next) -> {
+          offer(
+              found.stream()
+                  .map(NewsReader.Entry::ring)
+                  .filter(ring -> !announced.contains(ring.index()))
+                  .toList());
           if (next != 0 && ready.stream().anyMatch(one -> one.phone().takesOlder(next))) {
             read(reader, behind, next - 1);
           } else {

@@ -1,5 +1,6 @@
 package parley.frontend.v1.talks;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -74,6 +75,28 @@ public final class TalkNews {
               shown -> then.accept(new Page(room, found.commands(), shown.messages())));
         };
     talks.ask(reader, lookup, call.callback(answer));
+  }
+
+  /**
+   * Finds which of the newest talks with news between two indexes are unread, and returns their
+   * ids. Ends the call unless the caller is signed in as this user.
+   */
+  public void findUnread(
+      PendingCall call,
+      NamedUser user,
+      PrivateAccount account,
+      long after,
+      long upTo,
+      Consumer<List<Long>> then) {
+    Lookup lookup = talks.lookup().talksWithNews().part(after, upTo, false, TalkMethods.AT_ONCE);
+    Consumer<FoundTalks> answer =
+        found ->
+            then.accept(
+                found.talks().stream()
+                    .filter(talk -> talk.newsIndex() > talk.readIndex())
+                    .map(FoundTalks.Talk::id)
+                    .toList());
+    talks.ifProven(call, user, account, reader -> talks.ask(reader, lookup, call.callback(answer)));
   }
 
   /**

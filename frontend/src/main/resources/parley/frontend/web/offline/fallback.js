@@ -10,7 +10,7 @@
  */
 
 const NAVIGATION_MS = 4_000;
-const NO_VIEW = /^\/(api|oauth|oidc|v1|media|avatars|documents|\.well-known|metrics|livez|readyz)(\/|$)/;
+const NO_VIEW = /^\/(api|oauth|oidc|mail|v1|media|avatars|documents|\.well-known|metrics|livez|readyz)(\/|$)/;
 
 /** If the browser's storage fails, the host's answer must still arrive. @param {string} address */
 const saved = address =>

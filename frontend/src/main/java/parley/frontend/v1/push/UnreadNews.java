@@ -1,0 +1,194 @@
+package parley.frontend.v1.push;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.util.Timestamps;
+import io.grpc.Status;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.frontend.call.FrontendServices;
+import parley.frontend.call.PendingCall;
+import parley.frontend.call.Principal;
+import parley.frontend.i18n.Language;
+import parley.frontend.push.PushMessage;
+import parley.frontend.replicas.PrivateAccount;
+import parley.frontend.v1.pages.AnnouncementReader;
+import parley.frontend.v1.pages.PostingPage.Posting;
+import parley.frontend.v1.personal.PersonalRulesCache;
+import parley.frontend.v1.push.NewsItem.Kind;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.talks.TalkNews;
+import parley.proto.v1.Notification;
+import parley.proto.v1.Post;
+
+/**
+ * Reads a member's unread announcements, direct messages, mentions and replies of the last two
+ * days, under the rules of push notifications. It needs no token, so the result may go only to that
+ * member. Owned by the loop.
+ */
+public record UnreadNews(
+    FrontendServices services,
+    NotificationPages pages,
+    TalkNews talks,
+    PersonalRulesCache personal) {
+  private static final Logger LOG = LoggerFactory.getLogger(UnreadNews.class);
+  private static final int ITEMS_MAX = 20;
+
+  /** Selects a member's items after an index. */
+  public record Query(String user, PrivateAccount account, Set<Kind> kinds, long afterIndex) {}
+
+  /**
+   * The answer to a query.
+   *
+   * @param items at most 20, ordered by kind, then newest first
+   * @param lastIndex the last index that was searched
+   * @param language the member's language
+   */
+  public record Found(List<NewsItem> items, long lastIndex, Language language) {}
+
+  /** Reads as of the newest applied index. Cancelling the result stops the search. */
+  public void read(Query query, CompletableFuture<Found> result) {
+    personal.read(
+        query.user,
+        () -> !result.isDone(),
+        rules -> new Search(this, query, rules.language(), result).begin());
+  }
+
+  private static final class Search implements PendingCall {
+    private final UnreadNews parts;
+    private final Query query;
+    private final Language language;
+    private final CompletableFuture<Found> result;
+    private final NewsReader news;
+    private final long lastIndex;
+    private final long seenIndex;
+
+    /** By index, so that an announcement that mentions the member appears once. */
+    private final Map<Long, NewsItem> items = new HashMap<>();
+
+    private final Set<Long> dismissed = new HashSet<>();
+
+    Search(UnreadNews parts, Query query, Language language, CompletableFuture<Found> result) {
+      this.parts = parts;
+      this.query = query;
+      this.language = language;
+      this.result = result;
+      news = new NewsReader(parts.services, parts.pages, this, query.user, query.account);
+      lastIndex = parts.services.timeline().appliedIndex();
+      seenIndex = query.account.seenIndex();
+    }
+
+    void begin() {
+      news.announcements(query.afterIndex, lastIndex, this::onAnnouncements);
+    }
+
+    private void onAnnouncements(List<NewsReader.Entry<Posting>> announcements) {
+      new AnnouncementReader(parts.services, this::isPending, reader(), ITEMS_MAX)
+          .readDismissed(
+              query.account.id(),
+              announcements.stream().map(NewsReader.Entry::source).toList(),
+              versions -> {
+                dismissed.addAll(versions);
+                announcements.forEach(one -> addAnnouncement(one.source(), one.ring()));
+                readTalks();
+              });
+    }
+
+    private void readTalks() {
+      parts.talks.findUnread(
+          this,
+          new NamedUser("user", query.user),
+          query.account,
+          query.afterIndex,
+          lastIndex,
+          unreadTalks -> readNotifications(lastIndex, unreadTalks));
+    }
+
+    /** Continues through a flood of likes, because a mention may precede it. */
+    private void readNotifications(long upTo, List<Long> unreadTalks) {
+      news.notifications(
+          query.afterIndex,
+          upTo,
+          (page, next) -> {
+            page.forEach(one -> addNotification(one.source(), one.ring(), unreadTalks));
+            if (next != 0 && items.size() < ITEMS_MAX) {
+              readNotifications(next - 1, unreadTalks);
+            } else {
+              finish();
+            }
+          });
+    }
+
+    private void addAnnouncement(Posting posting, Ring ring) {
+      Post post = posting.post().orElseThrow();
+      if (isUnread(posting.index()) && !posting.user().equals(query.user)) {
+        add(
+            posting.group().isNone() ? Kind.COMMUNITY_ANNOUNCEMENT : Kind.GROUP_ANNOUNCEMENT,
+            ring,
+            posting.command().timeMs(),
+            post.getWarning().isEmpty() ? post.getText() : post.getWarning());
+      }
+    }
+
+    private void addNotification(Notification one, Ring ring, List<Long> unreadTalks) {
+      Notification.Kind kind = one.getKind();
+      long timeMs = Timestamps.toMillis(one.getTime());
+      if (kind == Notification.Kind.MESSAGE && unreadTalks.contains(one.getMessage().getTalk())) {
+        add(Kind.MESSAGE, ring, timeMs, "");
+      } else if ((kind == Notification.Kind.MENTION || kind == Notification.Kind.REPLY)
+          && isUnread(one.getIndex())) {
+        add(Kind.MENTION, ring, timeMs, "");
+      }
+    }
+
+    private boolean isUnread(long index) {
+      return index > seenIndex && !dismissed.contains(index);
+    }
+
+    private void add(Kind kind, Ring ring, long timeMs, String text) {
+      if (query.kinds.contains(kind)) {
+        PushMessage words = ring.message();
+        items.putIfAbsent(
+            ring.index(),
+            new NewsItem(kind, ring.index(), timeMs, words.title(), text, words.url()));
+      }
+    }
+
+    private void finish() {
+      Comparator<NewsItem> order =
+          Comparator.comparing(NewsItem::kind)
+              .thenComparing(NewsItem::index, Comparator.reverseOrder());
+      result.complete(
+          new Found(
+              items.values().stream().sorted(order).limit(ITEMS_MAX).toList(),
+              lastIndex,
+              language));
+    }
+
+    @Override
+    public boolean isPending() {
+      return !result.isDone();
+    }
+
+    @Override
+    public Principal caller() {
+      return new Principal.SignedIn(
+              query.user, ByteString.EMPTY, Long.MAX_VALUE, query.account.standing())
+          .withGroups();
+    }
+
+    /** The member has lost access, for example by a suspension during the search. */
+    @Override
+    public void fail(Status status) {
+      LOG.debug("The notifications of '{}' can't be read: {}", query.user, status);
+      items.clear();
+      finish();
+    }
+  }
+}
