@@ -172,7 +172,7 @@ class ArchitectureTest {
                   + "|TalkReader|DeleteMessageMethod.*|PictureDeletion|PinMethods|HostSteps|MemberMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|AddressBook|MailJobs"
-                  + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods"
+                  + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
                   + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")

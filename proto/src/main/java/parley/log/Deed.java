@@ -17,6 +17,9 @@ public record Deed(String by, int rule, long timeMs) {
   /** The sender of what a host does on behalf of the sign-on provider. The log stores this name. */
   public static final String SIGN_ON = "(host, single sign-on)";
 
+  /** The sender of password links that members request by email. The log stores this name. */
+  public static final String MAIL_RESET = "(host, email reset)";
+
   /** Creates a deed that the primary has not received yet. */
   public Deed(String by, int rule) {
     this(by, rule, 0);

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.Email;
+import parley.proto.v1.GetEmailRequest;
 import parley.proto.v1.GetPreferencesRequest;
 import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ListBlockedRequest;
@@ -88,6 +90,12 @@ public final class MemberArchive extends Archive {
         source.call(
             ParleyGrpc.getGetPreferencesMethod(),
             GetPreferencesRequest.newBuilder().setUser(member).build()));
+    Email email =
+        source.call(
+            ParleyGrpc.getGetEmailMethod(), GetEmailRequest.newBuilder().setUser(member).build());
+    if (!email.equals(Email.getDefaultInstance())) {
+      zip.json("email.json", email);
+    }
     var filters =
         source.call(
             ParleyGrpc.getListFiltersMethod(),

@@ -151,13 +151,16 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
   }
 
   public CommunityView community() {
+    return community(ByteString.EMPTY);
+  }
+
+  /** Also finds the link with this digest. */
+  public CommunityView community(ByteString link) {
     return await(
         result ->
             asHost()
                 .community(
-                    ByteString.EMPTY,
-                    asOf(),
-                    new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
+                    link, asOf(), new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
   }
 
   /** Finds those of at most 1,000 groups that exist. */
@@ -192,13 +195,18 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
   }
 
   public Outcome submit(GroupRef group, Command command) {
-    return await(result -> send(group, command, result));
+    return await(result -> send(Deed.SIGN_ON, group, command, result));
+  }
+
+  /** Sends a command that the audit log attributes to {@code by}, instead of single sign-on. */
+  public Outcome submitAs(String by, Command command) {
+    return await(result -> send(by, GroupRef.NONE, command, result));
   }
 
   /** Waits for the outcome without a timeout. */
   public Outcome submitUntilAnswered(Command command) {
     CompletableFuture<Outcome> result = new CompletableFuture<>();
-    loop.execute(() -> send(GroupRef.NONE, command, result));
+    loop.execute(() -> send(Deed.SIGN_ON, GroupRef.NONE, command, result));
     return services.platform().await(result);
   }
 
@@ -207,8 +215,10 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
     tokens.forEach(token -> submit(new Command.RemoveToken(user, token.digest())));
   }
 
-  private void send(GroupRef group, Command command, CompletableFuture<Outcome> result) {
-    services.signOnCommands(group, (sent, outcome, index) -> result.complete(outcome)).add(command);
+  private void send(String by, GroupRef group, Command command, CompletableFuture<Outcome> result) {
+    services
+        .hostCommands(by, group, (sent, outcome, index) -> result.complete(outcome))
+        .add(command);
   }
 
   private ReaderQuestions asHost() {

@@ -82,6 +82,7 @@ public record FrontendServices(
           case EntryCodec.POLL_FORMAT -> "there are no polls, documents or pinned posts";
           case EntryCodec.STAFF_FORMAT ->
               "there is no staff, and memberships can only be suspended";
+          case EntryCodec.MAIL_FORMAT -> "there is no email";
           case EntryCodec.SIGN_ON_FORMAT -> "there is no single sign-on";
           case EntryCodec.MODERATION_FORMAT ->
               "invitation links have no labels, and can't be listed or withdrawn singly";
@@ -102,6 +103,11 @@ public record FrontendServices(
   /** Returns whether all hosts know replies, mentions, reactions and mutes. */
   public boolean hasConversations() {
     return knows(EntryCodec.CONVERSATION_FORMAT);
+  }
+
+  /** Returns whether a mail server is configured, and all hosts know email. */
+  public boolean sendsMail() {
+    return thisHost.mail() && knows(EntryCodec.MAIL_FORMAT);
   }
 
   /** Returns whether all hosts know pictures. */
@@ -167,13 +173,10 @@ public record FrontendServices(
     return lane(host, sender(principal, 0, to), listener);
   }
 
-  /** Creates a lane with an operator's rights, whose deeds name {@link Deed#SIGN_ON}. */
-  public CommandLane signOnCommands(GroupRef group, OutcomeListener listener) {
+  /** Creates a lane with an operator's rights, whose deeds name a {@linkplain Deed#isHost host}. */
+  public CommandLane hostCommands(String by, GroupRef group, OutcomeListener listener) {
     Destination to = new Destination(group, !group.isNone());
-    return lane(
-        "",
-        new CommandSender(access, logFormat, Principal.OPERATOR, Deed.SIGN_ON, 0, to),
-        listener);
+    return lane("", new CommandSender(access, logFormat, Principal.OPERATOR, by, 0, to), listener);
   }
 
   private CommandLane lane(String host, CommandSender sender, OutcomeListener listener) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.delivery.NoticeListener;
@@ -42,6 +43,17 @@ public final class AddressBook implements NoticeListener {
 
   AddressBook(FrontendServices services) {
     this.services = services;
+  }
+
+  /** Creates the record of a verified address, with all notifications on and a new secret. */
+  public static StoredEmail newRecord(String address) {
+    return StoredEmail.newBuilder()
+        .setAddress(address)
+        .setAnnouncements(true)
+        .setMessages(true)
+        .setMentions(true)
+        .setUnsubscribeSecret(UUID.randomUUID().toString())
+        .build();
   }
 
   /** Decodes an {@link RecordKind#EMAIL} record. An erased one has no address. */

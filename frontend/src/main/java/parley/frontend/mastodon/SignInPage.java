@@ -108,7 +108,15 @@ public record SignInPage(Community community, Language language) {
                 Html.escape(request.value("username")),
                 html(Text.of("Password")),
                 Html.escape(problem),
-                html(Text.of("Sign in"))));
+                html(Text.of("Sign in")))
+            + resetLink());
+  }
+
+  private String resetLink() {
+    return community.getSendsEmail()
+        ? "<div class=\"narrow\"><p class=\"muted\"><a href=\"/forgot-password\">%s</a></p></div>"
+            .formatted(html(Text.of("Forgot your password?")))
+        : "";
   }
 
   /** Returns the heading of a form as HTML. */

@@ -80,6 +80,20 @@ record Person(Identity identity, ByteString session, Map<String, Object> claims)
         .strip();
   }
 
+  String email() {
+    return text("email").orElse("");
+  }
+
+  /**
+   * Entra ID has no {@code email_verified}, but can say that it has verified the domain's owner.
+   */
+  boolean hasVerifiedEmail() {
+    return find("email_verified")
+        .or(() -> find("xms_edov"))
+        .filter(value -> value.toString().matches("(?i)true|1"))
+        .isPresent();
+  }
+
   private Optional<String> text(String claim) {
     return find(claim).filter(String.class::isInstance).map(String.class::cast);
   }

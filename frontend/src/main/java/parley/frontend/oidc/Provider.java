@@ -141,11 +141,19 @@ final class Provider {
    * @param forcesLogin whether the provider must not reuse the browser's session
    */
   URI authorizationUri(
-      URI callback, State state, Nonce nonce, CodeVerifier verifier, boolean forcesLogin)
+      URI callback,
+      State state,
+      Nonce nonce,
+      CodeVerifier verifier,
+      boolean forcesLogin,
+      boolean wantsEmail)
       throws ProviderException {
     OIDCProviderMetadata metadata = discovery.metadata();
     Scope scope = new Scope("openid", "profile");
     settings.scopes().forEach(scope::add);
+    if (wantsEmail && (metadata.getScopes() == null || metadata.getScopes().contains("email"))) {
+      scope.add("email");
+    }
     if (settings.isGoogle()) {
       scope.add("email"); // Google has no preferred_username
     } else if (metadata.getScopes() != null && metadata.getScopes().contains(OFFLINE_ACCESS)) {
@@ -207,6 +215,11 @@ final class Provider {
     return person.has("preferred_username") || person.has("name")
         ? person
         : withUserInfo(person, tokens);
+  }
+
+  /** Does the same for the email address. */
+  Person withEmail(Person person, Tokens tokens) throws ProviderException {
+    return person.has("email") ? person : withUserInfo(person, tokens);
   }
 
   /**

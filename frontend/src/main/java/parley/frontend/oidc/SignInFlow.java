@@ -24,6 +24,7 @@ import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.frontend.web.WebSettings;
+import parley.proto.signon.AdoptEmailRequest;
 import parley.proto.signon.Attempt;
 import parley.proto.signon.FindRequest;
 import parley.proto.signon.IssueTokenRequest;
@@ -136,7 +137,8 @@ final class SignInFlow {
     }
     return Response.redirect(
             provider
-                .authorizationUri(callback, state, nonce, verifier, forcesLogin)
+                .authorizationUri(
+                    callback, state, nonce, verifier, forcesLogin, community.getSendsEmail())
                 .toASCIIString())
         .with("set-cookie", cookie);
   }
@@ -296,6 +298,9 @@ final class SignInFlow {
     // The token comes last, so it never has rights that the claims no longer grant.
     boolean isStored = parts.check.replaceToken(user, tokens.refreshToken());
     parts.entitlements.apply(user, person);
+    if (community.getSendsEmail()) {
+      adoptEmail(user, person, tokens);
+    }
     // Apps have offline access, which outlasts the session at the provider.
     String token =
         call(
@@ -314,6 +319,22 @@ final class SignInFlow {
     return app.map(it -> it.handOver(page(), token, parts.host.nowMs()))
         .orElseGet(() -> pages().signedIn(user, token))
         .with("set-cookie", BrowserState.usedCookie(request));
+  }
+
+  private void adoptEmail(String user, Person person, Tokens tokens) {
+    try {
+      Person complete = provider.withEmail(person, tokens);
+      call(
+          LinkedAccountsGrpc.getAdoptEmailMethod(),
+          AdoptEmailRequest.newBuilder()
+              .setUsername(user)
+              .setAddress(complete.email())
+              .setVerified(complete.hasVerifiedEmail())
+              .setLanguage(request.language().tag())
+              .build());
+    } catch (ProviderException | StatusRuntimeException e) {
+      LOG.info("The sign-in of {} continues without an email address: {}", user, e.getMessage());
+    }
   }
 
   /** Avoids status 401, which would ask for HTTP authentication. */

@@ -5,6 +5,7 @@ import io.grpc.ServiceDescriptor;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import parley.frontend.background.HostSteps;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.ServiceBuilder;
 import parley.frontend.loop.FrontendLoop;
@@ -22,6 +23,9 @@ import parley.frontend.v1.community.DeedsMethod;
 import parley.frontend.v1.community.InvitationMethods;
 import parley.frontend.v1.community.QrCodeMethod;
 import parley.frontend.v1.community.ReportMethods;
+import parley.frontend.v1.email.AccountMails;
+import parley.frontend.v1.email.EmailMethods;
+import parley.frontend.v1.email.ProviderAddressMethod;
 import parley.frontend.v1.groups.ChoicesMethod;
 import parley.frontend.v1.groups.GroupDeletion;
 import parley.frontend.v1.groups.GroupMethods;
@@ -85,6 +89,11 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(SignUpMethod.CALLS, s -> new SignUpMethod(s.services, s.passwords)),
           new Feature<>(UserMethods.CALLS, s -> new UserMethods(s.pages)),
           new Feature<>(SignInMethods.CALLS, s -> new SignInMethods(s.passwords)),
+          new Feature<>(
+              EmailMethods.CALLS,
+              s ->
+                  new EmailMethods(
+                      s.passwords, new HostSteps(s.loop, s.services), s.mail.addresses())),
           new Feature<>(FollowMethods.CALLS, s -> new FollowMethods(s.pages)),
           new Feature<>(MuteMethods.CALLS, s -> new MuteMethods(s.pages)),
           new Feature<>(FilterMethods.CALLS, s -> new FilterMethods(s.loop.random())),
@@ -233,6 +242,7 @@ public final class ParleyService implements AutoCloseable {
     services.timeline().onNotices(inboxes);
     services.timeline().onAccess(inboxes);
     pushSender.start(notifications::readForPhones, personal);
+    AccountMails.register(mail);
     mail.start();
   }
 
@@ -260,7 +270,8 @@ public final class ParleyService implements AutoCloseable {
     return define(
         LinkedAccountsGrpc.getServiceDescriptor(),
         List.of(
-            new Feature<>(LinkedAccountMethods.CALLS, s -> new LinkedAccountMethods(s.passwords))));
+            new Feature<>(LinkedAccountMethods.CALLS, s -> new LinkedAccountMethods(s.passwords)),
+            new Feature<>(ProviderAddressMethod.CALLS, s -> new ProviderAddressMethod())));
   }
 
   /** Returns the service behind the archives of former members. No port may serve it either. */

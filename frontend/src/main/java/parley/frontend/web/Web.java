@@ -57,6 +57,7 @@ public final class Web implements AutoCloseable {
           "/tags/{name}",
           "/community",
           "/invite/{code}",
+          "/forgot-password",
           "/login",
           "/setup",
           "/signup");

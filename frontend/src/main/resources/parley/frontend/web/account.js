@@ -1,6 +1,7 @@
 /** The reader's settings: profile, password and devices. */
 import { loadNotice, retentionNotice } from './backup/notices.js';
 import { actionButton, field, form, h, say } from './dom.js';
+import { emailSettings } from './email/settings.js';
 import { checkNewPassword, explained, signIn, signOut } from './entrance.js';
 import { languageChoice } from './i18n/choice.js';
 import { rich, t } from './i18n/translate.js';
@@ -256,6 +257,7 @@ export async function settingsView() {
       profile(mine),
       languageChoice(),
       pushSettings({ withKinds: true }),
+      token() && emailSettings(mine),
       postingSettings(),
       home(),
       appearance(),

@@ -81,6 +81,9 @@ export const publicTitle = () => (isClosed() ? t('timeline|Everyone') : t('timel
 /** Returns whether the `by` of a deed or link is the operator of a host, such as "(host 2)". */
 export const isOperator = by => by.startsWith('(');
 
+/** Returns whether it stands for a password reset by email, see `Deed.MAIL_RESET`. @param {string} by */
+export const isMailReset = by => by === '(host, email reset)';
+
 /** Translates such a `by`. Without a number, it stands for any host. @param {string} by */
 export function hostLabel(by) {
   const number = Number(/\d+/.exec(by)?.[0]);
@@ -102,8 +105,9 @@ export function introduction() {
 // ------------------------------------------------------------ staying up to date
 
 bus.addEventListener('session', () => {
-  const { readers, joiners, name, about, rules, contact, signOnProvider } = community;
-  community = { readers, joiners, name, about, rules, contact, signOnProvider }; // the rest was for the previous reader
+  const { readers, joiners, name, about, rules, contact, signOnProvider, sendsEmail } = community;
+  // The rest was for the previous reader.
+  community = { readers, joiners, name, about, rules, contact, signOnProvider, sendsEmail };
   answered = asked;
   first = refreshCommunity();
 });

@@ -150,7 +150,7 @@ async function endSession(everywhere) {
 // ------------------------------------------------------------ parts of the views
 
 /** Creates a view with the community's name above its content, and the community's text and rules below. */
-function entrance(title, ...content) {
+export function entrance(title, ...content) {
   return {
     title,
     element: h(
@@ -309,6 +309,15 @@ function suspendedView(name, password, { message, metadata }) {
   );
 }
 
+function passwordHint() {
+  if (community.sendsEmail) {
+    return !isClosed() && t('Leave empty if your account has none.');
+  }
+  return isClosed()
+    ? t('Forgot it, or have none? Ask an administrator for a link.')
+    : t('Leave empty if your account has none. Forgot it? Ask an administrator for a link.');
+}
+
 /** The view to sign in. In a closed community, strangers get it at each address. `go` shows another view. */
 export function loginView({ name = '', invitation, go }) {
   const kept = name ? unsent(name).length : 0;
@@ -330,9 +339,7 @@ export function loginView({ name = '', invitation, go }) {
         field(
           t('Password'),
           h('input', { name: 'password', type: 'password', autocomplete: 'current-password' }),
-          isClosed()
-            ? t('Forgot it, or have none? Ask an administrator for a link.')
-            : t('Leave empty if your account has none. Forgot it? Ask an administrator for a link.'),
+          passwordHint(),
         ),
       ],
       t('Sign in'),
@@ -356,6 +363,12 @@ export function loginView({ name = '', invitation, go }) {
         } // any other address shows its own view now
       },
     ),
+    community.sendsEmail &&
+      h(
+        'p',
+        { class: 'muted' },
+        h('a', { href: '/forgot-password', 'data-action': 'forgot-password' }, t('Forgot your password?')),
+      ),
     orSignUp(),
   );
   return view;

@@ -88,7 +88,7 @@ public final class FakeProvider implements HTTPRequestSender, AutoCloseable {
     metadata.put("userinfo_endpoint", issuer + "/userinfo");
     metadata.put("jwks_uri", issuer + "/keys");
     metadata.put("subject_types_supported", List.of("public"));
-    metadata.put("scopes_supported", List.of("openid", "profile", "offline_access"));
+    metadata.put("scopes_supported", List.of("openid", "profile", "email", "offline_access"));
   }
 
   /**
@@ -100,10 +100,20 @@ public final class FakeProvider implements HTTPRequestSender, AutoCloseable {
 
   /** Does the same with a push service. */
   public FakeCluster cluster(FakePushService push, String... lines) {
-    FakeCluster cluster =
+    return withTime(
         new FakeCluster(
             new MemoryNetwork(push, this),
-            Map.of("oidc", settings(lines), "push", true, "pushLocal", Set.of(push.origin())));
+            Map.of("oidc", settings(lines), "push", true, "pushLocal", Set.of(push.origin()))));
+  }
+
+  /** Does the same with a mail server. */
+  public FakeCluster cluster(FakeMailServer mail) {
+    return withTime(
+        mail.cluster(
+            new MemoryNetwork(FakePushService.inMemory(), this), Map.of("oidc", settings())));
+  }
+
+  private FakeCluster withTime(FakeCluster cluster) {
     cluster.store().setTime(START_MS);
     nowMs = cluster.store()::timeMs;
     return cluster;

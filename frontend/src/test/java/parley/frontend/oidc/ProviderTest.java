@@ -50,7 +50,7 @@ class ProviderTest {
   }
 
   private URI start() throws ProviderException {
-    return provider.authorizationUri(CALLBACK, new State("state"), NONCE, VERIFIER, false);
+    return provider.authorizationUri(CALLBACK, new State("state"), NONCE, VERIFIER, false, false);
   }
 
   private static String parameter(URI uri, String name) {

@@ -239,6 +239,16 @@ class CallErrorTest {
       UpdateFilter       | change.keywords.text | user: 'ann' id: 1 change { title: 'a' contexts: HOME keywords { text: ' ' } }
       UpdateFilter       | change.add_posts     | user: 'ann' id: 1 change { title: 'a' contexts: HOME add_posts: 0 }
       UpdateFilter       | change.remove_posts  | user: 'ann' id: 1 change { title: 'a' contexts: HOME remove_posts: 0 }
+      GetEmail           | user                 | user: ''
+      UpdateEmail        | user                 | user: ''
+      DeleteEmail        | user                 | user: ''
+      VerifyEmail        | user                 | user: ''
+      SendEmailCode      | user                 | user: ''
+      SendEmailCode      | address              | user: 'ann' address: 'a@example.org\\nBcc: b@example.org'
+      SendEmailCode      | password             | user: 'ann' address: 'a@example.org' password: 'x{73}'
+      VerifyEmail        | code                 | user: 'ann' code: '123'
+      RequestPasswordReset | account              | account: ' '
+      RequestPasswordReset | account              | account: 'x{255}'
       UpdatePreferences  | user                 | user: ''
       UpdatePreferences  | language             | user: 'ann' language: 'German'
       UpdatePreferences  | locale               | user: 'ann' locale: 'German'

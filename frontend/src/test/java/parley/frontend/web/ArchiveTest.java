@@ -36,6 +36,7 @@ import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.FakeStore;
 import parley.frontend.fake.Photos;
+import parley.frontend.mail.AddressBook;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.Deed;
@@ -44,6 +45,7 @@ import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Picture;
+import parley.log.RecordKind;
 import parley.log.Standing;
 
 /**
@@ -181,6 +183,14 @@ class ArchiveTest {
   void hasSettingsAndReactions() throws Exception {
     act("PATCH", "", Map.of("about", "Teacher"));
     act("PATCH", "/preferences", Map.of("language", "tr"));
+    cluster
+        .store()
+        .commit(
+            RecordKind.EMAIL.put(
+                "ann",
+                0,
+                AddressBook.newRecord("home@example.org").toByteString(),
+                Command.RecordWrite.ANY));
     act("PUT", "/tags/tea", Map.of());
     act(
         "POST",
@@ -196,6 +206,7 @@ class ArchiveTest {
 
     assertThat(archive.get("profile.json")).contains("Teacher");
     assertThat(archive.get("preferences.json")).contains("\"tr\"");
+    assertThat(archive.get("email.json")).contains("home@example.org").doesNotContain("Secret");
     assertThat(values(archive.get("followed_tags.json"), "name")).containsExactly("tea");
     assertThat(values(archive.get("filters.json"), "title")).containsExactly("Spoilers");
     reactions.forEach(

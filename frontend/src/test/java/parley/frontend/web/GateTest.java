@@ -122,6 +122,12 @@ class GateTest {
       200 401 403 200 200 GET /v1/pins/{owner}
       401 401 403 200 200 GET /v1/users/{user}/preferences
       401 401 403 200 200 PATCH /v1/users/{user}/preferences
+      401 401 403 200 200 GET /v1/users/{user}/email
+      401 401 403 200 200 PATCH /v1/users/{user}/email
+      401 401 403 200 200 DELETE /v1/users/{user}/email
+      401 401 403 412 412 PUT /v1/users/{user}/email {"code":"12345678"}
+      401 401 403 400 400 POST /v1/users/{user}/email/verification {"address":"a@example.org"}
+      412 412 412 412 412 POST /v1/password-resets {"account":"ann"}
       401 401 403 200 200 GET /v1/users/{user}/relationships ?ids=1
       401 401 403 200 200 PATCH /v1/users/{user}/relationships/{other} {"note":"x"}
       401 401 403 200 200 POST /api/v1/filters {"phrase":"x","context":["home"]}
@@ -235,6 +241,7 @@ class GateTest {
       401 401 401 401 401 GET /invite/{code} JSON
       200 200 200 200 200 GET /login
       200 200 200 200 200 GET /signup
+      200 200 200 200 200 GET /forgot-password
       200 200 200 200 200 GET /setup
       303 303 303 303 303 GET /about
       303 303 303 303 303 GET /about/more
@@ -417,13 +424,14 @@ class GateTest {
   private static final Map<Caller, String> METHODS =
       Map.of(
           Caller.STRANGER,
-          "Login CreateUser SignIn SetPassword GetCluster GetCommunity",
+          "Login CreateUser SignIn SetPassword RequestPasswordReset GetCluster GetCommunity",
           Caller.WAITING,
           "SignOut DeleteUser",
           Caller.MEMBER,
           """
           List Join Leave Chat GetUser BatchGetUsers UpdateUser ListTokens ListUsers FollowUser
           SetPush GetPush DeletePush
+          GetEmail SendEmailCode VerifyEmail UpdateEmail DeleteEmail
           ListFilters CreateFilter UpdateFilter DeleteFilter MuteThread UnmuteThread
           PinPost UnpinPost ListPinnedPosts
           GetPreferences UpdatePreferences ListRelationships UpdateRelationship

@@ -237,13 +237,17 @@ record Probes(
   }
 
   private Optional<String> text(FieldDescriptor field, String name) {
-    if (field.getFullName().equals("parley.v1.SignInRequest.password")) {
+    if (field.getFullName().matches(".*\\.(SignIn|SendEmailCode)Request\\.password")) {
       // After wrong ones, the answer would name a time to wait.
       return Optional.of(FakeStore.PASSWORD);
     } else if (field.getFullName().equals("parley.v1.TagRequest.tag")) {
       return Optional.of(word);
     } else if (field.getFullName().matches(".*Document.*\\.name")) {
       return Optional.of("a.pdf");
+    } else if (field.getName().equals("address")) {
+      return Optional.of("a@example.org");
+    } else if (field.getName().equals("code")) {
+      return Optional.of("12345678");
     } else if (field.getName().matches("groups?|owner")) {
       return Optional.of(group.name());
     } else if (field.getName().equals("member")) {

@@ -22,6 +22,7 @@ import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.Outcome;
@@ -139,7 +140,8 @@ public record LinkedAccountMethods(Passwords passwords) {
   private static ByteString addGuardLink(Call call, String name) {
     ByteString digest = CommunityReader.digest(call, UUID.randomUUID().toString());
     long untilMs = call.services().time().nowMs() + GUARD_MS;
-    call.submitAsSignOn(new Command.AddLinks(List.of(digest), name, 1, untilMs, call.cluster()))
+    call.submitAsHost(
+            Deed.SIGN_ON, new Command.AddLinks(List.of(digest), name, 1, untilMs, call.cluster()))
         .failWith(InvitationMethods.MANY_LINKS, Outcome.TOO_MANY)
         .failWith(SignInMethods.WRONG, Outcome.INVALID_USER)
         .check();

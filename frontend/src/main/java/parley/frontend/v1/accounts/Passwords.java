@@ -16,6 +16,7 @@ import parley.frontend.call.OpenCalls;
 import parley.frontend.loop.Platform;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.NamedUser;
 import parley.log.EntryCodec;
 import parley.proto.v1.ErrorReason;
 
@@ -176,6 +177,27 @@ public final class Passwords {
     BCrypt.Hasher hasher = BCrypt.with(LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2A));
     return new String(
         work(call, () -> true, () -> hasher.hash(COST, bytes)), StandardCharsets.US_ASCII);
+  }
+
+  /**
+   * Fails unless the caller may act as a protected user, and knows the password. An account with
+   * single sign-on needs none.
+   */
+  public void confirm(Call call, NamedUser user, String password) {
+    if (!password.isEmpty()) {
+      checkGiven("password", password);
+    }
+    call.sync();
+    PrivateAccount account = call.actAs(user);
+    if (!account.isProtected()) {
+      throw SignInMethods.NO_PASSWORD;
+    }
+    if (!account.isLinked()) {
+      checkGiven("password", password);
+      if (verify(call, user.name(), password).isEmpty()) {
+        throw SignInMethods.WRONG;
+      }
+    }
   }
 
   /**

@@ -11,6 +11,7 @@ import parley.frontend.call.Refusals;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.community.CommunityReader;
+import parley.frontend.v1.email.state.EmailRecords;
 import parley.frontend.v1.pages.PostMapping;
 import parley.frontend.v1.pages.Standings;
 import parley.frontend.v1.steps.Call;
@@ -62,7 +63,7 @@ public record SignInMethods(Passwords passwords) {
   static final ApiError WRONG =
       new ApiError(ErrorReason.WRONG_NAME_OR_PASSWORD, "wrong name or password");
 
-  private static final ApiError NO_PASSWORD =
+  static final ApiError NO_PASSWORD =
       new ApiError(
           ErrorReason.ACCOUNT_NEEDS_PASSWORD,
           "this user has no password yet; an operator can set one on a host: parley account NAME");
@@ -210,6 +211,7 @@ public record SignInMethods(Passwords passwords) {
       call.sync(); // A frontend that has just started does not know the log format yet.
     }
     String hash = passwords.hash(call, request.getNewPassword());
+    new EmailRecords(call, user.name()).notePasswordChange();
     boolean byOperator =
         call.caller() == Principal.OPERATOR && call.knows(EntryCodec.SIGN_ON_FORMAT);
     Command set =

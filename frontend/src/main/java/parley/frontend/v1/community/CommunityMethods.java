@@ -8,6 +8,7 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.CommunityView;
+import parley.frontend.v1.email.state.EmailRecords;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.Standings;
 import parley.frontend.v1.push.PushKeys;
@@ -65,13 +66,28 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
     CommunityReader.checkCode(code);
     CommunityView view = current(call, code);
     Community community =
-        encode(pushKeys.maybeCreate(call, view) ? current(call, code) : view, call.caller(), code);
+        withAccountChanges(
+            call,
+            encode(
+                pushKeys.maybeCreate(call, view) ? current(call, code) : view,
+                call.caller(),
+                code));
     if (!community.hasInvitation()) {
       return community;
     }
     return community.toBuilder()
         .setInvitation(CommunityReader.withDisplayNames(call, community.getInvitation()))
         .build();
+  }
+
+  private static Community withAccountChanges(Call call, Community community) {
+    Community.Builder result = community.toBuilder();
+    if (community.getSendsEmail()
+        && call.caller() instanceof Principal.SignedIn user
+        && (community.getStaff() || user.administers())) {
+      new EmailRecords(call, user.name()).recentChanges().ifPresent(result::setAccountChanges);
+    }
+    return result.build();
   }
 
   private static CommunityView current(Call call, String code) {
@@ -96,7 +112,7 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
                 services.knows(EntryCodec.SIGN_ON_FORMAT)
                     ? services.thisHost().signOnProvider()
                     : "")
-            .setSendsEmail(services.thisHost().mail() && services.knows(EntryCodec.MAIL_FORMAT))
+            .setSendsEmail(services.sendsMail())
             .setInvitationMistyped(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))
             .setInvitationUsed(view.linkUsedUp())

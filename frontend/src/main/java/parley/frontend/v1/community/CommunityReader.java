@@ -45,13 +45,18 @@ public final class CommunityReader {
    * @return empty for an empty code
    */
   public static ByteString digest(Call call, String code) {
+    return digest(call.cluster(), code);
+  }
+
+  /** Does the same for the cluster with this identity. */
+  public static ByteString digest(long cluster, String code) {
     if (code.isEmpty()) {
       return ByteString.EMPTY;
     }
     return ByteString.copyFrom(
         Hashing.sha256()
             .newHasher()
-            .putLong(call.cluster())
+            .putLong(cluster)
             .putString(InvitationCode.find(code).orElse(code), StandardCharsets.UTF_8)
             .hash()
             .asBytes());

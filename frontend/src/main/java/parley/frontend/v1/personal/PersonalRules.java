@@ -133,6 +133,11 @@ public final class PersonalRules {
 
   /** Returns the language of the user's push notifications. */
   public Language language() {
+    return language(preferences);
+  }
+
+  /** Returns the language in which a user with these preferences is notified. */
+  public static Language language(Preferences preferences) {
     return Language.find(preferences.getLocale())
         .or(() -> Language.find(preferences.getDeviceLocale()))
         .orElse(Language.ENGLISH);

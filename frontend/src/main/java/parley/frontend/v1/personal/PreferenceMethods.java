@@ -29,7 +29,7 @@ public record PreferenceMethods() {
               "PATCH /v1/users/{user}/preferences",
               PreferenceMethods::update));
 
-  static final OwnRecords.Type<Preferences> PREFERENCES =
+  public static final OwnRecords.Type<Preferences> PREFERENCES =
       new OwnRecords.Type<>(RecordKind.PREFERENCES, Preferences.parser(), "preferences");
 
   private Preferences get(Call call, GetPreferencesRequest request) {

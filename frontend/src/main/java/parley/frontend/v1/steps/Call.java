@@ -265,13 +265,13 @@ public final class Call implements PendingCall {
         .get(0);
   }
 
-  /** Sends a command with an operator's rights. The audit log attributes it to single sign-on. */
-  public CommandResult submitAsSignOn(Command command) {
+  /** Sends a command with an operator's rights. The audit log attributes it to {@code by}. */
+  public CommandResult submitAsHost(String by, Command command) {
     return outcomes(
             1,
             listener ->
                 FrontendServices.submit(
-                    unary, services.signOnCommands(GroupRef.NONE, listener), List.of(command)))
+                    unary, services.hostCommands(by, GroupRef.NONE, listener), List.of(command)))
         .get(0);
   }
 

@@ -219,6 +219,16 @@ export function explain(reason, metadata) {
       return t('This picture is already posted. Edit the post to change its description.');
     case 'PICTURE_ALREADY_SENT':
       return t('This picture is already in a message. Delete the message, and send it again.');
+    case 'INVALID_EMAIL_ADDRESS':
+      return t('This isn’t a valid email address.');
+    case 'WRONG_EMAIL_CODE':
+      return t('Wrong code. Enter the eight digits from the newest email.');
+    case 'EMAIL_CODE_ENDED':
+      return t('This code no longer works. Send a new one.');
+    case 'TOO_MANY_MAILS':
+      return t('Too many emails were requested. Try again later.');
+    case 'MAIL_DISABLED':
+      return t('This server sends no email. Ask an administrator.');
     case 'PUSH_DISABLED':
       return t('This server sends no notifications at the moment. Ask an administrator.');
     case 'MEMBER_NOT_FOLLOWED':

@@ -1,5 +1,5 @@
 /** Describes, lists and withdraws invitations. */
-import { hostLabel, isOperator } from '../community.js';
+import { hostLabel, isMailReset, isOperator } from '../community.js';
 import { ask, h } from '../dom.js';
 import { pagedFeed, settle } from '../feed.js';
 import { list, rich, t } from '../i18n/translate.js';
@@ -74,7 +74,11 @@ export function linkWords(invitation) {
       {},
       !forUser && `${uses} · `,
       `${end} · `,
-      isOperator(by) ? rich('made {day} by an operator {user}', made) : rich('made {day} by {user}', made),
+      isMailReset(by)
+        ? t('requested {day} by email', { day: made.day })
+        : isOperator(by)
+          ? rich('made {day} by an operator {user}', made)
+          : rich('made {day} by {user}', made),
     ),
   ];
 }

@@ -1,5 +1,5 @@
 /** Shows an entry of the audit log in the reader's language. */
-import { hostLabel, isOperator } from '../community.js';
+import { hostLabel, isMailReset, isOperator } from '../community.js';
 import { h } from '../dom.js';
 import { list, rich, t } from '../i18n/translate.js';
 import { userLink } from '../people.js';
@@ -121,7 +121,13 @@ function details(entry) {
 export function auditRow(entry) {
   const { action = '', user, invitation, text, rule, time } = entry;
   const by = isOperator(entry.by)
-    ? h('span', {}, rich('An operator {host}', { host: hostLabel(entry.by) }))
+    ? h(
+        'span',
+        {},
+        isMailReset(entry.by)
+          ? t('Password reset by email')
+          : rich('An operator {host}', { host: hostLabel(entry.by) }),
+      )
     : userLink(entry.by);
   const values = { by, user: user ? userLink(user) : '', count: invitation?.links ?? 0 };
   const sentence = SENTENCES[action]?.(values, entry) ?? [by, ' ', h('bdi', { lang: 'en' }, text)];

@@ -9,6 +9,7 @@ const ANSWER_MS = 3_000;
 
 const MODULES = {
   account: () => import('../account.js'),
+  accountNotice: () => import('../email/notice.js'),
   announcements: () => import('../announcement/view.js'),
   cluster: () => import('../cluster.js'),
   community: () => import('../community-view.js'),
@@ -25,6 +26,7 @@ const MODULES = {
     document.head.append(/** @type {HTMLTemplateElement} */ (document.getElementById('reading-modules')).content);
     return import('./reading.js');
   },
+  reset: () => import('../email/reset.js'),
   search: () => import('../full-text/view.js'),
   setup: () => import('../setup/view.js'),
   tags: () => import('../followed-tags/views.js'),

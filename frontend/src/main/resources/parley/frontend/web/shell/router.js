@@ -1,5 +1,5 @@
 /** Shows the view for the page's address, follows links, and restores the reader's position after the back button. */
-import { access, communityKnown } from '../community.js';
+import { access, community, communityKnown } from '../community.js';
 import { h, say, soon } from '../dom.js';
 import { groupsKnown } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
@@ -60,6 +60,15 @@ async function loadReading() {
 function settingsKnown(url) {
   const known = Promise.all([communityKnown(), groupsKnown()]);
   return (me() && !isNewcomer()) || url.pathname === '/cluster' ? Promise.race([known, soon()]) : known;
+}
+
+function drawAccountNotice() {
+  if (community.accountChanges) {
+    load('accountNotice').then(
+      module => module.drawAccountNotice(main),
+      error => say(error.message),
+    );
+  }
 }
 
 /** Shows the welcome above a new member's first view. @param {View} view */
@@ -162,6 +171,7 @@ export async function show(url, { back = false, place } = {}) {
   scrollTo({ top: y, behavior: 'instant' });
   view.element.querySelector('h1')?.focus({ preventScroll: true });
   drawWelcome(view);
+  drawAccountNotice();
   view.shown?.();
   drawAround(view);
   if (me()) {
@@ -259,6 +269,7 @@ const listeners = {
       tell('outdated');
     }
   },
+  community: drawAccountNotice,
   outdated: () => [...views.keys()].filter(address => address !== shown?.address).forEach(drop),
   redraw: ({ detail: address }) => (address ? go(address, { replace: true }) : redraw()),
   removed: ({ detail }) => {

@@ -40,7 +40,9 @@ export function routeOf(url, { place, go, onwaiting }) {
   /** @type {Route} */
   const login = ['entrance', module => module.loginView({ go })];
   const parameters = Object.fromEntries(url.searchParams);
-  if (access() !== 'reader' && !isEntrance(url)) {
+  if (url.pathname === '/forgot-password') {
+    return ['reset', module => module.resetView()];
+  } else if (access() !== 'reader' && !isEntrance(url)) {
     return access() === 'waits' ? ['entrance', module => module.waitingView()] : login;
   }
   const [, code] = url.pathname.match(LINK) ?? [];

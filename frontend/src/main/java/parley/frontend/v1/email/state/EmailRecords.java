@@ -1,0 +1,120 @@
+package parley.frontend.v1.email.state;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import parley.frontend.mail.AddressBook;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.UserRecord;
+import parley.frontend.v1.pages.PostMapping;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
+import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OwnRecords;
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.Outcome;
+import parley.log.RecordKind;
+import parley.log.Standing;
+import parley.proto.records.MailRequests;
+import parley.proto.records.StoredEmail;
+import parley.proto.v1.Community;
+
+/**
+ * Reads and writes a user's email records in a blocking handler. It has a host's rights, because
+ * users must not read their verification code: sync and authorize the caller first.
+ */
+public record EmailRecords(Call call, String user) {
+  /** The key of {@link MailRequests} among the records of its kind. */
+  public static final long REQUESTS_KEY = 1;
+
+  private static final OwnRecords.Type<MailRequests> REQUESTS =
+      new OwnRecords.Type<>(RecordKind.MAIL_STATE, MailRequests.parser(), "email requests");
+
+  private static final long NOTICE_MS = TimeUnit.DAYS.toMillis(14);
+
+  /** Returns a record without an address if there is none. */
+  public StoredEmail email() {
+    return read(RecordKind.EMAIL, 0)
+        .map(AddressBook::decode)
+        .orElse(StoredEmail.getDefaultInstance());
+  }
+
+  public MailRequests requests() {
+    return decode(read(RecordKind.MAIL_STATE, REQUESTS_KEY));
+  }
+
+  /** Decodes the record under {@link #REQUESTS_KEY}. A missing one has no fields. */
+  public static MailRequests decode(Optional<UserRecord> stored) {
+    return REQUESTS.decode(stored.map(UserRecord::value).orElse(ByteString.EMPTY));
+  }
+
+  /** Returns the command that replaces this record, unless it has changed since it was read. */
+  public static Command replace(String user, Optional<UserRecord> stored, MailRequests value) {
+    long replaces = stored.map(UserRecord::index).orElse(Command.RecordWrite.NEW);
+    return RecordKind.MAIL_STATE.put(user, REQUESTS_KEY, value.toByteString(), replaces);
+  }
+
+  /**
+   * Changes the requests atomically, and returns them.
+   *
+   * @param change may throw an {@code ApiError}. It runs again if another call has written
+   *     meanwhile
+   */
+  public MailRequests update(UnaryOperator<MailRequests.Builder> change) {
+    while (true) {
+      Optional<UserRecord> stored = read(RecordKind.MAIL_STATE, REQUESTS_KEY);
+      MailRequests old = decode(stored);
+      MailRequests value = change.apply(old.toBuilder()).build();
+      if (value.equals(old) || write(replace(user, stored, value)).check(Outcome.OUT_OF_SEQUENCE)) {
+        return value;
+      }
+    }
+  }
+
+  /** Submits a command, and waits until reads reflect it. */
+  public CommandResult write(Command command) {
+    CommandResult result = call.submitAsHost(Deed.MAIL_RESET, command);
+    call.sync();
+    return result.failWith(CallError.noUser(new NamedUser("user", user)), Outcome.INVALID_USER);
+  }
+
+  /**
+   * Records a new password of staff or an administrator. Call it before the change, so that a
+   * caller cannot avoid the notice by disconnecting.
+   */
+  public void notePasswordChange() {
+    if (call.services().sendsMail()
+        && call.profile(Reader.HOST, user, "")
+            .filter(found -> found.staff() || found.standing() == Standing.ADMINISTRATOR)
+            .isPresent()) {
+      update(requests -> requests.setPasswordChangedMs(call.services().time().nowMs()));
+    }
+  }
+
+  /** Returns the changes of the last 14 days, if there are any. */
+  public Optional<Community.AccountChanges> recentChanges() {
+    MailRequests requests = requests();
+    long sinceMs = Math.max(0, call.services().time().nowMs() - NOTICE_MS);
+    Community.AccountChanges.Builder changes = Community.AccountChanges.newBuilder();
+    if (requests.getAddressChangedMs() > sinceMs) {
+      changes.setAddressTime(PostMapping.time(requests.getAddressChangedMs()));
+    }
+    if (requests.getPasswordChangedMs() > sinceMs) {
+      changes.setPasswordTime(PostMapping.time(requests.getPasswordChangedMs()));
+    }
+    return Optional.of(changes.build()).filter(it -> it.hasAddressTime() || it.hasPasswordTime());
+  }
+
+  private Optional<UserRecord> read(RecordKind kind, long key) {
+    List<UserRecord> found =
+        call.ask(
+            Reader.HOST,
+            (replica, then) ->
+                replica.records(user, List.of(kind), List.of(key), call.asOf(), then));
+    return found.stream().findFirst();
+  }
+}

@@ -1,0 +1,160 @@
+/** The settings for the reader's email address, and for what is mailed to it. */
+import { community, communityKnown, refreshCommunity } from '../community.js';
+import { ask, choice, field, form, h, say, wrong } from '../dom.js';
+import { explained } from '../entrance.js';
+import { language, rich, t } from '../i18n/translate.js';
+import { call, path } from '../net.js';
+import { me } from '../session.js';
+
+/**
+ * @typedef {object} Email
+ * @property {string} [address]
+ * @property {string} [pendingAddress]
+ * @property {string} [suggestedAddress]
+ * @property {boolean} [paused]
+ * @property {boolean} [announcements]
+ * @property {boolean} [messages]
+ * @property {boolean} [mentions]
+ */
+
+/** @typedef {(email: Email) => void} Changed */
+
+const SWITCHES = /** @type {const} */ ([
+  ['announcements', t('Announcements')],
+  ['messages', t('Messages')],
+  ['mentions', t('Replies and mentions')],
+]);
+
+const resource = () => path`/v1/users/${me()}/email`;
+
+/** @param {string} address */
+const addressElement = address => h('bdi', { dir: 'ltr' }, address);
+
+/** @param {Email} email @param {boolean} needsPassword @param {Changed} changed */
+async function askForAddress(email, needsPassword, changed) {
+  const value = email.pendingAddress ?? (email.paused ? email.address : email.suggestedAddress);
+  const fields = [
+    field(t('Email address'), h('input', { name: 'address', type: 'email', autocomplete: 'email', dir: 'ltr', value })),
+    needsPassword &&
+      field(
+        t('Current password'),
+        h('input', { name: 'password', type: 'password', autocomplete: 'current-password' }),
+      ),
+  ];
+  let result = email;
+  /** @param {Record<string, string>} body */
+  async function send(body) {
+    await call('PATCH', path`/v1/users/${me()}/preferences`, { body: { deviceLocale: language } });
+    const answer = call('POST', `${resource()}/verification`, { body, proving: true, limited: true });
+    result = await explained(answer, 401, 'password', t('That’s not your current password.'));
+  }
+  if (await ask(email.address ? t('Change address') : t('Add address'), fields, t('Send code'), send, 'primary')) {
+    changed(result);
+  }
+}
+
+/** @param {Changed} changed */
+async function askToRemove(changed) {
+  const effect = h('p', {}, t('You will get no more emails, and can’t reset your password yourself.'));
+  if (await ask(t('Remove your email address?'), [effect], t('Remove'), () => call('DELETE', resource()))) {
+    changed({});
+  }
+}
+
+/** @param {string} address @param {Changed} changed */
+function codeForm(address, changed) {
+  const input = h('input', { name: 'code', inputmode: 'numeric', autocomplete: 'one-time-code', dir: 'ltr' });
+  const hint = rich('A code is on its way to {address}. It works for one hour.', { address: addressElement(address) });
+  /** @param {Record<string, string>} body */
+  async function confirm(body) {
+    if (!body.code.trim()) {
+      throw wrong('code', t('This can’t be empty.'));
+    }
+    const email = await call('PUT', resource(), { body }).catch(async error => {
+      // An attempt whose answer was lost may have used the code.
+      const stored = error.unsure && (await call('GET', resource()));
+      return stored?.address === address ? stored : Promise.reject(error);
+    });
+    changed(email);
+    say(t('Email address confirmed'));
+  }
+  return form([field(t('Code from the email'), input, hint)], t('Confirm address'), confirm);
+}
+
+/** @param {Email} email */
+function switches(email) {
+  // Requests take turns, so that the last click wins.
+  let saving = Promise.resolve();
+  /** @param {{target: HTMLInputElement}} event */
+  function onchange({ target }) {
+    const { name, checked } = target;
+    saving = saving
+      .then(() => call('PATCH', resource(), { body: { [name]: checked } }))
+      .catch(error => {
+        target.checked = !checked;
+        say(error.message);
+      });
+  }
+  return h(
+    'fieldset',
+    { class: 'stacked' },
+    h('legend', {}, t('Email me what I haven’t read')),
+    SWITCHES.map(([name, label]) => choice({ type: 'checkbox', name, checked: email[name], onchange }, label)),
+  );
+}
+
+/** @param {Email} email @param {boolean} needsPassword @param {Changed} changed */
+function content(email, needsPassword, changed) {
+  const { address, pendingAddress, paused } = email;
+  const change = { 'data-action': 'change-email', onclick: () => askForAddress(email, needsPassword, changed) };
+  const remove = { 'data-action': 'remove-email', onclick: () => askToRemove(changed) };
+  const changeLabel = pendingAddress ? t('Send a new code') : address ? t('Change address') : t('Add address');
+  return [
+    address && h('p', {}, h('strong', {}, addressElement(address))),
+    h(
+      'p',
+      { class: 'muted' },
+      t('For unread notifications and help with signing in. Other members can’t see your address.'),
+    ),
+    paused &&
+      h(
+        'p',
+        { class: 'notice' },
+        t('Emails are paused, because this mailbox wasn’t found. Change the address, or confirm it again.'),
+      ),
+    pendingAddress && codeForm(pendingAddress, changed),
+    h(
+      'div',
+      { class: 'buttons start' },
+      community.sendsEmail && h('button', change, changeLabel),
+      (address || pendingAddress) && h('button', remove, t('Remove')),
+    ),
+    address && community.sendsEmail && switches(email),
+  ].filter(Boolean);
+}
+
+/**
+ * Creates the section of the settings. If the server sends no email, it only shows an address that is left to remove.
+ *
+ * @param {{singleSignOn?: boolean}} mine
+ */
+export function emailSettings({ singleSignOn }) {
+  const heading = h('h2', { tabindex: '-1' }, t('Email'));
+  const section = h('section', { 'data-email': true, hidden: !community.sendsEmail }, heading);
+  /** @type {Changed} */
+  function draw(email) {
+    section.hidden = !community.sendsEmail && !email.address;
+    section.replaceChildren(heading, ...content(email, !singleSignOn, changed));
+  }
+  /** @type {Changed} */
+  function changed(email) {
+    draw(email);
+    (section.querySelector('[name=code]') ?? heading).focus();
+    refreshCommunity();
+  }
+  Promise.all([call('GET', resource(), { optional: true }), communityKnown()]).then(
+    ([email]) => draw(email),
+    error => section.append(error.message),
+  );
+  return section;
+}
