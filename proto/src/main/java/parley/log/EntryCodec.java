@@ -27,7 +27,7 @@ public final class EntryCodec {
    * Command.RaiseFormat} says that every host knows it. Format 1 has the same commands as 0; the
    * constants below name the others.
    */
-  public static final int FORMAT = 16;
+  public static final int FORMAT = 17;
 
   /**
    * The first format with replies, mentions, warnings, reactions, mutes, and the times of follows.
@@ -87,6 +87,9 @@ public final class EntryCodec {
 
   /** The first format with the records of email. */
   public static final int MAIL_FORMAT = 16;
+
+  /** The first format with protected accounts, scheduled posts and profile fields. */
+  public static final int PROTECTED_FORMAT = 17;
 
   /** The longest name of a user. The setting name.bytes.max cannot be higher. */
   public static final int NAME_CHARS_MAX = 1_024;
