@@ -163,6 +163,19 @@ public record HostSteps(FrontendLoop loop, FrontendServices services) {
                     link, asOf(), new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
   }
 
+  /** Returns the invitation at an index with its single links; none if it does not exist. */
+  public List<CommunityView.Invitation> invitation(long index) {
+    CommunityView view =
+        await(
+            result ->
+                asHost()
+                    .invitations(
+                        index,
+                        asOf(),
+                        new ReplicaCallback<>(() -> !result.isDone(), result::complete)));
+    return view.invitations();
+  }
+
   /** Finds those of at most 1,000 groups that exist. */
   public List<GroupView> groups(List<String> names) {
     return await(result -> asHost().groups(asOf()).find(names, List.of(), items(result)));

@@ -20,7 +20,9 @@ import parley.frontend.v1.accounts.SignUpMethod;
 import parley.frontend.v1.accounts.UserMethods;
 import parley.frontend.v1.community.CommunityMethods;
 import parley.frontend.v1.community.DeedsMethod;
+import parley.frontend.v1.community.InvitationMails;
 import parley.frontend.v1.community.InvitationMethods;
+import parley.frontend.v1.community.MailInvitationsMethod;
 import parley.frontend.v1.community.QrCodeMethod;
 import parley.frontend.v1.community.ReportMethods;
 import parley.frontend.v1.email.AccountMails;
@@ -78,6 +80,7 @@ import parley.frontend.v1.timelines.TagMethods;
 import parley.frontend.v1.timelines.TimelineMethods;
 import parley.frontend.v1.timelines.UserListMethods;
 import parley.proto.archive.FormerMembersGrpc;
+import parley.proto.records.MailJob;
 import parley.proto.signon.LinkedAccountsGrpc;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.User;
@@ -167,6 +170,11 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(ChoicesMethod.CALLS, s -> new ChoicesMethod()),
           new Feature<>(CommunityMethods.CALLS, s -> new CommunityMethods(s.services, s.pushKeys)),
           new Feature<>(InvitationMethods.CALLS, s -> new InvitationMethods(s.services, s.pages)),
+          new Feature<>(
+              MailInvitationsMethod.CALLS,
+              s ->
+                  new MailInvitationsMethod(
+                      new InvitationMethods(s.services, s.pages), s.mail.addresses())),
           new Feature<>(QrCodeMethod.CALLS, s -> new QrCodeMethod()),
           new Feature<>(ReportMethods.CALLS, s -> new ReportMethods(s.pages, s.talks)),
           new Feature<>(DeedsMethod.CALLS, s -> new DeedsMethod(s.pages)),
@@ -243,6 +251,7 @@ public final class ParleyService implements AutoCloseable {
     services.timeline().onAccess(inboxes);
     pushSender.start(notifications::readForPhones, personal);
     AccountMails.register(mail);
+    mail.composeWith(MailJob.Kind.INVITATION, new InvitationMails());
     mail.start();
   }
 

@@ -13,7 +13,7 @@ import {
 } from './community.js';
 import { ask, field, form, h, say, sure, wrong } from './dom.js';
 import { groupAddress } from './group/labels.js';
-import { invitationName, invitedGroups, joinForm } from './group/invited.js';
+import { addressQuestion, invitationName, invitedGroups, joinForm } from './group/invited.js';
 import { rich, t } from './i18n/translate.js';
 import { formerMemberForm } from './my-data/download.js';
 import { call, path, query } from './net.js';
@@ -381,8 +381,9 @@ export function loginView({ name = '', invitation, go }) {
  *
  * @param invitation the code of a link, if any
  * @param done called when the new user is signed in
+ * @param address where the link was mailed to, if anywhere
  */
-function signupForm(invitation, done) {
+function signupForm(invitation, done, address) {
   const asks = !invitation && community.joiners === 'APPROVED';
   if (!takesPasswords && (asks || isClosed())) {
     return unencrypted(USE_HTTPS);
@@ -401,6 +402,7 @@ function signupForm(invitation, done) {
         t('a–z, digits, _ - . You can’t change it later.'),
       ),
       takesPasswords && newPasswordField(t('Password'), 'password'),
+      address && addressQuestion(address),
       asks &&
         field(
           t('Why do you want to join?'),
@@ -409,7 +411,7 @@ function signupForm(invitation, done) {
         ),
     ],
     asks ? t('Ask to join') : takesPasswords ? t('Sign up') : t('Sign up without a password'),
-    async values => {
+    async ({ ownAddress, ...values }) => {
       const name = values.name.trim();
       const displayName = values.displayName.trim();
       if (isBlank(displayName)) {
@@ -419,8 +421,11 @@ function signupForm(invitation, done) {
       if (takesPasswords) {
         checkNewPassword('password', values.password, [name, displayName]);
       }
+      if (address && !ownAddress) {
+        throw new Error(t('Choose yes or no.'));
+      }
       const answer = call('POST', '/v1/users', {
-        body: { ...values, name, displayName, invitation },
+        body: { ...values, name, displayName, invitation, useInvitedAddress: ownAddress === 'yes' || undefined },
         proving: true,
         limited: asks,
       });
@@ -578,7 +583,7 @@ export async function inviteView({ code, go }) {
       ? form([], t('Join'), joinWithoutWaiting)
       : groups.length && !takesPasswords
         ? unencrypted(USE_HTTPS)
-        : signupForm(code, welcome),
+        : signupForm(code, welcome, takesPasswords && invitation.emailAddress),
     !groups.length && orSignIn(),
   );
   view.element.classList.add('invited');

@@ -406,6 +406,12 @@ class CallErrorTest {
       AddInvitations     | people               | people: -1
       AddInvitations     | days                 | days: 36501
       AddInvitations     | for_user             | for_user: 'eve' links: 2
+      MailInvitations    | invitees             | (invitees {} ){1001}
+      MailInvitations    | invitees.address     | invitees { address: 'x{1001}' }
+      MailInvitations    | invitees.name        | invitees { name: 'x{1001}' }
+      MailInvitations    | invitees.groups      | invitees { groups: 'x{1001}' }
+      MailInvitations    | invitees.language    | invitees { language: 'x{1001}' }
+      MailInvitations    | days                 | days: 36501
       ListInvitations    | page_size            | page_size: -1
       ListInvitations    | page_token           | page_token: 'x'
       RemoveInvitation   | index                | index: 0

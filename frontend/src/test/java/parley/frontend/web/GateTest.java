@@ -202,6 +202,7 @@ class GateTest {
       401 401 403 403 200 PUT /v1/users/{name}/standing {"standing":"MEMBER"}
       401 401 403 403 200 PUT /v1/users/{name}/staff {"staff":false}
       401 401 403 403 200 POST /v1/invitations
+      401 401 403 403 412 POST /v1/mail/invitations {"invitees":[{"address":"a@example.org"}]}
       401 401 403 403 200 GET /v1/invitations
       401 401 403 403 404 DELETE /v1/invitations/{index}
       401 401 403 403 404 GET /v1/invitations/{index}/links
@@ -451,7 +452,7 @@ class GateTest {
           Caller.ADMINISTRATOR,
           """
           UpdateCommunity SetStanding SetStaff AddInvitations ListInvitations RemoveInvitation
-          ListInvitationLinks WithdrawInvitationLink EncodeQrCodes
+          ListInvitationLinks WithdrawInvitationLink MailInvitations EncodeQrCodes
           ListReports CloseReport ListDeeds\
           """);
 

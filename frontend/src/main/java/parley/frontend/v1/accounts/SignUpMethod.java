@@ -2,13 +2,16 @@ package parley.frontend.v1.accounts;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.Optional;
 import parley.frontend.call.Audience;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
+import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.v1.community.CommunityReader;
+import parley.frontend.v1.community.InvitationJobs;
 import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
@@ -52,7 +55,8 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
         && call.caller() instanceof Principal.SignedIn caller
         && caller.standing() == Standing.WAITING
         && caller.mayActAs(request.getName())) {
-      return useLink(call, user, request);
+      useLink(call, user, request);
+      return Profiles.created(call, user);
     }
     Passwords.check("password", request.getPassword(), services.access().ownNamesOnly());
     // Each host must let in a person whom a link or a switch has admitted a moment ago.
@@ -66,18 +70,23 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
     Command.Profile profile = new Command.Profile(request.getDisplayName(), request.getAbout());
     ByteString link = CommunityReader.digest(call, request.getInvitation());
     String hash = passwords.hash(call, request.getPassword());
+    Optional<Job> mail =
+        request.getUseInvitedAddress() && !request.getPassword().isEmpty()
+            ? InvitationJobs.ofLink(call, request.getInvitation())
+            : Optional.empty();
     CommandResult sent =
         call.submitIfFits(
             "about", new Command.CreateUser(user.name(), profile, hash, link, told, 0));
     if (sent.outcome() == Outcome.USER_EXISTS && isWaitingWithLink(call, request)) {
-      return useLink(call, user, request);
+      useLink(call, user, request);
     } else if (sent.outcome() != Outcome.DONE) {
       throw refusal(sent.outcome(), user, request);
-    }
-    if (hasReasonToStore(request) && call.knows(EntryCodec.SAFEGUARD_FORMAT)) {
+    } else if (hasReasonToStore(request) && call.knows(EntryCodec.SAFEGUARD_FORMAT)) {
       // Every outcome is fine: the log keeps the reason only if the user waits.
       call.submitAs(SignInMethods.userNamed(user.name()), joinReason(request));
     }
+    mail.ifPresent(
+        job -> InvitationJobs.adopt(call, SignInMethods.userNamed(user.name()), user.name(), job));
     return Profiles.created(call, user);
   }
 
@@ -134,7 +143,7 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
   }
 
   /** Lets a waiting user in. The caller has proved to be this user. */
-  private User useLink(Call call, NamedUser user, CreateUserRequest request) {
+  private void useLink(Call call, NamedUser user, CreateUserRequest request) {
     call.requireFormat(EntryCodec.SAFEGUARD_FORMAT);
     ByteString link = CommunityReader.digest(call, request.getInvitation());
     call.sync();
@@ -145,7 +154,6 @@ public record SignUpMethod(FrontendServices services, Passwords passwords) {
         .failWith(CallError.noUser(user), Outcome.INVALID_USER)
         .failWith(taken(user), Outcome.NOT_PROVEN)
         .check(Outcome.ALREADY_FOLLOWING);
-    return Profiles.created(call, user);
   }
 
   private ApiError refusal(Outcome outcome, NamedUser user, CreateUserRequest request) {

@@ -25,6 +25,7 @@ import parley.log.Standing;
 import parley.proto.v1.Community;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetCommunityRequest;
+import parley.proto.v1.Invitation;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.SetStaffRequest;
 import parley.proto.v1.SetStandingRequest;
@@ -75,9 +76,11 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
     if (!community.hasInvitation()) {
       return community;
     }
-    return community.toBuilder()
-        .setInvitation(CommunityReader.withDisplayNames(call, community.getInvitation()))
-        .build();
+    Invitation.Builder invitation =
+        CommunityReader.withDisplayNames(call, community.getInvitation()).toBuilder();
+    InvitationJobs.ofLink(call, code)
+        .ifPresent(job -> invitation.setEmailAddress(job.value().getAddress()));
+    return community.toBuilder().setInvitation(invitation).build();
   }
 
   private static Community withAccountChanges(Call call, Community community) {

@@ -11,7 +11,9 @@ import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
+import parley.frontend.mail.MailJobs.Job;
 import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.GroupView;
 import parley.frontend.v1.pages.PageSize;
@@ -28,6 +30,7 @@ import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Outcome;
+import parley.proto.records.MailJob;
 import parley.proto.v1.AddInvitationsRequest;
 import parley.proto.v1.AddInvitationsResponse;
 import parley.proto.v1.ErrorReason;
@@ -114,7 +117,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   /** What a request wants; see {@link Command.AddLinks}. 0 days stand for no end. */
   private record Wish(int links, String forUser, int people, int days) {}
 
-  private AddInvitationsResponse add(Call call, AddInvitationsRequest request) {
+  AddInvitationsResponse add(Call call, AddInvitationsRequest request) {
     CommunityReader.requireInviter(call);
     Wish wish = wish(request);
     if (request.getLabelsCount() > 0) {
@@ -218,7 +221,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     request.getGroupsList().forEach(name -> services.rules().checkAsked("groups", name));
     checkNumber("links", request.getLinks(), Command.AddLinks.LINKS_MAX);
     checkNumber("people", request.getPeople(), Integer.MAX_VALUE);
-    checkNumber("days", request.getDays(), DAYS_MAX);
+    checkDays(request.getDays());
     String forUser = request.getForUser();
     int usualDays = forUser.isEmpty() ? MEMBER_DAYS : PASSWORD_DAYS;
     Wish wish =
@@ -256,6 +259,10 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
       InputRules.checkChars("labels", label, Command.AddLinks.LABEL_CHARS_MAX);
       InputRules.checkOneLine("labels", label);
     }
+  }
+
+  static void checkDays(int days) {
+    checkNumber("days", days, DAYS_MAX);
   }
 
   private static void checkNumber(String field, int number, int max) {
@@ -332,7 +339,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
   }
 
   /** Includes finished invitations. A replica of an older release returns all that work instead. */
-  private static List<CommunityView.Invitation> stored(Call call, long only) {
+  static List<CommunityView.Invitation> stored(Call call, long only) {
     CommunityView view =
         call.ask(call.reader(), (replica, then) -> replica.invitations(only, call.asOf(), then));
     return view.invitations();
@@ -342,7 +349,7 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
     call.sync();
     CommunityView.Invitation invitation =
         stored(call, index).stream().findFirst().orElseThrow(() -> notFound(index));
-    List<InvitationLink> links = new ArrayList<>();
+    List<InvitationLink.Builder> links = new ArrayList<>();
     for (CommunityView.Link link : invitation.singleLinks()) {
       links.add(
           InvitationLink.newBuilder()
@@ -350,10 +357,20 @@ public record InvitationMethods(FrontendServices services, Pages pages) {
               .setLabel(link.label())
               .setUsed(link.used())
               .addAllUsedBy(link.usedBy())
-              .setState(state(link, invitation))
-              .build());
+              .setState(state(link, invitation)));
     }
-    return links;
+    boolean isInviter =
+        call.caller() instanceof Principal.SignedIn user && user.proves(invitation.by());
+    for (Job job : InvitationJobs.of(call, invitation.by())) {
+      MailJob mail = job.value();
+      if (mail.getInvitation() == index) {
+        links
+            .get(mail.getLink() - 1)
+            .setMailState(InvitationLink.MailState.valueOf(mail.getState().name()))
+            .setEmailAddress(isInviter ? mail.getAddress() : "");
+      }
+    }
+    return links.stream().map(InvitationLink.Builder::build).toList();
   }
 
   private InvitationLink.State state(CommunityView.Link link, CommunityView.Invitation invitation) {

@@ -128,6 +128,15 @@ public final class Call implements PendingCall {
     awaitDone(then -> barrier.whenKnown(this, format, then));
   }
 
+  /** Fails unless a mail server is configured. */
+  public void requireMail() {
+    if (!services.thisHost().mail()) {
+      throw new ApiError(
+          ErrorReason.MAIL_DISABLED,
+          "this server sends no email: ask an operator to set mail.server");
+    }
+  }
+
   /** Fails if the hosts have no memory for more of something, such as "push subscriptions". */
   public void requireRoom(String what) {
     if (services.full().getAsBoolean()) {

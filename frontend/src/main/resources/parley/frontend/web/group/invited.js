@@ -1,5 +1,5 @@
 /** The parts of an invitation's view that are about its groups. */
-import { form, h, say } from '../dom.js';
+import { choice, form, h, say } from '../dom.js';
 import { list, rich, t } from '../i18n/translate.js';
 import { me } from '../session.js';
 import { load } from '../shell/modules.js';
@@ -51,3 +51,13 @@ export async function joinForm(names, code, go) {
   const { signInNotice } = await load('directory');
   return signInNotice() ?? form([h('p', {}, rich('You’re signed in as {user}.', { user: me() }))], t('Join'), accept);
 }
+
+/** Asks whether the address of a mailed link is the reader's, because invitations get forwarded. @param {string} address */
+export const addressQuestion = address =>
+  h(
+    'fieldset',
+    { class: 'stacked' },
+    h('legend', {}, rich('Is {address} your email address?', { address })),
+    choice({ type: 'radio', name: 'ownAddress', value: 'yes' }, t('Yes, use it for password resets and notifications')),
+    choice({ type: 'radio', name: 'ownAddress', value: 'no' }, t('No, or I don’t want emails')),
+  );

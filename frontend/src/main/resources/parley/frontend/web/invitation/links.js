@@ -6,7 +6,7 @@ import { introduce, userLink } from '../people.js';
 
 /**
  * @typedef {{index: string, people?: number}} Invitation
- * @typedef {{number: number, label?: string, state: 'VALID' | 'USED' | 'WITHDRAWN' | 'EXPIRED', used?: number, usedBy?: string[]}} Link
+ * @typedef {{number: number, label?: string, state: 'VALID' | 'USED' | 'WITHDRAWN' | 'EXPIRED', used?: number, usedBy?: string[], mailState?: 'QUEUED' | 'SENT' | 'FAILED', emailAddress?: string}} Link
  */
 
 const NAMES_PER_CALL = 50;
@@ -33,6 +33,16 @@ function useWords(invitation, link) {
   }
   return used === invitation.people && used === usedBy.length ? users : [stateWords(invitation, link), ' · ', ...users];
 }
+
+/** @param {Link} link */
+const mailWords = ({ mailState, emailAddress }) =>
+  mailState &&
+  h(
+    'small',
+    { 'data-mail': mailState, class: mailState === 'FAILED' && 'problem' },
+    { QUEUED: t('Email queued'), SENT: t('Email sent'), FAILED: t('Email failed') }[mailState],
+    emailAddress && [' · ', h('bdi', { dir: 'ltr' }, emailAddress)],
+  );
 
 /** @param {Invitation} invitation @param {Link} link @returns {HTMLElement} */
 function linkRow(invitation, link) {
@@ -64,6 +74,7 @@ function linkRow(invitation, link) {
           'aria-label': t('Withdraw the link “{label}”', { label }),
         }),
     ),
+    mailWords(link),
   );
   return row;
 }

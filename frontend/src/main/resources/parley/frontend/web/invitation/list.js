@@ -1,5 +1,5 @@
 /** Describes, lists and withdraws invitations. */
-import { hostLabel, isMailReset, isOperator } from '../community.js';
+import { community, hostLabel, isMailReset, isOperator } from '../community.js';
 import { ask, h } from '../dom.js';
 import { pagedFeed, settle } from '../feed.js';
 import { list, rich, t } from '../i18n/translate.js';
@@ -105,7 +105,7 @@ function invitationRow(invitation) {
   const words = h('div', { class: 'who' }, linkWords(invitation));
   const recount = (/** @type {number} */ used) =>
     words.replaceChildren(...linkWords({ ...invitation, used }).filter(Boolean));
-  const hasDetails = count > 1 || Boolean(invitation.used);
+  const hasDetails = count > 1 || Boolean(invitation.used || (community.sendsEmail && !invitation.forUser));
   const details = hasDetails && !invitation.outcome ? singleLinks(invitation, recount) : null;
   return h(
     'article',

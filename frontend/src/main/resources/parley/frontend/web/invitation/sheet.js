@@ -1,6 +1,6 @@
 /** Makes links, and shows them as cards with QR codes, to print and cut, and as text. */
 import { community } from '../community.js';
-import { h, openDialog } from '../dom.js';
+import { field, h, openDialog } from '../dom.js';
 import { list, rich, t } from '../i18n/translate.js';
 import { call } from '../net.js';
 import { until } from '../text.js';
@@ -229,4 +229,16 @@ export async function handOver(cards, explanation, caution) {
   window.removeEventListener('beforeprint', fillPrintout);
   printout.remove();
   URL.revokeObjectURL(file.href);
+}
+
+/** Creates the field for how long links work. */
+export function daysField() {
+  const options = [1, 7, 30, 0].map(value =>
+    h(
+      'option',
+      { value, selected: value === 7 },
+      value ? t('{count, plural, one {# day} other {# days}}', { count: value }) : t('Never'),
+    ),
+  );
+  return field(t('End after'), h('select', { name: 'days' }, options));
 }

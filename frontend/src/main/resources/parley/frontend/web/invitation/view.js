@@ -1,12 +1,14 @@
 /** The form that invites people, and below it the invitations. */
-import { field, form, h, say, wrong } from '../dom.js';
+import { administers, community } from '../community.js';
+import { actionButton, field, form, h, say, wrong } from '../dom.js';
 import { titleOf } from '../group/memberships.js';
 import { t } from '../i18n/translate.js';
+import { load } from '../shell/modules.js';
 import { readerIsOfficial } from '../staff/rights.js';
 import { groupPicker } from './groups.js';
 import { invitationFeed } from './list.js';
 import { offerPasswords } from './passwords.js';
-import { handOver, makeLinks, readLabels } from './sheet.js';
+import { daysField, handOver, makeLinks, readLabels } from './sheet.js';
 
 const LINKS_MAX = 1_000;
 const PEOPLE_MAX = 1_000_000;
@@ -24,13 +26,6 @@ function wholeNumber(values, name, most) {
 function invitationForm(picker, made) {
   /** @param {string} name @param {number} max */
   const number = (name, max) => h('input', { name, type: 'number', min: '1', max, value: '1' });
-  const days = [1, 7, 30, 0].map(value =>
-    h(
-      'option',
-      { value, selected: value === 7 },
-      value ? t('{count, plural, one {# day} other {# days}}', { count: value }) : t('Never'),
-    ),
-  );
   const linkCount = number('links', LINKS_MAX);
   const oninput = (/** @type {{target: HTMLTextAreaElement}} */ { target }) => {
     const { length } = readLabels(target.value);
@@ -51,7 +46,7 @@ function invitationForm(picker, made) {
         { class: 'fields' },
         field(t('Links'), linkCount),
         field(t('People per link'), number('people', PEOPLE_MAX)),
-        field(t('End after'), h('select', { name: 'days' }, days)),
+        daysField(),
       ),
       picker.element,
       h('p', { class: 'muted' }, t('A link for several people can be passed on, and lets a suspended person back in.')),
@@ -98,6 +93,9 @@ export function linksPart(group) {
   }
   const picker = readerIsOfficial() ? groupPicker(group) : undefined;
   const offer = () => offerPasswords().then(reload, error => say(error.message));
+  const byMail = async () => (await load('mailInvitations')).inviteByMail(group).then(reload);
+  const mailButton =
+    community.sendsEmail && administers() && h('p', {}, actionButton('invite-by-mail', t('Invite by email'), byMail));
   return {
     ready: Promise.all([reload(), picker?.ready]),
     content: [
@@ -105,7 +103,7 @@ export function linksPart(group) {
         ? h(
             'div',
             { class: 'settings' },
-            h('section', {}, h('h2', {}, t('Invite people')), invitationForm(picker, reload)),
+            h('section', {}, h('h2', {}, t('Invite people')), mailButton, invitationForm(picker, reload)),
           )
         : h('p', { class: 'notice' }, t('Ask an administrator for a link that lets people into this group.')),
       h('h2', {}, t('Invitations')),

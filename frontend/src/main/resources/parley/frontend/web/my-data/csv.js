@@ -90,7 +90,7 @@ const hasDomain = cell => Boolean(parseAddress(cell)?.domain);
 const isTitle = (cell = '') => cell !== '' && !isFullAddress(cell) && !BOOLEAN.test(cell);
 
 /** Returns the words of a text in lower case, each between spaces. @param {string} [text] */
-const wordsOf = (text = '') => ` ${text.toLowerCase().replace(/[^\p{L}\p{M}]+/gu, ' ')} `;
+export const wordsOf = (text = '') => ` ${text.toLowerCase().replace(/[^\p{L}\p{M}]+/gu, ' ')} `;
 
 const tooManyRows = () =>
   new Error(t('This file has more than {limit} rows. Split it into smaller files.', { limit: ROWS_MAX }));
@@ -101,18 +101,26 @@ const columnName = cell => cell.toLowerCase().replace(/[\s_]+/g, ' ');
 /** @param {CsvRecord} record */
 const isHeader = ({ cells }) => cells.map(columnName).includes('account address');
 
-/** Splits the lines at the separator that yields the most addresses. @param {string} text @returns {CsvRecord[]} */
-function parse(text) {
-  const lines = splitRows(text).flatMap((content, i) =>
+/**
+ * Splits the lines at the first separator that yields the best rows.
+ *
+ * @param {string} text
+ * @param {(cells: string[]) => number} rate
+ * @returns {CsvRecord[]}
+ */
+export function parseCsv(text, rate, separators = SEPARATORS) {
+  // Right-to-left text brings invisible direction marks along.
+  const visible = text.normalize().replace(/[\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, '');
+  const lines = splitRows(visible).flatMap((content, i) =>
     /^([\s",;|]*|"?sep=.*)$/.test(content) ? [] : { line: i + 1, content },
   );
   if (lines.length > ROWS_MAX + 1) {
     throw tooManyRows();
   }
   /** @param {CsvRecord[]} records */
-  const score = records =>
-    records.reduce((sum, { cells }) => sum + Number(cells.some(isFullAddress)) + Number(cells.some(parseAddress)), 0);
-  return SEPARATORS.map(splitter)
+  const score = records => records.reduce((sum, { cells }) => sum + rate(cells), 0);
+  return separators
+    .map(splitter)
     .map(split => lines.map(({ line, content }) => ({ line, cells: split(content) })))
     .reduce((best, other) => (score(other) > score(best) ? other : best));
 }
@@ -133,13 +141,8 @@ function columns(records, kind) {
   return [address, title ?? beside, address + 2];
 }
 
-/**
- * Throws an error for the reader if the file is too large, empty or binary.
- *
- * @param {Blob} file
- * @returns {Promise<CsvRecord[]>}
- */
-export async function readCsv(file) {
+/** Decodes a file. Throws an error for the reader if it is too large or binary. @param {Blob} file */
+export async function readText(file) {
   const bytesMax = MEGABYTES_MAX << 20;
   const text = decode(new Uint8Array(await file.slice(0, bytesMax).arrayBuffer()));
   if (text.includes('\0')) {
@@ -148,8 +151,13 @@ export async function readCsv(file) {
   if (file.size > bytesMax) {
     throw new Error(t('This file is larger than {limit} MB. Split it into smaller files.', { limit: MEGABYTES_MAX }));
   }
-  // Right-to-left text brings invisible direction marks along.
-  const records = parse(text.normalize().replace(/[\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, ''));
+  return text;
+}
+
+/** Reads a list of accounts. Throws an error for the reader if it is unreadable or empty. @param {Blob} file */
+export async function readCsv(file) {
+  const text = await readText(file);
+  const records = parseCsv(text, cells => Number(cells.some(isFullAddress)) + Number(cells.some(parseAddress)));
   if (records.every(isHeader)) {
     throw new Error(t('This file lists no accounts.'));
   }

@@ -19,6 +19,7 @@ const MODULES = {
   group: () => import('../group/view.js'),
   home: () => import('../home.js'),
   lists: () => import('../user-lists/views.js'),
+  mailInvitations: () => import('../invitation/mail.js'),
   notifications: () => import('../notification/view.js'),
   offline: () => import('../offline/save.js'),
   reading: () => {

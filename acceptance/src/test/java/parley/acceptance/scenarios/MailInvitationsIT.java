@@ -1,0 +1,148 @@
+package parley.acceptance.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.SoftAssertions;
+import org.assertj.core.api.junit.jupiter.InjectSoftAssertions;
+import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.json.Json;
+import parley.acceptance.cluster.LocalCluster;
+import parley.acceptance.cluster.RealHosts;
+import parley.frontend.fake.LoopbackMailServer;
+import parley.frontend.fake.LoopbackMailServer.Received;
+
+/** An office mails invitations to a class list from Excel. One host, on phones. */
+@Tag("operations")
+@ExtendWith(SoftAssertionsExtension.class)
+class MailInvitationsIT implements Operated {
+  private static final String CLASS_LIST =
+      """
+      Elternliste;;;
+      Name;Klasse;E-Mail;Telefon
+      Tom Roe;Klasse 4b;gone@example.org;0123
+      %2$s;Klasse 4b;%2$s <%1$s@example.org>;
+      Mia Berg;Klasse 4b;%1$s@example.org;
+      Eva Ay;9z;eva@example.org;
+      Udo Alt;Klasse 4b;udo.example.org;
+      """;
+
+  @AutoClose private final LoopbackMailServer server = new LoopbackMailServer();
+  private final BlockingQueue<Received> inbox = new LinkedBlockingQueue<>();
+  @InjectSoftAssertions private SoftAssertions findings;
+  @TempDir private Path folder;
+  private LocalCluster cluster;
+
+  @Override
+  public LocalCluster hosts() {
+    return cluster;
+  }
+
+  @Test
+  void aParentJoinsFromAClassListInGermanAndArabic() throws Exception {
+    server.beforeReply(inbox::add);
+    server.refuse("gone@example.org", "550 5.1.1 Unknown");
+    try (LocalCluster started = LocalCluster.create(RealHosts.home())) {
+      cluster = started;
+      String settings = "\n%sweb.address=http://%s\n".formatted(server.settings(), cluster.web(1));
+      Files.writeString(cluster.conf().resolve("parley.conf"), settings, StandardOpenOption.APPEND);
+      cluster.startSingleHost();
+      operate("PATCH", "/v1/community", "{'readers': 'MEMBERS', 'joiners': 'INVITED'}");
+      for (String language : List.of("de", "ar")) {
+        try (Phone office = new Phone(cluster.web(1), "office_" + language, language, findings);
+            Phone parent = new Phone(cluster.web(1), "berg_" + language, language, findings)) {
+          appoint(office);
+          if (language.equals("de")) {
+            office.call("POST", "/v1/groups", "{'group': '2031b', 'displayName': 'Klasse 4b'}");
+            importList(office, parent.username(), "Jörg Berg", "windows-1252");
+          } else {
+            importList(office, parent.username(), "ليلى حداد", "windows-1256");
+          }
+          join(office, parent);
+        }
+      }
+      assertThat(server.mails()).hasSize(2);
+    } finally {
+      Reader.endBrowsers();
+    }
+  }
+
+  private void appoint(Phone office) throws Exception {
+    Map<String, List<String>> made =
+        new Json().toType(operate("POST", "/v1/invitations", "{}"), Json.MAP_TYPE);
+    fillSignUp(office, "/invite/" + made.get("codes").get(0))
+        .lacks("[name=ownAddress]")
+        .submit()
+        .has("[data-welcome]");
+    operate("PUT", "/v1/users/" + office.username() + "/standing", "{'standing': 'ADMINISTRATOR'}");
+  }
+
+  private void importList(Phone office, String mailbox, String name, String encoding)
+      throws Exception {
+    Path file = folder.resolve("class.csv");
+    Files.writeString(file, CLASS_LIST.formatted(mailbox, name), Charset.forName(encoding));
+    office.load("/community?show=links").act("invite-by-mail").tap("dialog .primary");
+    office.says("dialog .field .problem", "This list has no email addresses.");
+    office.reader().await("[name=classList]").sendKeys(file.toString());
+    office.until("document.querySelector('[name=invitees]').value.length > 0").check("mail-list");
+    office.tap("dialog .primary").tap("dialog:has(.invitees) [type=button]");
+    office
+        .until("!document.querySelector('.invitees')")
+        .tap("dialog .primary:enabled")
+        .shows("[data-row='4'][data-status=INVITED]", name)
+        .has("[data-row='5'][data-status=MERGED]")
+        .shows("[data-row='6'][data-status=UNKNOWN_GROUP]", "9z")
+        .says("[data-row='7'] .problem", "The email address is missing or invalid.")
+        .shows("dialog .caution", "Telefon")
+        .check("mail-preview")
+        .tap("dialog:has(.invitees) .primary")
+        .until("!document.querySelector('dialog')");
+  }
+
+  private void join(Phone office, Phone parent) throws Exception {
+    String address = parent.username() + "@example.org";
+    Received mail = inbox.poll(2, TimeUnit.MINUTES);
+    assertThat(mail).extracting(Received::to).isEqualTo(address);
+    assertThat(mail.text())
+        .contains(parent.message("Open this link to join. It works for one person."));
+    String link =
+        URI.create(
+                mail.text().lines().filter(line -> line.startsWith("http")).findAny().orElseThrow())
+            .getPath();
+    // As a mail scanner does, another browser opens the link first.
+    office.load(link).has("main [data-action=sign-out]");
+    office.load("/community?show=links").act("single-links");
+    office
+        .shows("[data-mail=FAILED]", "gone@example.org")
+        .has("[data-mail]", 2)
+        .check("mail-states");
+
+    fillSignUp(parent, link).submit().says("main form .problem", "Choose yes or no.");
+    parent.shows("legend", address).check("mail-sign-up");
+    parent.tap("[name=ownAddress][value=yes]").submit().has("[data-welcome]");
+    office.act("invite-by-mail").fill("[name=invitees]", address).tap("dialog .primary");
+    office.has("[data-status=MEMBER]");
+  }
+
+  private static Phone fillSignUp(Phone person, String link) {
+    return person
+        .load(link)
+        .fill("[name=displayName]", person.username())
+        .fill("[name=name]", person.username())
+        .fill("[name=password]", "violet kettle 83 moon");
+  }
+}

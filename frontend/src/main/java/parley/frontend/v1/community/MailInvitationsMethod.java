@@ -1,0 +1,171 @@
+package parley.frontend.v1.community;
+
+import com.google.protobuf.Timestamp;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import parley.frontend.call.Audience;
+import parley.frontend.call.InputRules;
+import parley.frontend.call.InvalidInput;
+import parley.frontend.call.Principal;
+import parley.frontend.error.ApiError;
+import parley.frontend.mail.AddressBook;
+import parley.frontend.mail.MailJobs;
+import parley.frontend.mail.MailJobs.Job;
+import parley.frontend.mail.smtp.MailAddress;
+import parley.frontend.replicas.CommunityView;
+import parley.frontend.v1.community.InviteeList.Recipient;
+import parley.frontend.v1.steps.Call;
+import parley.frontend.v1.steps.Rpc;
+import parley.log.Command;
+import parley.log.EntryCodec;
+import parley.log.Outcome;
+import parley.log.RecordKind;
+import parley.proto.records.MailJob;
+import parley.proto.v1.AddInvitationsRequest;
+import parley.proto.v1.AddInvitationsResponse;
+import parley.proto.v1.ErrorReason;
+import parley.proto.v1.Invitation;
+import parley.proto.v1.Invitee;
+import parley.proto.v1.MailInvitationsRequest;
+import parley.proto.v1.MailInvitationsResponse;
+import parley.proto.v1.ParleyGrpc;
+
+/**
+ * Answers MailInvitations. It writes links before their jobs, so an interrupted call leaves at
+ * worst links whose codes nobody has, and repeating it invites the remaining people.
+ */
+public record MailInvitationsMethod(InvitationMethods invitations, AddressBook addresses) {
+  public static final List<Rpc<MailInvitationsMethod>> CALLS =
+      List.of(
+          Rpc.of(
+                  ParleyGrpc.getMailInvitationsMethod(),
+                  "POST /v1/mail/invitations",
+                  MailInvitationsMethod::invite)
+              .allow(Audience.ADMINISTRATORS)
+              .since(EntryCodec.MAIL_FORMAT));
+
+  private static final int ROWS_MAX = 1_000;
+  private static final int GROUPS_MAX = 1_000;
+  private static final int CELL_CHARS_MAX = 1_000;
+
+  private static final ApiError MANY_JOBS =
+      new ApiError(
+          ErrorReason.TOO_MANY_INVITATIONS,
+          "more than %d of your mailed links would work at once: withdraw some first"
+              .formatted(RecordKind.MAIL_JOB.limit()));
+
+  private MailInvitationsResponse invite(Call call, MailInvitationsRequest request) {
+    InvitationMethods.checkDays(request.getDays());
+    checkSizes(request.getInviteesList());
+    if (!(call.caller() instanceof Principal.SignedIn inviter)) {
+      throw new ApiError(
+          ErrorReason.WRONG_USER,
+          "an operator's key can't send invitations: sign in as an administrator");
+    }
+    call.requireMail();
+    call.sync();
+    List<Job> jobs = new ArrayList<>();
+    call.community().administrators().forEach(name -> jobs.addAll(InvitationJobs.of(call, name)));
+    var working = InvitationJobs.working(jobs, index -> InvitationMethods.stored(call, index));
+    AddressBook book = call.await(addresses::whenCurrent);
+    InviteeList list =
+        new InviteeList(
+            existingGroups(call, request),
+            address -> !book.owners(address).isEmpty(),
+            invitedGroups(working));
+    MailInvitationsResponse.Builder response = MailInvitationsResponse.newBuilder();
+    request.getInviteesList().forEach(row -> response.addResults(list.add(row)));
+
+    List<Job> own = jobs.stream().filter(job -> job.owner().equals(inviter.name())).toList();
+    List<Job> ended = own.stream().filter(job -> !working.containsKey(job)).toList();
+    if (own.size() - ended.size() + list.mails() > RecordKind.MAIL_JOB.limit()) {
+      throw MANY_JOBS;
+    }
+    if (!request.getValidateOnly()) {
+      call.submitAll(ended.stream().map(job -> MailJobs.cancel(job.owner(), job.key())).toList(), 0)
+          .forEach(result -> result.check(Outcome.NOT_FOLLOWING));
+      list.byGroups()
+          .forEach(
+              (groups, people) -> queue(call, addLinks(call, request, groups, people), people));
+    }
+    return response.build();
+  }
+
+  private static void checkSizes(List<Invitee> rows) {
+    if (rows.isEmpty()) {
+      throw new InvalidInput("invitees", "there are no invitees: name at least one");
+    }
+    InputRules.checkCount("invitees", rows.size(), ROWS_MAX, "rows", "in one call");
+    for (Invitee row : rows) {
+      InputRules.checkChars("invitees.address", row.getAddress(), CELL_CHARS_MAX);
+      InputRules.checkChars("invitees.name", row.getName(), CELL_CHARS_MAX);
+      InputRules.checkChars("invitees.language", row.getLanguage(), CELL_CHARS_MAX);
+      row.getGroupsList()
+          .forEach(name -> InputRules.checkChars("invitees.groups", name, CELL_CHARS_MAX));
+    }
+  }
+
+  private static List<String> existingGroups(Call call, MailInvitationsRequest request) {
+    List<String> names =
+        request.getInviteesList().stream()
+            .flatMap(row -> row.getGroupsList().stream())
+            .distinct()
+            .toList();
+    InputRules.checkCount("invitees", names.size(), GROUPS_MAX, "groups", "in one call");
+    return call.groups(call.reader(), names, List.of()).stream()
+        .map(group -> group.ref().name())
+        .toList();
+  }
+
+  /** Omits failed mails, so that another import retries them. */
+  private static Map<String, Set<String>> invitedGroups(
+      Map<Job, CommunityView.Invitation> working) {
+    Map<String, Set<String>> groups = new HashMap<>();
+    working.forEach(
+        (job, invitation) -> {
+          if (job.value().getState() != MailJob.State.FAILED) {
+            groups
+                .computeIfAbsent(MailAddress.key(job.value().getAddress()), key -> new HashSet<>())
+                .addAll(invitation.groups());
+          }
+        });
+    return groups;
+  }
+
+  private AddInvitationsResponse addLinks(
+      Call call, MailInvitationsRequest request, Set<String> groups, List<Recipient> people) {
+    AddInvitationsRequest.Builder links = AddInvitationsRequest.newBuilder().addAllGroups(groups);
+    people.forEach(person -> links.addLabels(person.label()));
+    if (request.hasDays()) {
+      links.setDays(request.getDays());
+    }
+    return invitations.add(call, links.build());
+  }
+
+  private static void queue(Call call, AddInvitationsResponse links, List<Recipient> people) {
+    Invitation invitation = links.getInvitation();
+    Timestamp end = invitation.getEndTime();
+    List<Command> commands = new ArrayList<>();
+    for (int i = 0; i < people.size(); i++) {
+      MailJob.Builder job =
+          MailJob.newBuilder()
+              .setKind(MailJob.Kind.INVITATION)
+              .setAddress(people.get(i).address())
+              .setLanguage(people.get(i).language().tag())
+              .setCode(links.getCodes(i))
+              .setUntilMs(Instant.ofEpochSecond(end.getSeconds(), end.getNanos()).toEpochMilli())
+              .setInvitation(invitation.getIndex())
+              .setLink(i + 1);
+      commands.add(
+          MailJobs.queue(
+              call.cluster(), invitation.getBy(), InvitationJobs.key(call, job.getCode()), job));
+    }
+    call.submitAll(commands, 0)
+        .forEach(result -> result.failWith(MANY_JOBS, Outcome.TOO_MANY).check());
+  }
+}
