@@ -31,6 +31,12 @@ public sealed interface Command {
 
     R of(Unfollow unfollow);
 
+    R of(SetLocked set);
+
+    R of(RequestFollow request);
+
+    R of(AnswerFollow answer);
+
     R of(Post post);
 
     R of(RemovedPost post);
@@ -296,7 +302,31 @@ public sealed interface Command {
     }
   }
 
-  /** Ends a follow from this entry's index on. */
+  /** Decides whether new followers of a user need approval. */
+  record SetLocked(String name, boolean locked) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /** Asks to follow a locked account. */
+  record RequestFollow(String follower, String followee, long timeMs) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /** Approves or rejects a pending request to follow {@code name}. */
+  record AnswerFollow(String name, String follower, boolean approved) implements Command {
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+  }
+
+  /** Ends a follow from this entry's index on, or withdraws a pending request. */
   record Unfollow(String follower, String followee) implements Command {
     @Override
     public <R> R passTo(Cases<R> cases) {

@@ -14,6 +14,8 @@ public enum Lifetime {
   REACT,
   /** Also ends with its poll or that poll's author. */
   VOTE,
+  /** While it is pending. */
+  FOLLOW_REQUEST,
   /** Also ends with an unfollow, or with the followee. */
   FOLLOW;
 
@@ -26,9 +28,12 @@ public enum Lifetime {
       case REACT -> REACT;
       case VOTE -> VOTE;
       case FOLLOW -> FOLLOW;
+      case REQUEST_FOLLOW -> FOLLOW_REQUEST;
       case REGISTER,
           CREATE_USER,
           UNFOLLOW,
+          SET_LOCKED,
+          ANSWER_FOLLOW,
           REMOVE_POST,
           REMOVE_USER,
           SET_PROFILE,

@@ -17,11 +17,14 @@ public final class NoticeChanges {
       case UNFOLLOW -> command.users();
       // A removal also ends the author's notifications about likes and boosts of the post.
       case REMOVE_POST, MARK_READ -> List.of(command.user());
+      case ANSWER_FOLLOW -> List.of(command.user());
       case EDIT_POST -> More.decode(((Command.EditPost) command).more()).mentions();
       case MUTE -> command instanceof Command.Block ? command.users() : List.of(command.user());
       case REGISTER,
           CREATE_USER,
           FOLLOW,
+          SET_LOCKED,
+          REQUEST_FOLLOW,
           POST,
           REMOVE_USER,
           SET_PROFILE,

@@ -71,7 +71,9 @@ public enum Outcome {
   /** SetPassword: the account uses single sign-on, which only an operator or a link can end. */
   ALREADY_LINKED,
   /** Post, CreateGroup: the community reserves this for staff. */
-  NOT_STAFF;
+  NOT_STAFF,
+  /** Follow, RequestFollow: the followee needs a request by a user with a password. */
+  ACCOUNT_LOCKED;
 
   private static final Outcome[] ALL = values();
 

@@ -62,12 +62,14 @@ public final class PostingKeys {
             PostingKind.UPLOADS.key(ids.applyAsInt(command.user())),
             PostingKind.UPLOADS.key(PostingKind.EVERYBODY)
           };
-      case CREATE_USER, USE_LINK, SET_MEMBERSHIP, FOLLOW, SET_PROFILE, REPORT ->
+      case CREATE_USER, USE_LINK, SET_MEMBERSHIP, FOLLOW, REQUEST_FOLLOW, SET_PROFILE, REPORT ->
           LongStream.concat(picturesOf(command), noticesOf(command, group, ids))
               .distinct()
               .toArray();
       case REGISTER,
           UNFOLLOW,
+          SET_LOCKED,
+          ANSWER_FOLLOW,
           REMOVE_USER,
           SET_PASSWORD,
           ADD_TOKEN,
@@ -179,6 +181,9 @@ public final class PostingKeys {
               && react.kind() != React.Kind.BOOKMARK
               && !react.author().equals(react.name());
       return isTold ? List.of(react.author()) : List.of();
+    }
+    if (command instanceof Command.RequestFollow request) {
+      return List.of(request.followee());
     }
     // Follows from before format 2 have no time. They notify nobody, because users would find years
     // of them at once.

@@ -130,6 +130,10 @@ public final class EventDecoder {
               ? new TimelineEvent.Muted(user, other, mute.off(), mute.untilMs())
               : new TimelineEvent.Blocked(user, other, ((Command.Block) command).off());
       case FOLLOW -> new TimelineEvent.Followed(user, other);
+      case ANSWER_FOLLOW ->
+          ((Command.AnswerFollow) command).approved()
+              ? new TimelineEvent.Followed(other, user)
+              : new TimelineEvent.Other();
       case UNFOLLOW -> new TimelineEvent.Unfollowed(user, other);
       case REMOVE_POST ->
           removed(group.scope(), user, command.user(), ((Command.RemovePost) command).index());
@@ -155,6 +159,8 @@ public final class EventDecoder {
               ids[ids.length - 1], group.id(), ((Command.SetMembership) command).role());
       case REGISTER,
           CREATE_USER,
+          SET_LOCKED,
+          REQUEST_FOLLOW,
           SET_PROFILE,
           MARK_READ,
           RAISE_FORMAT,

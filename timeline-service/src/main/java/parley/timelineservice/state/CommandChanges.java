@@ -24,6 +24,7 @@ import parley.timelineservice.state.Invitations.Invitation;
 final class CommandChanges implements Command.Cases<List<Change>> {
   private final SocialGraph graph;
   private final Community community;
+  private final FollowChanges follows;
   private final int format;
   private final long index;
   private final Entry entry;
@@ -36,6 +37,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   CommandChanges(SocialGraph graph, int format, long index, Entry entry) {
     this.graph = graph;
     community = graph.community();
+    follows = new FollowChanges(graph);
     this.format = format;
     this.index = index;
     this.entry = entry;
@@ -126,13 +128,16 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.RemoveUser remove) {
     int id = graph.id(remove.name());
-    List<Change> changes = new ArrayList<>(graph.partings(id));
+    List<Change> changes = new ArrayList<>(follows.withApprovals(graph.partings(id)));
     changes.addAll(account(id, Account.NONE));
     changes.add(new Change.UserRemoved(id));
     String name = remove.name();
     changes.addAll(withoutStanding(name));
     changes.addAll(ended(community.staffSince(name)));
     community.blocksOf(name).forEach(block -> changes.addAll(ended(block)));
+    changes.addAll(follows.endRequestsBy(name));
+    changes.addAll(follows.endRequestsTo(name));
+    changes.addAll(ended(community.locks().changedAt(name)));
     changes.addAll(withoutRecords(name));
     reportsThatGoWith(name).forEach(report -> changes.addAll(closed(report)));
     changes.addAll(withoutInvitations(one -> one.isFor(name) || one.deed().by().equals(name)));
@@ -156,18 +161,35 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   @Override
   public List<Change> of(Command.Follow follow) {
-    return List.of(
-        new Change.Followed(graph.id(follow.follower()), graph.id(follow.followee()), index));
+    return followed(follow.follower(), follow.followee());
+  }
+
+  private List<Change> followed(String follower, String followee) {
+    return join(
+        ended(community.locks().requestedAt(follower, followee)),
+        List.of(new Change.Followed(graph.id(follower), graph.id(followee), index)));
   }
 
   @Override
   public List<Change> of(Command.Unfollow unfollow) {
-    return unfollowed(graph.id(unfollow.follower()), graph.id(unfollow.followee()));
+    return follows.end(unfollow.follower(), unfollow.followee());
   }
 
-  private List<Change> unfollowed(int follower, int followee) {
-    long since = graph.followsSince(follower, followee);
-    return since == 0 ? List.of() : List.of(new Change.Unfollowed(follower, followee, since));
+  @Override
+  public List<Change> of(Command.SetLocked set) {
+    return join(List.of(inForce()), ended(community.locks().changedAt(set.name())));
+  }
+
+  @Override
+  public List<Change> of(Command.RequestFollow request) {
+    return List.of(inForce());
+  }
+
+  @Override
+  public List<Change> of(Command.AnswerFollow answer) {
+    return answer.approved()
+        ? join(followed(answer.follower(), answer.name()), List.of(inForce()))
+        : follows.end(answer.follower(), answer.name());
   }
 
   /** Returns the end of the present mute, if there is one, and the new mute. */
@@ -231,6 +253,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
       // Anybody can claim a name without a password, and would then read its groups.
       changes.addAll(graph.groups().leaveAll(user));
       changes.addAll(ended(community.staffSince(set.name())));
+    }
+    if (before.isProtected() != after.isProtected()) {
+      changes.addAll(follows.endAccessOf(set.name()));
     }
     changes.addAll(account(user, after));
     // The provider can never confirm an unlinked account, so its paused invitations end.
@@ -341,9 +366,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     if (block.off()) {
       return ended(community.blocksSince(block.name(), block.blocked()));
     }
-    int user = graph.id(block.name());
-    int other = graph.id(block.blocked());
-    return join(List.of(inForce()), join(unfollowed(user, other), unfollowed(other, user)));
+    String user = block.name();
+    String other = block.blocked();
+    return join(List.of(inForce()), join(follows.end(user, other), follows.end(other, user)));
   }
 
   @Override
@@ -376,6 +401,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     if (set.standing() == Standing.SUSPENDED) {
       int user = graph.id(name);
       changes.addAll(account(user, graph.account(user).withoutTokens()));
+      changes.addAll(follows.endRequestsBy(name));
       changes.addAll(ended(community.staffSince(name)));
     }
     return changes;

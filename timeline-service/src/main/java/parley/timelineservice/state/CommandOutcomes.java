@@ -189,14 +189,65 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
 
   @Override
   public Outcome of(Command.Follow follow) {
-    return community.parts(follow.follower(), follow.followee())
+    Outcome outcome = newFollow(follow.follower(), follow.followee());
+    return outcome == Outcome.DONE && community.locks().isLocked(follow.followee())
+        ? Outcome.ACCOUNT_LOCKED
+        : outcome;
+  }
+
+  private Outcome newFollow(String follower, String followee) {
+    return community.parts(follower, followee)
         ? Outcome.INVALID_USER
-        : follows(follow.follower(), follow.followee(), false, Outcome.ALREADY_FOLLOWING);
+        : follows(follower, followee, false, Outcome.ALREADY_FOLLOWING);
+  }
+
+  @Override
+  public Outcome of(Command.SetLocked set) {
+    return community.locks().isLocked(set.name()) == set.locked()
+        ? ofUser(set.name(), false, Outcome.ALREADY_FOLLOWING)
+        : ofUser(set.name(), !set.locked() || isProtected(set.name()), Outcome.NOT_PROVEN);
+  }
+
+  @Override
+  public Outcome of(Command.RequestFollow request) {
+    AccountLocks locks = community.locks();
+    Outcome asFollow = newFollow(request.follower(), request.followee());
+    if (asFollow != Outcome.DONE) {
+      return asFollow;
+    }
+    if (!locks.isLocked(request.followee())) {
+      return Outcome.OUT_OF_SEQUENCE;
+    }
+    if (!isProtected(request.follower())) {
+      return Outcome.ACCOUNT_LOCKED;
+    }
+    if (isRequested(request.follower(), request.followee())) {
+      return Outcome.ALREADY_POSTED;
+    }
+    int pending =
+        Math.max(
+            locks.requestsBy(request.follower()).size(),
+            locks.requestsTo(request.followee()).size());
+    return pending < AccountLocks.REQUESTS_EACH_MAX ? Outcome.DONE : Outcome.TOO_MANY;
+  }
+
+  @Override
+  public Outcome of(Command.AnswerFollow answer) {
+    if (!areTwo(answer.name(), answer.follower())) {
+      return Outcome.INVALID_USER;
+    }
+    return isRequested(answer.follower(), answer.name()) ? Outcome.DONE : Outcome.NOT_FOLLOWING;
+  }
+
+  private boolean isRequested(String follower, String followee) {
+    return community.locks().requestedAt(follower, followee) != 0;
   }
 
   @Override
   public Outcome of(Command.Unfollow unfollow) {
-    return follows(unfollow.follower(), unfollow.followee(), true, Outcome.NOT_FOLLOWING);
+    return isRequested(unfollow.follower(), unfollow.followee())
+        ? Outcome.DONE
+        : follows(unfollow.follower(), unfollow.followee(), true, Outcome.NOT_FOLLOWING);
   }
 
   private Outcome follows(String follower, String followee, boolean must, Outcome otherwise) {

@@ -17,7 +17,7 @@ import parley.log.RecordKind;
 import parley.log.Standing;
 
 /**
- * The settings of the community, standings, staff, reasons to join, freed names, blocks,
+ * The settings of the community, standings, staff, reasons to join, freed names, blocks, locks,
  * invitations, open reports, phones, records and the settings of groups. All of it follows from the
  * entries that are <em>in force</em>: the last {@code SetCommunity}, each block that has not ended,
  * and so on. So storage keeps only their indexes, and a start reads these entries again, in order.
@@ -79,6 +79,7 @@ public final class Community {
   private final Invitations invitations = new Invitations();
   private final Phones phones = new Phones();
   private final Records records = new Records();
+  private final AccountLocks locks = new AccountLocks();
   private final NavigableMap<Long, Report> reports = new TreeMap<>();
   private volatile Settings settings = new Settings(CommunitySettings.OPEN, 0);
   private long bytes;
@@ -109,6 +110,10 @@ public final class Community {
 
   public Phones phones() {
     return phones;
+  }
+
+  public AccountLocks locks() {
+    return locks;
   }
 
   public Records records() {
@@ -323,6 +328,12 @@ public final class Community {
       return () -> {};
     } else if (command instanceof Command.Block block) {
       return block(block.name(), block.blocked(), index);
+    } else if (command instanceof Command.SetLocked set) {
+      return locks.begin(index, set);
+    } else if (command instanceof Command.RequestFollow request) {
+      return locks.begin(index, request);
+    } else if (command instanceof Command.AnswerFollow approval) {
+      return locks.begin(index, approval);
     } else if (command instanceof Command.Report report) {
       reports.put(index, new Report(report.name(), report.about()));
       return () -> reports.remove(index);

@@ -57,6 +57,21 @@ final class EntryHash implements Command.Cases<Long> {
   }
 
   @Override
+  public Long of(Command.SetLocked set) {
+    return of(300, set.name(), set.locked() ? 1 : 0);
+  }
+
+  @Override
+  public Long of(Command.RequestFollow request) {
+    return of(301, request.follower(), hash(request.followee()));
+  }
+
+  @Override
+  public Long of(Command.AnswerFollow answer) {
+    return of(answer.approved() ? 302 : 303, answer.name(), hash(answer.follower()));
+  }
+
+  @Override
   public Long of(Command.Unfollow unfollow) {
     return of(10, unfollow.follower(), hash(unfollow.followee()));
   }

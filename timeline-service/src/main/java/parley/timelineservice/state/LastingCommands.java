@@ -36,6 +36,7 @@ public final class LastingCommands {
         yield isKept(index, vote) && hasPost(vote.index(), vote.author());
       }
       case FOLLOW -> isKept(index, command) && stillFollows(index, (Command.Follow) command);
+      case FOLLOW_REQUEST -> graph.community().isInForce(index);
       case UNTIL_REMOVED -> isKept(index, command);
     };
   }
