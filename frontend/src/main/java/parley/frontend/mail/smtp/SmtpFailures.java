@@ -56,7 +56,7 @@ record SmtpFailures(MailSettings settings, Mail mail) {
   }
 
   private MailException ofReply(int code, String reply) {
-    if (AFFECTS_ALL.matcher(reply).find()) {
+    if (AFFECTS_ALL.matcher(redact(reply)).find()) {
       return ofAllMails(reply);
     }
     if (UNKNOWN_MAILBOX.matcher(reply).find()) {
@@ -74,14 +74,17 @@ record SmtpFailures(MailSettings settings, Mail mail) {
         reply);
   }
 
-  /** Servers quote the recipient, and spam filters quote links, which contain codes. */
   private MailException error(Kind kind, String sentence, String detail) {
-    String redacted =
-        detail
-            .replaceAll("(?i)" + Pattern.quote(mail.to()), "RECIPIENT")
-            .replaceAll(Pattern.quote(settings.origin()) + "/\\S*", "LINK");
     return new MailException(
-        kind, "mail.server=" + settings.server() + " " + sentence.formatted(oneLine(redacted)));
+        kind,
+        "mail.server=" + settings.server() + " " + sentence.formatted(oneLine(redact(detail))));
+  }
+
+  /** Servers quote the recipient, and spam filters quote links, which contain codes. */
+  private String redact(String reply) {
+    return reply
+        .replaceAll("(?i)" + Pattern.quote(mail.to()), "RECIPIENT")
+        .replaceAll(Pattern.quote(settings.origin()) + "/\\S*", "LINK");
   }
 
   /** Makes a server's text safe for log files and terminals. */

@@ -184,6 +184,17 @@ class SmtpClientTest {
   }
 
   @Test
+  void quotedRecipientCannotPassForAnOutage() throws Exception {
+    String to = "SendAsDenied@example.org";
+    SmtpClient client = plainClient();
+    server.refuse(to, "550 5.1.1 <" + to + "> is unknown");
+
+    Mail mail = new Mail("id", 0, to, "Hello", "Text", "");
+    assertThat(assertThrows(MailException.class, () -> client.send(mail)).kind())
+        .isEqualTo(Kind.UNKNOWN_RECIPIENT);
+  }
+
+  @Test
   void connectionIsReusedUntilEitherSideClosesIt() throws Exception {
     List<Socket> connections = new CopyOnWriteArrayList<>();
     SessionHandler recorder =
