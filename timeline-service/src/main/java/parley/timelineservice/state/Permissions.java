@@ -5,6 +5,7 @@ import parley.log.Deed;
 import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
+import parley.log.RecordKind;
 import parley.log.SentBy;
 import parley.log.Standing;
 
@@ -55,6 +56,9 @@ final class Permissions {
    * Frontends send an Unfollow in a suspended user's name when the followee removes that follower.
    */
   private static boolean fits(Standing standing, Command command, int format) {
+    if (format >= EntryCodec.MAIL_FORMAT && erasesAddress(command)) {
+      return true;
+    }
     return switch (standing) {
       case MEMBER, ADMINISTRATOR -> true;
       case SUSPENDED ->
@@ -62,6 +66,13 @@ final class Permissions {
               && (format >= EntryCodec.SAFEGUARD_FORMAT || !(command instanceof Command.Unfollow));
       case WAITING -> SentBy.WAITING_USER.maySend(command);
     };
+  }
+
+  /** Hosts erase email addresses in their owner's name, also during a suspension. */
+  private static boolean erasesAddress(Command command) {
+    return command instanceof Command.Drop drop
+        && (drop.kind() == RecordKind.EMAIL.number()
+            || drop.kind() == RecordKind.MAIL_JOB.number());
   }
 
   private boolean allowDeed(Entry entry) {

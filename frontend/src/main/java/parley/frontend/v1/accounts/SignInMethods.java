@@ -9,6 +9,7 @@ import parley.frontend.call.InvalidInput;
 import parley.frontend.call.Principal;
 import parley.frontend.call.Refusals;
 import parley.frontend.error.ApiError;
+import parley.frontend.replicas.CommunityView;
 import parley.frontend.replicas.PrivateAccount;
 import parley.frontend.v1.community.CommunityReader;
 import parley.frontend.v1.email.state.EmailRecords;
@@ -19,6 +20,7 @@ import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.Deed;
 import parley.log.EntryCodec;
 import parley.log.Identity;
 import parley.log.Outcome;
@@ -198,20 +200,27 @@ public record SignInMethods(Passwords passwords) {
     boolean isRequired = call.services().access().ownNamesOnly() || !code.isEmpty();
     Passwords.check("new_password", request.getNewPassword(), isRequired);
     long checkedIndex = 0;
+    boolean isHandover = call.caller() == Principal.OPERATOR;
     if (!code.isEmpty()) {
       call.sync();
       call.requireFormat(EntryCodec.COMMUNITY_FORMAT);
       // Check the link first, because hashing is slow. The log checks it again.
-      if (!CommunityReader.isLinkFor(user.name(), CommunityReader.readAsHost(call, code))) {
+      CommunityView view = CommunityReader.readAsHost(call, code);
+      if (!CommunityReader.isLinkFor(user.name(), view)) {
         throw CallError.linkRefused(code);
       }
+      isHandover = !view.ofLink().orElseThrow().by().equals(Deed.MAIL_RESET);
     } else if (call.caller() != Principal.OPERATOR) {
       checkedIndex = checkOldPassword(call, user, request.getOldPassword());
     } else {
       call.sync(); // A frontend that has just started does not know the log format yet.
     }
     String hash = passwords.hash(call, request.getNewPassword());
-    new EmailRecords(call, user.name()).notePasswordChange();
+    EmailRecords email = new EmailRecords(call, user.name());
+    email.notePasswordChange();
+    if (isHandover) {
+      email.revokeAddress();
+    }
     boolean byOperator =
         call.caller() == Principal.OPERATOR && call.knows(EntryCodec.SIGN_ON_FORMAT);
     Command set =

@@ -1,7 +1,6 @@
 package parley.frontend.v1.email;
 
 import java.security.SecureRandom;
-import java.util.concurrent.TimeUnit;
 import parley.frontend.error.ApiError;
 import parley.frontend.mail.AddressBook;
 import parley.frontend.mail.MailJobs;
@@ -19,7 +18,6 @@ import parley.proto.v1.ErrorReason;
 
 /** Replaces or removes a verified address, and takes from the old one its access to the account. */
 final class AddressChange {
-  private static final long NOTICE_MS = TimeUnit.DAYS.toMillis(2);
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private AddressChange() {}
@@ -72,12 +70,7 @@ final class AddressChange {
     long nowMs = call.services().time().nowMs();
     records.update(requests -> requests.setAddressChangedMs(nowMs));
     if (!oldAddress.isEmpty() && call.services().sendsMail()) {
-      MailJob.Builder job =
-          MailJob.newBuilder()
-              .setKind(MailJob.Kind.ADDRESS_CHANGED)
-              .setAddress(oldAddress)
-              .setUntilMs(nowMs + NOTICE_MS);
-      queue(records, RANDOM.nextLong(), job);
+      queue(records, RANDOM.nextLong(), records.changeNotice(oldAddress));
     }
   }
 

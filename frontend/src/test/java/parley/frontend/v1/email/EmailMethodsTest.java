@@ -7,6 +7,7 @@ import static io.grpc.Status.Code.RESOURCE_EXHAUSTED;
 import static io.grpc.Status.Code.UNAUTHENTICATED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static parley.frontend.fake.ParleyClient.assertRefused;
+import static parley.proto.v1.ParleyGrpc.getAddInvitationsMethod;
 import static parley.proto.v1.ParleyGrpc.getDeleteEmailMethod;
 import static parley.proto.v1.ParleyGrpc.getGetCommunityMethod;
 import static parley.proto.v1.ParleyGrpc.getGetEmailMethod;
@@ -309,6 +310,33 @@ class EmailMethodsTest {
     assertThat(Iterables.getOnlyElement(newMails()).text()).contains("no longer uses");
     assertThat(works(link)).isFalse();
     assertThat(call("ann", getGetEmailMethod(), "")).isEqualTo(Email.getDefaultInstance());
+  }
+
+  @Test
+  void administratorsLinkTakesTheAccountFromItsMailbox() {
+    setAddress("ann", HOME);
+    setPasswordAndSignIn("ann", resetLink("ann"));
+    stranger.call(
+        getSetPasswordMethod(), "name: 'ann' old_password: 'brand new' new_password: 'even newer'");
+    String mailed = resetLink("ann");
+
+    setPasswordAndSignIn(
+        "ann", members.get("head").call(getAddInvitationsMethod(), "for_user: 'ann'").getCodes(0));
+
+    requestReset("ann");
+    assertThat(Iterables.getOnlyElement(newMails()).text()).contains("no longer uses");
+    assertThat(works(mailed)).isFalse();
+  }
+
+  @Test
+  void operatorsPasswordRemovesTheAddressOfASuspendedAccount() {
+    setAddress("ann", HOME);
+    store.setStanding("ann", Standing.SUSPENDED);
+    cluster.operator(2).call(getSetPasswordMethod(), "name: 'ann' new_password: 'brand new'");
+    store.setStanding("ann", Standing.MEMBER);
+
+    requestReset("ann");
+    assertThat(newMails()).isEmpty();
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import parley.frontend.mail.AddressBook;
+import parley.frontend.mail.MailJobs;
 import parley.frontend.replicas.Reader;
 import parley.frontend.replicas.UserRecord;
 import parley.frontend.v1.pages.PostMapping;
@@ -19,6 +20,7 @@ import parley.log.Deed;
 import parley.log.Outcome;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.proto.records.MailJob;
 import parley.proto.records.MailRequests;
 import parley.proto.records.StoredEmail;
 import parley.proto.v1.Community;
@@ -35,6 +37,7 @@ public record EmailRecords(Call call, String user) {
       new OwnRecords.Type<>(RecordKind.MAIL_STATE, MailRequests.parser(), "email requests");
 
   private static final long NOTICE_MS = TimeUnit.DAYS.toMillis(14);
+  private static final long NOTICE_MAIL_MS = TimeUnit.DAYS.toMillis(2);
 
   /** Returns a record without an address if there is none. */
   public StoredEmail email() {
@@ -93,6 +96,30 @@ public record EmailRecords(Call call, String user) {
             .isPresent()) {
       update(requests -> requests.setPasswordChangedMs(call.services().time().nowMs()));
     }
+  }
+
+  /** Returns the job that tells an address that the account no longer uses it. */
+  public MailJob.Builder changeNotice(String oldAddress) {
+    return MailJob.newBuilder()
+        .setKind(MailJob.Kind.ADDRESS_CHANGED)
+        .setAddress(oldAddress)
+        .setUntilMs(call.services().time().nowMs() + NOTICE_MAIL_MS);
+  }
+
+  /**
+   * Removes the address when an administrator or an operator hands the account over. Otherwise its
+   * previous holder could take it back with a reset.
+   */
+  public void revokeAddress() {
+    String address = email().getAddress();
+    if (address.isEmpty()) {
+      return;
+    }
+    if (call.services().sendsMail()) {
+      // Every outcome is fine: a suspension or a full queue must not prevent the new password.
+      write(MailJobs.queue(call.cluster(), user, call.asOf(), changeNotice(address)));
+    }
+    write(RecordKind.EMAIL.drop(user, 0, Command.RecordWrite.ANY)).check(Outcome.NOT_FOLLOWING);
   }
 
   /** Returns the changes of the last 14 days, if there are any. */
