@@ -195,21 +195,8 @@ record MailWorker(
     if (!result.isFinal()) {
       return result;
     }
-    storeProgress(offered);
+    offered.onFinished().run();
     return new Result(result.status(), result.cause(), List.of(new FollowUp(task, 0)));
-  }
-
-  /** Retries in place: while the log takes no writes, every further mail would repeat, too. */
-  private void storeProgress(NewsSource.Send offered) {
-    do {
-      try {
-        offered.onFinished().run();
-        return;
-      } catch (StatusRuntimeException e) {
-        LOG.warn("The result of {} can't be stored yet: {}", offered.mail(), e.getMessage());
-        host.pause(1_000);
-      }
-    } while (host.onLoop(isInCharge::getAsBoolean));
   }
 
   private Result send(String owner, Mail mail) {

@@ -28,7 +28,7 @@ public interface NewsSource {
    * Send this mail.
    *
    * @param onFinished stores the progress, on the same thread, once the server has accepted the
-   *     mail or has finally rejected it
+   *     mail or has finally rejected it. It must wait without a timeout, or the mail may repeat
    */
   record Send(Mail mail, Runnable onFinished) implements Offer {}
 }

@@ -46,6 +46,7 @@ import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.Picture;
+import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.proto.store.Applied;
 import parley.proto.store.Claim;
@@ -416,6 +417,17 @@ public final class FakeStore implements AutoCloseable {
    */
   public synchronized void restore() {
     identity++;
+  }
+
+  public synchronized long identity() {
+    return identity;
+  }
+
+  /** Returns the values of an owner's records, ordered by key. */
+  public synchronized List<ByteString> records(String owner, RecordKind kind) {
+    return state.graph().community().records().of(owner, kind.number()).stream()
+        .map(stored -> stored.put().content())
+        .toList();
   }
 
   /** Lets status updates report no newer format, as if later updates were delayed. */

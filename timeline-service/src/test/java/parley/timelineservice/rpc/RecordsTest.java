@@ -83,6 +83,18 @@ class RecordsTest {
   }
 
   @Test
+  void onlyHostsListTheOwnersOfAnyKey() {
+    expect(Outcome.DONE, note(-5, "first", NEW));
+    expect(Outcome.DONE, note(7, "second", NEW));
+    expect(Outcome.DONE, REFRESH_TOKEN.put("bob", 0, copyFromUtf8("other"), NEW));
+    var request = RecordsRequest.newBuilder().setCaller(HOST).addKinds(NOTE.number());
+
+    assertThat(ask(request).getOwnersList()).containsExactly("ann");
+    assertThat(ask(request.clone().setAfterOwner("ann")).getOwnersList()).isEmpty();
+    assertThat(ask(request.setCaller("ann")).getOwnersList()).isEmpty();
+  }
+
+  @Test
   void writeBasedOnAStaleReadHasNoEffect() {
     long first = expect(Outcome.DONE, note(1, "first", NEW));
     expect(Outcome.OUT_OF_SEQUENCE, note(1, "also first", NEW));
