@@ -81,15 +81,21 @@ final class MailQueue {
     }
   }
 
-  /** Removes and returns the most urgent task that may run now. */
+  /**
+   * Removes and returns the most urgent task that may run now. During an outage, tasks take turns
+   * instead, because one mail may be its cause.
+   */
   Optional<Task> take(long nowMs) {
+    boolean isOutage = !outage.equals(Backoff.NONE);
     boolean maySend = nowMs >= Math.max(nextSlotMs, outage.untilMs());
     Optional<Task> next =
         byType.values().stream()
             .filter(waiting -> !waiting.isEmpty() && waiting.first().dueMs() <= nowMs)
             .map(waiting -> waiting.first().task())
             .filter(task -> maySend || !task.type().sends())
-            .findFirst();
+            .min(
+                Comparator.comparingLong((Task task) -> isOutage ? backoff(task).untilMs() : 0)
+                    .thenComparing(Task::type));
     next.ifPresent(this::remove);
     return next;
   }
@@ -106,10 +112,10 @@ final class MailQueue {
     return nextSlotMs;
   }
 
-  /** Delays all mails. */
+  /** Delays all mails. This one keeps its backoff if the server accepts others. */
   void onOutage(Task task, long nowMs) {
     outage = outage.next(nowMs, false);
-    add(task, nowMs);
+    retry(task, false, nowMs);
   }
 
   /** Delays only this task. */

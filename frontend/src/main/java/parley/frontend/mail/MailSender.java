@@ -30,6 +30,9 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
   /** Servers drop idle connections, and some limit how many are open. */
   private static final long IDLE_MS_MAX = 30_000;
 
+  /** So many failed mails in a row suggest a wrong setting, such as a relay that denies access. */
+  private static final int FAILURES_TO_REPORT = 5;
+
   private final HostSteps host;
   private final PrimaryRole role;
   private final Optional<MailTransport> transport;
@@ -49,6 +52,7 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
   private String problem = "";
   private long sent;
   private long failed;
+  private long failedInARow;
 
   /** Mails since this frontend started, and the jobs that now wait here. */
   public record Counts(long sent, long failed, int queued) {}
@@ -144,6 +148,7 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
   public void endTerm() {
     queue = Optional.empty();
     problem = "";
+    failedInARow = 0;
     close();
   }
 
@@ -186,12 +191,13 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
       case DONE -> term.onDone(task);
       case INTERRUPTED -> term.retry(task, false, nowMs());
       case SENT, FAILED -> {
+        failedInARow = status == MailWorker.Status.SENT ? 0 : failedInARow + 1;
         term.onDone(task);
-        onServerReplied(term, startedMs);
+        onServerReplied(term, startedMs, result);
       }
       case DEFERRED, REJECTED -> {
         term.retry(task, status == MailWorker.Status.REJECTED, nowMs());
-        onServerReplied(term, startedMs);
+        onServerReplied(term, startedMs, result);
       }
       case OUTAGE -> {
         term.onOutage(task, nowMs());
@@ -203,8 +209,11 @@ public final class MailSender implements PrimaryRole.Work, AutoCloseable {
     tick();
   }
 
-  private void onServerReplied(MailQueue term, long startedMs) {
-    problem = "";
+  private void onServerReplied(MailQueue term, long startedMs, Result result) {
+    problem =
+        failedInARow < FAILURES_TO_REPORT
+            ? ""
+            : "the last %d emails have failed: %s".formatted(failedInARow, result.cause());
     disconnectMs = nowMs() + IDLE_MS_MAX;
     // The regular ticks are too coarse for a high mail.per.hour.
     host.loop().after(Math.max(0, term.onServerReplied(startedMs) - nowMs()), this::tick);

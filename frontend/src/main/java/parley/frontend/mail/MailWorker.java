@@ -74,7 +74,7 @@ record MailWorker(
     try {
       host.sync();
       // The log refuses the records of other users, so their mails would repeat.
-      if (task.type() != TaskType.SCAN && !isMember(task.owner())) {
+      if (task.type().sends() && !isMember(task.owner())) {
         return Result.of(Status.DONE);
       }
       return switch (task.type()) {

@@ -46,7 +46,6 @@ class MailQueueTest {
 
   @Test
   void outageBacksOffFromTenSecondsToTenMinutesUntilTheServerReplies() {
-    queue.add(INVITATION, 0);
     long nowMs = 0;
     for (long seconds : List.of(10, 20, 40, 80, 160, 320, 600, 600)) {
       queue.onOutage(RESET, nowMs);
@@ -56,8 +55,23 @@ class MailQueueTest {
     assertThat(queue.isLastAttempt(RESET)).isFalse();
 
     queue.onServerReplied(nowMs);
-    queue.onOutage(RESET, nowMs);
-    assertNext(RESET, nowMs + 10_000);
+    queue.onOutage(NEWS, nowMs);
+    assertNext(NEWS, nowMs + 10_000);
+  }
+
+  @Test
+  void mailThatAlwaysBreaksTheConnectionLetsLessUrgentOnesPass() {
+    queue.add(NEWS, 0);
+    queue.add(INVITATION, 0);
+    queue.onOutage(RESET, 0);
+    assertNext(NEWS, 10_000);
+
+    queue.onServerReplied(10_000);
+    assertNext(RESET, 12_400);
+    queue.onOutage(RESET, 12_400);
+    assertNext(INVITATION, 22_400);
+    queue.onServerReplied(22_400);
+    assertNext(RESET, 32_400);
   }
 
   @Test

@@ -178,6 +178,35 @@ class MailSenderTest {
   }
 
   @Test
+  void serverThatRejectsEveryMailShowsInTheStatus() {
+    server.fail(MailException.Kind.REJECTED);
+    queue(1, 2, 3, 4);
+    awaitNoJobs();
+    assertThat(status()).doesNotContain("emails have failed");
+    queue(5);
+    awaitNoJobs();
+    advance(2);
+    assertThat(status()).contains("the last 5 emails have failed: mail.server");
+
+    server.heal();
+    queue(6);
+    advance(5);
+    assertThat(status()).doesNotContain("emails have failed");
+  }
+
+  @Test
+  void expiredJobOfASuspendedOwnerIsErased() {
+    cluster.stop(1);
+    queue(1);
+    store.setStanding("ann", Standing.SUSPENDED);
+    store.setTime(UNTIL_MS);
+
+    cluster.frontend(1);
+    advance(5);
+    assertThat(store.records("ann", RecordKind.MAIL_JOB)).isEmpty();
+  }
+
+  @Test
   void jobsOfASuspendedOwnerWait() {
     queue(1);
     store.setStanding("ann", Standing.SUSPENDED);
