@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import parley.proto.store.Entry.CommandCase;
 import parley.proto.store.Mark;
 import parley.proto.store.Posts;
@@ -1479,13 +1480,38 @@ public sealed interface Command {
   }
 
   /** A user's profile, in any script. Each part may be empty. */
-  record Profile(String displayName, String about, Picture picture) {
+  record Profile(String displayName, String about, Picture picture, ProfileDetails details) {
     /** The profile of a user who has entered nothing. */
     public static final Profile EMPTY = new Profile("", "");
 
     /** Creates a profile without a picture. */
     public Profile(String displayName, String about) {
       this(displayName, about, Picture.NONE);
+    }
+
+    /** Creates a profile without a header or fields. */
+    public Profile(String displayName, String about, Picture picture) {
+      this(displayName, about, picture, ProfileDetails.NONE);
+    }
+
+    List<Picture> pictures() {
+      return Stream.of(picture, details.header()).filter(shown -> !shown.isNone()).toList();
+    }
+
+    /** Returns whether the file with this SHA-256 is the picture or the header. */
+    public boolean shows(ByteString file) {
+      return pictures().stream().anyMatch(shown -> shown.file().equals(file));
+    }
+
+    /** Returns the same profile without any use of this file. */
+    public Profile without(ByteString file) {
+      return new Profile(
+          displayName,
+          about,
+          picture.file().equals(file) ? Picture.NONE : picture,
+          details.header().file().equals(file)
+              ? new ProfileDetails(Picture.NONE, details.fields())
+              : details);
     }
   }
 

@@ -70,7 +70,8 @@ final class CommandCodec {
               new Command.Profile(
                   message.getSetProfile().getDisplayName(),
                   message.getSetProfile().getAbout(),
-                  Picture.decode(message.getSetProfile().getPicture())));
+                  Picture.decode(message.getSetProfile().getPicture()),
+                  ProfileDetails.decode(message.getSetProfile().getDetails())));
       case SET_PASSWORD -> password(message.getSetPassword());
       case ADD_TOKEN ->
           new Command.AddToken(
@@ -248,7 +249,8 @@ final class CommandCodec {
             .setName(set.name())
             .setDisplayName(set.profile().displayName())
             .setAbout(set.profile().about())
-            .setPicture(set.profile().picture().encode()));
+            .setPicture(set.profile().picture().encode())
+            .setDetails(set.profile().details().encode()));
   }
 
   private Entry.Builder of(Command.SetPassword set) {

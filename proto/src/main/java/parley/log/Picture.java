@@ -37,7 +37,7 @@ public record Picture(
    * For a profile whose texts were erased from the log. It differs from {@link #NONE}, because
    * replicas that copy the log must see that the profile had content.
    */
-  private static final Picture GONE = new Picture(0, ByteString.EMPTY, 0, 0, "\0", 0);
+  static final Picture GONE = new Picture(0, ByteString.EMPTY, 0, 0, "\0", 0);
 
   /** The most pictures that a post may have, and the most documents. */
   public static final int EACH_MAX = 4;
@@ -100,9 +100,7 @@ public record Picture(
     if (command instanceof Command.Report report) {
       return report.copied().stream().flatMap(post -> shownBy(post).stream()).toList();
     }
-    return command instanceof Command.SetProfile set && !set.profile().picture().isNone()
-        ? List.of(set.profile().picture())
-        : List.of();
+    return command instanceof Command.SetProfile set ? set.profile().pictures() : List.of();
   }
 
   /** The same picture with another description. */

@@ -51,7 +51,9 @@ public enum RecordKind {
   /** How far notifications are mailed, under key 0, and the owner's requests, under key 1. */
   MAIL_STATE(17, 2, 2_048, Readers.HOSTS, EntryCodec.MAIL_FORMAT),
   /** A queued mail, by the first 64 bits of its link's digest, or by a random number. */
-  MAIL_JOB(18, 2_000, 2_048, Readers.HOSTS, EntryCodec.MAIL_FORMAT);
+  MAIL_JOB(18, 2_000, 2_048, Readers.HOSTS, EntryCodec.MAIL_FORMAT),
+  /** The last message of a hidden conversation, as an Int64Value, by the conversation's id. */
+  HIDDEN_TALK(24, 2_000, 20, Readers.OWNER, EntryCodec.PROTECTED_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {

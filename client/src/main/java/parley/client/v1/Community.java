@@ -430,7 +430,7 @@ public interface Community {
   /** Deletes any user, as {@link ParleyClient#deleteUser} does. For administrators. */
   CompletableFuture<Boolean> deleteUser(String name, int rule);
 
-  /** Removes any user's display name, description and picture. For administrators. */
+  /** Removes another user's display name, description, fields and pictures. For administrators. */
   CompletableFuture<Member> clearProfile(String name, int rule);
 
   /** Lists what administrators and operators did, newest first. For administrators. */

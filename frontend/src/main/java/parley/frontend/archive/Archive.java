@@ -59,6 +59,9 @@ public abstract sealed class Archive permits MemberArchive, FormerMemberArchive 
       if (profile.hasPicture()) {
         files.add(profile.getPicture(), 0);
       }
+      if (profile.hasHeader()) {
+        files.add(profile.getHeader(), 0);
+      }
       writeOtherEntries(zip);
       zip.jsonArray(
           "posts.json",

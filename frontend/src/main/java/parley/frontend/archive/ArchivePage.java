@@ -21,6 +21,7 @@ import parley.proto.v1.Document;
 import parley.proto.v1.Picture;
 import parley.proto.v1.Poll;
 import parley.proto.v1.Post;
+import parley.proto.v1.ProfileField;
 import parley.proto.v1.TalkMessage;
 import parley.proto.v1.User;
 
@@ -74,6 +75,9 @@ final class ArchivePage {
             profile.getDisplayName().isBlank() ? profile.getName() : profile.getDisplayName());
     html("<title>%s</title>\n<main>\n<h1>%1$s</h1>\n", title);
     paragraph(profile.getAbout());
+    for (ProfileField field : profile.getFieldsList()) {
+      paragraph(field.getName() + ": " + field.getValue());
+    }
     html(
         "<nav><a href='#posts'>%s</a><a href='#messages'>%s</a><a href='#pictures'>%s</a></nav>\n",
         Text.of("Posts"), Text.of("Messages"), Text.of("Pictures"));

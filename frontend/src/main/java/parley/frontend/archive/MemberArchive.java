@@ -213,7 +213,7 @@ public final class MemberArchive extends Archive {
     var talks =
         all(
                 ParleyGrpc.getListTalksMethod(),
-                ListTalksRequest.newBuilder().setUser(member).build(),
+                ListTalksRequest.newBuilder().setUser(member).setWithHidden(true).build(),
                 ListTalksResponse::getTalksList)
             .transform(Talk::getId);
     Set<Long> ids = talks.append(talks).toSet();

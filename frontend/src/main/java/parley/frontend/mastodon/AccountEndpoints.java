@@ -1,10 +1,13 @@
 package parley.frontend.mastodon;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.grpc.Status;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import parley.common.UserHandle;
@@ -16,6 +19,7 @@ import parley.proto.v1.ListTokensRequest;
 import parley.proto.v1.ListTokensResponse.Token;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
+import parley.proto.v1.ProfileFields;
 import parley.proto.v1.Standing;
 import parley.proto.v1.UpdateUserRequest;
 import parley.proto.v1.User;
@@ -23,6 +27,13 @@ import parley.proto.v1.User;
 /** Shows accounts, and updates the profile of the app's user. */
 final class AccountEndpoints {
   static final int PAGE_MAX = 80;
+
+  private static final String AVATAR = "avatar";
+  private static final String HEADER = "header";
+  private static final String FIELDS = "fields_attributes";
+
+  /** The fields of a profile's form that may have a file. */
+  static final List<String> PICTURES = List.of(AVATAR, HEADER);
 
   /** An open community lets users read who wait. But apps wait only as long as they get this. */
   private static final Text WAITING =
@@ -57,21 +68,27 @@ final class AccountEndpoints {
         .orElseThrow(() -> AppErrors.unauthenticated("the access token is invalid or has expired"));
   }
 
-  static Response update(AppRequest request, Optional<Picture> avatar) {
+  static Response update(AppRequest request, Map<String, Picture> pictures) {
     MissingFeatures.refuseSettings(request);
-    if (request.has("avatar")) {
-      throw AppErrors.impossible("Send the avatar as a file, in a form.");
+    for (String field : PICTURES) {
+      if (request.has(field)) {
+        throw AppErrors.impossible("Send the %s as a file, in a form.".formatted(field));
+      }
     }
     PreferenceEndpoints.update(request);
-    return updateProfile(request, avatar.map(Picture::getId));
+    return updateProfile(request, Maps.transformValues(pictures, Picture::getId));
   }
 
   static Response removeAvatar(AppRequest request) {
-    return updateProfile(request, Optional.of(0L));
+    return updateProfile(request, Map.of(AVATAR, 0L));
   }
 
-  /** Changes the fields that the app has sent, and the picture if there is a new one. */
-  private static Response updateProfile(AppRequest request, Optional<Long> picture) {
+  static Response removeHeader(AppRequest request) {
+    return updateProfile(request, Map.of(HEADER, 0L));
+  }
+
+  /** Changes the fields that the app has sent, and the pictures that have a new id. */
+  private static Response updateProfile(AppRequest request, Map<String, Long> pictures) {
     User user =
         request.call(
             ParleyGrpc.getGetUserMethod(),
@@ -81,9 +98,30 @@ final class AccountEndpoints {
             .setName(user.getName())
             .setDisplayName(request.field("display_name").orElse(user.getDisplayName()))
             .setAbout(request.field("note").orElse(user.getAbout()));
-    picture.ifPresent(change::setPicture);
+    Optional.ofNullable(pictures.get(AVATAR)).ifPresent(change::setPicture);
+    Optional.ofNullable(pictures.get(HEADER)).ifPresent(change::setHeader);
+    profileFields(request).ifPresent(change::setFields);
     request.call(ParleyGrpc.getUpdateUserMethod(), change.build());
     return own(request);
+  }
+
+  /** Reads the profile fields, if the app has sent any. Apps remove one by sending it blank. */
+  private static Optional<ProfileFields> profileFields(AppRequest request) {
+    Collection<Map<String, String>> rows = request.unevenObjects(FIELDS);
+    if (rows.isEmpty() && request.has(FIELDS)) {
+      throw AppErrors.impossible("Send each of the %s with a name and a value.".formatted(FIELDS));
+    }
+    ProfileFields.Builder fields = ProfileFields.newBuilder();
+    for (Map<String, String> row : rows) {
+      String name = row.getOrDefault("name", "").strip();
+      String value = row.getOrDefault("value", "").strip();
+      if (!name.isEmpty() || !value.isEmpty()) {
+        fields.addItemsBuilder().setName(name).setValue(value);
+      }
+    }
+    return rows.isEmpty() && !request.hasList(FIELDS)
+        ? Optional.empty()
+        : Optional.of(fields.build());
   }
 
   static Response one(AppRequest request) {

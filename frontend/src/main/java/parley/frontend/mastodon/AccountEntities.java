@@ -9,6 +9,7 @@ import com.google.protobuf.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import parley.proto.v1.Group;
 import parley.proto.v1.GroupRole;
 import parley.proto.v1.Preferences;
@@ -36,8 +37,11 @@ record AccountEntities(String origin) {
         user.hasPicture()
             ? new MediaEntities(origin).address(user.getPicture()) + "/small"
             : origin + "/avatars/" + user.getName();
-    // Apps know by the end of this address that there is no header. They show something else then.
-    String header = origin + "/headers/original/missing.png";
+    // Apps recognize a missing header by the end of its address, and show something else.
+    String header =
+        user.hasHeader()
+            ? new MediaEntities(origin).address(user.getHeader())
+            : origin + "/headers/original/missing.png";
     return new Object[] {
       "id",
       id(user.getId()),
@@ -92,12 +96,27 @@ record AccountEntities(String origin) {
       "hide_collections",
       false,
       "fields",
-      List.of(),
+      profileFields(user, value -> Html.ofLine(value, origin)),
       "emojis",
       List.of(),
       "roles",
       roles(user)
     };
+  }
+
+  /** Returns the Fields. None is verified, because hosts never fetch a member's link. */
+  private static List<JsonObject> profileFields(User user, UnaryOperator<String> format) {
+    return user.getFieldsList().stream()
+        .map(
+            field ->
+                object(
+                    "name",
+                    field.getName(),
+                    "value",
+                    format.apply(field.getValue()),
+                    "verified_at",
+                    null))
+        .toList();
   }
 
   /** Returns the Roles that apps show as badges, the highest first. */
@@ -157,7 +176,7 @@ record AccountEntities(String origin) {
             "note",
             user.getAbout(),
             "fields",
-            List.of(),
+            profileFields(user, value -> value),
             "follow_requests_count",
             0,
             "hide_collections",

@@ -35,6 +35,11 @@ final class Html {
         .replace("\n", "<br />");
   }
 
+  /** Converts one line of a profile, without a paragraph around it. */
+  static String ofLine(String line, String origin) {
+    return of(line, origin, Optional::of).replace("<p>", "").replace("</p>", "");
+  }
+
   /**
    * Makes a link. Apps open links to users and hashtags, which have these classes, themselves, and
    * others in a browser.

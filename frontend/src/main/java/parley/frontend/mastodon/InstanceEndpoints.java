@@ -19,6 +19,7 @@ import parley.frontend.pictures.PictureSize;
 import parley.frontend.web.Response;
 import parley.log.Picture;
 import parley.log.Poll;
+import parley.log.ProfileDetails;
 import parley.log.RecordKind;
 import parley.proto.v1.Cluster;
 import parley.proto.v1.Community;
@@ -223,7 +224,7 @@ final class InstanceEndpoints {
             "max_pinned_statuses",
             RecordKind.PIN.limit(),
             "max_profile_fields",
-            0),
+            ProfileDetails.FIELDS_MAX),
         "statuses",
         object(
             "max_characters",

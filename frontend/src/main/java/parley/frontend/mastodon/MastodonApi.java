@@ -94,9 +94,11 @@ public final class MastodonApi {
 
     add("GET /api/v1/accounts/verify_credentials", AccountEndpoints::self);
     routes.addUpload(
-        "PATCH /api/v1/accounts/update_credentials", "avatar", AccountEndpoints::update);
+        "PATCH /api/v1/accounts/update_credentials",
+        AccountEndpoints.PICTURES,
+        AccountEndpoints::update);
     add("DELETE /api/v1/profile/avatar", AccountEndpoints::removeAvatar);
-    add("DELETE /api/v1/profile/header", AccountEndpoints::self);
+    add("DELETE /api/v1/profile/header", AccountEndpoints::removeHeader);
     add("GET /api/v1/accounts/relationships", RelationshipEndpoints::relationships);
     add("GET /api/v1/accounts/lookup", AccountEndpoints::named);
     add("GET /api/v1/accounts/search", SearchEndpoints::accounts);
@@ -171,8 +173,8 @@ public final class MastodonApi {
     add("POST /api/v1/statuses/{id}/unpin", StatusEndpoints::unpin);
     add("GET /api/v1/polls/{id}", PollEndpoints::one);
     add("POST /api/v1/polls/{id}/votes", PollEndpoints::vote);
-    routes.addUpload("POST /api/v1/media", "file", MediaEndpoints::create);
-    routes.addUpload("POST /api/v2/media", "file", MediaEndpoints::create);
+    routes.addUpload("POST /api/v1/media", List.of(MediaEndpoints.FILE), MediaEndpoints::create);
+    routes.addUpload("POST /api/v2/media", List.of(MediaEndpoints.FILE), MediaEndpoints::create);
     add("GET /api/v1/media/{id}", MediaEndpoints::one);
     add("PUT /api/v1/media/{id}", MediaEndpoints::update);
     add("DELETE /api/v1/media/{id}", MediaEndpoints::remove);
@@ -192,6 +194,7 @@ public final class MastodonApi {
     // Mastodon.py ends this path with a slash.
     addOwnList("GET /api/v1/conversations/", TalkEndpoints::list);
     add("POST /api/v1/conversations/{id}/read", TalkEndpoints::markRead);
+    add("DELETE /api/v1/conversations/{id}", TalkEndpoints::hide);
 
     add("POST /api/v1/push/subscription", PushEndpoints::create);
     add("GET /api/v1/push/subscription", PushEndpoints::one);

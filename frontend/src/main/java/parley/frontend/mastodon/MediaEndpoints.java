@@ -1,5 +1,7 @@
 package parley.frontend.mastodon;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import parley.frontend.web.Response;
@@ -11,6 +13,7 @@ import parley.proto.v1.UpdatePictureRequest;
 
 /** Uploads and describes pictures for posts that do not exist yet. */
 final class MediaEndpoints {
+  static final String FILE = "file";
   private static final String DESCRIPTION = "description";
 
   private MediaEndpoints() {}
@@ -18,21 +21,24 @@ final class MediaEndpoints {
   /**
    * Uploads a picture. It is complete with this answer, although Mastodon lets apps wait for it.
    */
-  static Response create(AppRequest request, Optional<Picture> uploaded) {
+  static Response create(AppRequest request, Map<String, Picture> uploaded) {
     Picture picture =
-        uploaded.orElseThrow(
-            () ->
-                AppErrors.impossible("send the picture as multipart/form-data, in the field file"));
+        Optional.ofNullable(uploaded.get(FILE))
+            .orElseThrow(
+                () ->
+                    AppErrors.impossible(
+                        "send the picture as multipart/form-data, in the field file"));
     return answer(request, describe(request, picture));
   }
 
-  /** Uploads a picture from a field of the form; empty if the field has none. */
-  static CompletionStage<Optional<Picture>> uploadAsync(AppRequest request, String field) {
+  /** Uploads the pictures in some fields of the form, and returns them by field. */
+  static CompletionStage<Map<String, Picture>> uploadAsync(
+      AppRequest request, List<String> fields) {
     String self = request.self();
     return request
         .http()
         .upload(
-            field,
+            fields,
             () ->
                 Opening.newBuilder()
                     .setUser(self)

@@ -106,9 +106,6 @@ final class MissingFeatures {
   private static final Map<String, Text> ALWAYS_EMPTY =
       Map.of(
           "attribution_domains", Text.of("Parley can't name you as the author of websites."),
-          "fields_attributes",
-              Text.of("Profiles have no extra fields here. Write it into your bio."),
-          "header", Text.of("Profiles have no header picture here, only an avatar."),
           "languages", Text.of("You can't choose the languages in which you read a person."),
           "quoted_status_id",
               Text.of("Posts can't be quoted here. Write the post's address into yours."),
@@ -135,16 +132,6 @@ final class MissingFeatures {
                 request -> {
                   throw AppErrors.impossible(why);
                 }));
-    // Mastodon's users expect a deleted conversation back with its next message.
-    routes.addImmediate(
-        "DELETE /api/v1/conversations/{id}",
-        request -> {
-          throw AppErrors.impossible(
-              Text.of(
-                  "Conversations can't be hidden here. You can leave one for ever at"
-                      + " {address}/messages.",
-                  request.http().origin()));
-        });
     OPPOSITES.forEach((path, answer) -> routes.add("POST " + path, answer));
     routes.addImmediate(
         "GET /api/v1/instance/translation_languages", request -> Response.json(Json.object()));

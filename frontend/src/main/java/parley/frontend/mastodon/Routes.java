@@ -1,6 +1,7 @@
 package parley.frontend.mastodon;
 
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -55,16 +56,18 @@ final class Routes {
   }
 
   /**
-   * Adds a route whose form may have a picture in a field. The handler gets a thread only after the
-   * upload, so slow clients hold none.
+   * Adds a route whose form may have pictures in some fields. The handler gets a thread only after
+   * the upload, so slow clients hold none.
    */
   void addUpload(
-      String route, String field, BiFunction<AppRequest, Optional<Picture>, Response> handler) {
+      String route,
+      List<String> fields,
+      BiFunction<AppRequest, Map<String, Picture>, Response> handler) {
     Function<AppRequest, CompletionStage<Response>> upload =
         request ->
-            MediaEndpoints.uploadAsync(request, field)
+            MediaEndpoints.uploadAsync(request, fields)
                 .thenCompose(
-                    picture -> run(pools.writes(), request, own -> handler.apply(own, picture)));
+                    pictures -> run(pools.writes(), request, own -> handler.apply(own, pictures)));
     router.addStreamed(route, "multipart/form-data", http -> answer(http, upload));
   }
 

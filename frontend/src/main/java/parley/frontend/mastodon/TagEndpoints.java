@@ -8,16 +8,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
 import parley.log.TextFolding;
 import parley.log.TextLinks;
+import parley.proto.v1.GetTagHistoryRequest;
 import parley.proto.v1.ListFollowedTagsRequest;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 import parley.proto.v1.SearchPostsRequest;
 import parley.proto.v1.Tag;
+import parley.proto.v1.TagDay;
+import parley.proto.v1.TagHistory;
 import parley.proto.v1.TagRequest;
 
 /** Describes, finds and follows hashtags. */
@@ -50,9 +55,7 @@ final class TagEndpoints {
         .slice(
             readFollowed(request),
             Tag::getSinceIndex,
-            page ->
-                Json.array(
-                    page.stream().map(tag -> entity(request, tag.getName(), true)).toList()));
+            page -> entities(request, page.stream().map(Tag::getName).toList(), name -> true));
   }
 
   private static List<Tag> readFollowed(AppRequest request) {
@@ -68,8 +71,12 @@ final class TagEndpoints {
     if (request.viewer().isEmpty()) {
       return List.of();
     }
+    return emptyIfRefused(() -> readFollowed(request).stream().map(Tag::getName).toList());
+  }
+
+  private static <T> List<T> emptyIfRefused(Supplier<List<T>> read) {
     try {
-      return readFollowed(request).stream().map(Tag::getName).toList();
+      return read.get();
     } catch (StatusRuntimeException e) {
       return switch (e.getStatus().getCode()) {
         case UNAUTHENTICATED, PERMISSION_DENIED, NOT_FOUND -> List.of();
@@ -93,9 +100,38 @@ final class TagEndpoints {
   }
 
   private static JsonObject entity(AppRequest request, String name, boolean following) {
-    JsonObject tag = request.entities().tag(name);
-    tag.addProperty("following", following);
-    return tag;
+    return entities(request, List.of(name), any -> following).get(0).getAsJsonObject();
+  }
+
+  /** Converts tags. Their history stays empty for a caller who may not read posts. */
+  private static JsonArray entities(
+      AppRequest request, List<String> names, Predicate<String> isFollowed) {
+    GetTagHistoryRequest question = GetTagHistoryRequest.newBuilder().addAllTags(names).build();
+    List<TagHistory> histories =
+        emptyIfRefused(
+            () -> request.call(ParleyGrpc.getGetTagHistoryMethod(), question).getHistoriesList());
+    JsonArray tags = new JsonArray();
+    for (int i = 0; i < names.size(); i++) {
+      JsonObject tag = request.entities().tag(names.get(i));
+      tag.addProperty("following", isFollowed.test(names.get(i)));
+      if (!histories.isEmpty()) {
+        tag.add(
+            "history",
+            Json.array(histories.get(i).getDaysList().stream().map(TagEndpoints::day).toList()));
+      }
+      tags.add(tag);
+    }
+    return tags;
+  }
+
+  private static JsonObject day(TagDay day) {
+    return Json.object(
+        "day",
+        Long.toString(day.getStartTime().getSeconds()),
+        "uses",
+        Integer.toString(day.getPostCount()),
+        "accounts",
+        Integer.toString(day.getAuthorCount()));
   }
 
   /**
@@ -115,9 +151,7 @@ final class TagEndpoints {
         posts(budget, SearchPostsRequest.newBuilder().setQuery("#" + beginning), POSTS);
     List<String> tags =
         pageLinks.results((size, token) -> new ForwardPage<>(found(beginning, exact, newest), ""));
-    List<String> followed = followedNames(request);
-    return Json.array(
-        tags.stream().map(tag -> entity(request, tag, followed.contains(tag))).toList());
+    return entities(request, tags, followedNames(request)::contains);
   }
 
   private static boolean isUsed(SearchBudget budget, String tag) {

@@ -5,6 +5,7 @@ import com.google.gson.JsonArray;
 import java.util.List;
 import java.util.stream.Stream;
 import parley.frontend.web.Response;
+import parley.proto.v1.HideTalkRequest;
 import parley.proto.v1.ListTalksRequest;
 import parley.proto.v1.ListTalksResponse;
 import parley.proto.v1.ParleyGrpc;
@@ -12,7 +13,7 @@ import parley.proto.v1.Range;
 import parley.proto.v1.Talk;
 import parley.proto.v1.TalkMessage;
 
-/** Lists a user's talks, which Mastodon calls conversations, and marks them as read. */
+/** Lists a user's talks, which Mastodon calls conversations, marks them as read, and hides them. */
 final class TalkEndpoints {
   private static final int PAGE_MAX = 40;
 
@@ -56,6 +57,13 @@ final class TalkEndpoints {
     }
     return Response.json(
         conversations(request, List.of(talk.toBuilder().setUnread(false).build())).get(0));
+  }
+
+  static Response hide(AppRequest request) {
+    request.call(
+        ParleyGrpc.getHideTalkMethod(),
+        HideTalkRequest.newBuilder().setUser(request.self()).setTalk(request.id()).build());
+    return Response.json(Json.object());
   }
 
   /** Returns a talk as it is right after a new message. */

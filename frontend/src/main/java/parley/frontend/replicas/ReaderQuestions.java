@@ -16,6 +16,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.Picture;
+import parley.log.ProfileDetails;
 import parley.log.RecordKind;
 import parley.log.Standing;
 import parley.log.TimelineSettings;
@@ -638,7 +639,10 @@ public final class ReaderQuestions {
         profile.getId(),
         profile.getName(),
         new Command.Profile(
-            profile.getDisplayName(), profile.getAbout(), Picture.of(profile.getPicture())),
+            profile.getDisplayName(),
+            profile.getAbout(),
+            Picture.of(profile.getPicture()),
+            ProfileDetails.decode(profile.getDetails())),
         profile.getHasPassword(),
         profile.getSingleSignOn(),
         profile.getStaff(),

@@ -76,6 +76,7 @@ import parley.frontend.v1.timelines.HomeTimelineWatch;
 import parley.frontend.v1.timelines.Inboxes;
 import parley.frontend.v1.timelines.OpenWatches;
 import parley.frontend.v1.timelines.SearchMethods;
+import parley.frontend.v1.timelines.TagHistoryMethod;
 import parley.frontend.v1.timelines.TagMethods;
 import parley.frontend.v1.timelines.TimelineMethods;
 import parley.frontend.v1.timelines.UserListMethods;
@@ -155,6 +156,7 @@ public final class ParleyService implements AutoCloseable {
                           s.editedPosts,
                           call)),
           new Feature<>(UserListMethods.CALLS, s -> new UserListMethods()),
+          new Feature<>(TagHistoryMethod.CALLS, s -> new TagHistoryMethod()),
           new Feature<>(TagMethods.CALLS, s -> new TagMethods()),
           new Feature<>(SearchMethods.CALLS, s -> new SearchMethods(s.services, s.pages)),
           new Feature<>(NotificationMethods.CALLS, s -> s.notifications),

@@ -14,33 +14,37 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.HttpPostReques
 import io.grpc.netty.shaded.io.netty.handler.codec.http.multipart.MemoryFileUpload;
 import java.nio.charset.Charset;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /**
- * Parses a form while it arrives. It passes on one file piece by piece, and each short field once
- * it is complete. Of any other file it passes on only the name. On the connection's thread only.
+ * Parses a form while it arrives. It passes on the wanted files piece by piece, and each short
+ * field once it is complete. Of any other file it passes on only the name. On the connection's
+ * thread only.
  */
 final class FormFile extends DefaultHttpDataFactory {
   private static final int FIELD_BYTES_MAX = 16 << 10;
 
-  private final String name;
-  private final Consumer<byte[]> file;
+  private final List<String> names;
+  private final BiConsumer<String, byte[]> files;
   private final BiConsumer<String, String> fields;
   private final Queue<Attribute> incomplete = new ArrayDeque<>();
   private final HttpPostMultipartRequestDecoder decoder;
 
   /**
-   * @param name the field with the file
+   * @param names the fields with the wanted files
    */
   FormFile(
-      HttpRequest head, String name, Consumer<byte[]> file, BiConsumer<String, String> fields) {
+      HttpRequest head,
+      List<String> names,
+      BiConsumer<String, byte[]> files,
+      BiConsumer<String, String> fields) {
     super(false);
     setMaxLimit(FIELD_BYTES_MAX);
-    this.name = name;
-    this.file = file;
+    this.names = names;
+    this.files = files;
     this.fields = fields;
     if (!namesBoundary(head)) {
       throw Request.invalid("the body is no form: name its boundary in the content type");
@@ -88,7 +92,7 @@ final class FormFile extends DefaultHttpDataFactory {
       String encoding,
       Charset charset,
       long size) {
-    boolean isWanted = field.equals(name);
+    boolean isWanted = names.contains(field);
     if (!isWanted) {
       fields.accept(field, filename);
     }
@@ -97,7 +101,7 @@ final class FormFile extends DefaultHttpDataFactory {
       public void addContent(ByteBuf piece, boolean isLast) {
         // Browsers send a nameless, empty file for a field that nobody has touched.
         if (isWanted && (piece.isReadable() || !filename.isEmpty())) {
-          file.accept(ByteBufUtil.getBytes(piece));
+          files.accept(field, ByteBufUtil.getBytes(piece));
         }
         piece.release();
         if (isLast) {

@@ -41,7 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import parley.frontend.call.Connections;
@@ -381,22 +381,23 @@ public final class Request {
   }
 
   /**
-   * Uploads a picture from a form. Fields before the file are known when it begins. All others are
-   * known when the upload has ended.
+   * Uploads pictures from a form. Fields before a file are known when it begins. All others are
+   * known when the uploads have ended.
    *
-   * @param field the field with the file
-   * @param opening called when the file begins
-   * @return empty if there is no such file
+   * @param fields the fields that may have a file
+   * @param opening called when a file begins
+   * @return the pictures by field
    */
-  public CompletionStage<Optional<Picture>> upload(String field, Supplier<Opening> opening) {
+  public CompletionStage<Map<String, Picture>> upload(
+      List<String> fields, Supplier<Opening> opening) {
     return bodyStream == null
-        ? CompletableFuture.completedStage(Optional.empty())
-        : UploadBody.upload(this, field, opening);
+        ? CompletableFuture.completedStage(Map.of())
+        : UploadBody.upload(this, fields, opening);
   }
 
   /** Creates a parser for a form that arrives as a {@link #bodyStream}. */
-  FormFile formFile(String field, Consumer<byte[]> file) {
-    return new FormFile(head, field, file, this::addValue);
+  FormFile formFile(List<String> fields, BiConsumer<String, byte[]> files) {
+    return new FormFile(head, fields, files, this::addValue);
   }
 
   /**

@@ -9,7 +9,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayDeque;
-import java.util.Optional;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,23 +27,33 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Picture;
 
 /**
- * Sends a file from a request's body to AddPicture or AddDocument, as fast as the service takes it.
- * On the connection's thread only.
+ * Sends the files in a request's body to AddPicture or AddDocument, as fast as the service takes
+ * them. It uploads one at a time, so a request never holds one upload place while it waits for
+ * another. On the connection's thread only.
  */
 final class UploadBody<Q, R> extends ClientCall.Listener<R> {
+  /** Stands for the field of a file that is the whole body. */
+  private static final String WHOLE = "";
+
+  /** A file, with its messages that are not sent yet. */
+  private record Part<Q>(String field, Queue<Q> messages) {}
+
   private final BodyStream body;
-  private final ClientCall<Q, R> call;
+  private final Supplier<ClientCall<Q, R>> calls;
   private final Supplier<Q> opening;
   private final Function<ByteString, Q> pieces;
-  private final Queue<Q> messages = new ArrayDeque<>();
-  private final CompletableFuture<Optional<R>> answer = new CompletableFuture<>();
+  private final Deque<Part<Q>> parts = new ArrayDeque<>();
+  private final Map<String, R> replies = new HashMap<>();
+  private final CompletableFuture<Map<String, R>> answer = new CompletableFuture<>();
 
   /** Handles received parts of the body. */
-  private Consumer<byte[]> reader = this::add;
+  private Consumer<byte[]> reader = piece -> add(WHOLE, piece);
 
-  private boolean isOpen;
+  /** Uploads the first of the {@link #parts}. */
+  private ClientCall<Q, R> call;
+
+  private boolean isHalfClosed;
   private boolean isOver;
-  private R reply;
 
   private UploadBody(
       Request request,
@@ -48,7 +61,7 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
       Supplier<Q> opening,
       Function<ByteString, Q> pieces) {
     this.body = request.bodyStream();
-    this.call = request.parley().newCall(method, CallOptions.DEFAULT);
+    this.calls = () -> request.parley().newCall(method, CallOptions.DEFAULT);
     this.opening = opening;
     this.pieces = pieces;
   }
@@ -73,40 +86,46 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
 
   /** Uploads a body that is the file itself. */
   CompletionStage<R> uploadWhole() {
-    open();
-    return begin().thenApply(Optional::orElseThrow);
+    open(WHOLE);
+    return begin().thenApply(added -> added.get(WHOLE));
   }
 
-  /**
-   * Uploads a file from a form. The form's other fields become values of the request.
-   *
-   * @param opening called when the file begins; fields before it are known by then
-   * @return empty if the form has no such file
-   */
-  static CompletionStage<Optional<Picture>> upload(
-      Request request, String field, Supplier<Opening> opening) {
+  /** Implements {@link Request#upload}. The form's other fields become values of the request. */
+  static CompletionStage<Map<String, Picture>> upload(
+      Request request, List<String> fields, Supplier<Opening> opening) {
     UploadBody<AddPictureRequest, Picture> upload = picture(request, opening);
-    upload.reader = request.formFile(field, upload::add)::take;
+    upload.reader = request.formFile(fields, upload::add)::take;
     return upload.begin();
   }
 
-  private CompletionStage<Optional<R>> begin() {
+  private CompletionStage<Map<String, R>> begin() {
     body.onMore(this::proceed);
     return answer;
   }
 
-  private void open() {
-    isOpen = true;
-    call.start(this, new Metadata());
-    call.request(1);
-    messages.add(opening.get());
+  private void open(String field) {
+    if (replies.containsKey(field) || parts.stream().anyMatch(part -> part.field().equals(field))) {
+      throw Request.invalid(
+          "the form has several files in the field %s: send one".formatted(field));
+    }
+    parts.add(new Part<>(field, new ArrayDeque<>(List.of(opening.get()))));
+    if (parts.size() == 1) {
+      startCall();
+    }
   }
 
-  private void add(byte[] piece) {
-    if (!isOpen) {
-      open();
+  private void startCall() {
+    isHalfClosed = false;
+    call = calls.get();
+    call.start(this, new Metadata());
+    call.request(1);
+  }
+
+  private void add(String field, byte[] piece) {
+    if (parts.isEmpty() || !parts.getLast().field().equals(field)) {
+      open(field);
     }
-    messages.add(pieces.apply(UnsafeByteOperations.unsafeWrap(piece)));
+    parts.getLast().messages().add(pieces.apply(UnsafeByteOperations.unsafeWrap(piece)));
   }
 
   @Override
@@ -124,9 +143,8 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
         }
         reader.accept(bytes);
       }
-      if (!isOver && messages.isEmpty() && body.isOver()) {
-        isOver = true;
-        end();
+      if (parts.isEmpty() && body.isOver()) {
+        answer.complete(replies);
       }
     } catch (StatusRuntimeException e) {
       isOver = true;
@@ -134,33 +152,38 @@ final class UploadBody<Q, R> extends ClientCall.Listener<R> {
     }
   }
 
+  /** Sends what the service takes of the first file. Returns whether to read more of the body. */
   private boolean sendAll() {
+    if (parts.isEmpty()) {
+      return true;
+    }
+    Queue<Q> messages = parts.getFirst().messages();
     while (!messages.isEmpty() && call.isReady()) {
       call.sendMessage(messages.remove());
     }
-    return messages.isEmpty();
-  }
-
-  private void end() {
-    if (isOpen) {
+    if (!isHalfClosed && messages.isEmpty() && (parts.size() > 1 || body.isOver())) {
+      isHalfClosed = true;
       call.halfClose();
-    } else {
-      answer.complete(Optional.empty());
     }
+    return messages.isEmpty() && !isHalfClosed;
   }
 
   @Override
   public void onMessage(R added) {
-    reply = added;
+    replies.put(parts.getFirst().field(), added);
   }
 
   @Override
   public void onClose(Status status, Metadata details) {
-    isOver = true;
-    if (status.isOk()) {
-      answer.complete(Optional.of(reply));
-    } else {
+    if (!status.isOk()) {
+      isOver = true;
       answer.completeExceptionally(status.asRuntimeException(details));
+    } else if (parts.size() == 1) {
+      isOver = true;
+      answer.complete(replies);
+    } else {
+      parts.removeFirst();
+      startCall();
     }
   }
 }

@@ -10,14 +10,14 @@ import { deleteOwnAccount } from './my-data/deletion.js';
 import { dataSettings } from './my-data/settings.js';
 import { call, path } from './net.js';
 import { pushSettings } from './notification/push.js';
-import { avatar, meet, peopleFeed } from './people.js';
+import { peopleFeed } from './people.js';
 import { postingSettings } from './personal/defaults.js';
 import { filterSettings } from './personal/filters.js';
+import { profileSettings } from './profile/settings.js';
 import { me, renewing, tell, token } from './session.js';
 import { signOnSettings } from './sign-on/views.js';
 import { recall, remember } from './storage.js';
 import { dayOf } from './text.js';
-import { readPicture, uploadPicture } from './upload.js';
 
 const user = name => path`/v1/users/${name}`;
 
@@ -96,58 +96,6 @@ function muted() {
 function blocked() {
   const feed = peopleFeed(t('Blocked people'), `${user(me())}/blocked`, t('You haven’t blocked anyone.'));
   return h('section', {}, h('h2', {}, t('Blocked people')), feed.element, h('p', {}, reportSomeoneButton()));
-}
-
-/** Lets the reader choose a profile picture. */
-function ownPicture(mine) {
-  const problem = h('p', { class: 'problem', role: 'alert' });
-  const files = h('input', { type: 'file', accept: 'image/*', hidden: true, onchange: () => change(files.files[0]) });
-  const choose = h('button', { 'data-action': 'choose-picture', onclick: () => files.click() }, t('Choose picture'));
-  const remove = h('button', { 'data-action': 'remove-picture', onclick: () => change() }, t('Remove'));
-  remove.hidden = !mine.picture;
-
-  async function change(file) {
-    files.value = '';
-    problem.replaceChildren();
-    choose.disabled = remove.disabled = true;
-    try {
-      const picture = file ? (await uploadPicture(await readPicture(file, { avatar: true }))).id : '0';
-      const { displayName, about } = await call('GET', user(mine.name));
-      const changed = await call('PATCH', user(mine.name), { body: { displayName, about, picture } });
-      meet([changed]);
-      remove.hidden = !changed.picture;
-      say(file ? t('Picture changed') : t('Picture removed'));
-    } catch (error) {
-      problem.textContent = error.message;
-    }
-    choose.disabled = remove.disabled = false;
-  }
-
-  return [h('div', { class: 'own-picture' }, avatar(mine.name, true), choose, remove, files), problem];
-}
-
-function profile(mine) {
-  meet([mine]);
-  return h(
-    'section',
-    {},
-    h('h2', {}, t('Profile')),
-    ownPicture(mine),
-    form(
-      [
-        field(
-          t('Display name'),
-          h('input', { name: 'displayName', value: mine.displayName ?? '', autocomplete: 'name', dir: 'auto' }),
-        ),
-        field(t('Bio'), h('textarea', { name: 'about', rows: '3', dir: 'auto' }, mine.about ?? '')),
-      ],
-      t('Save'),
-      async values => {
-        meet([await call('PATCH', user(mine.name), { body: values })]);
-        say(t('Profile saved'));
-      },
-    ),
-  );
 }
 
 function password(mine) {
@@ -254,7 +202,7 @@ export async function settingsView() {
       'div',
       { class: 'settings' },
       h('h1', { tabindex: '-1' }, t('Settings')),
-      profile(mine),
+      profileSettings(mine),
       languageChoice(),
       pushSettings({ withKinds: true }),
       token() && emailSettings(mine),

@@ -20,6 +20,12 @@ async function load(talk, parameters, patience) {
   return page;
 }
 
+async function hide(talk, go) {
+  await call('POST', path`/v1/users/${me()}/talks/${talk}/hide`, { body: {} });
+  go('/messages');
+  say(t('The conversation is hidden until its next message.'));
+}
+
 /** Asks whether the reader wants to leave a talk, and leaves it. */
 async function leave(talk) {
   const effect = h(
@@ -109,7 +115,10 @@ export async function talkView(index, go) {
       faces,
       heading,
       h('button', { class: 'skip', onclick: write }, t('Skip to writing')),
-      actionMenu(menuItem('leave', 'close', t('Leave conversation'), () => leave(id), { class: 'danger' })),
+      actionMenu(
+        menuItem('hide', 'remove', t('Hide conversation'), () => hide(id, go).catch(error => say(error.message))),
+        menuItem('leave', 'close', t('Leave conversation'), () => leave(id), { class: 'danger' }),
+      ),
     ),
     h('div', { class: 'messages' }, log.element, remarks, unsent),
     footer,

@@ -24,6 +24,7 @@ import {
   peopleFeed,
   personRow,
 } from './people.js';
+import { fieldList, headerPicture } from './profile/details.js';
 import { relationshipControls } from './personal/controls.js';
 import { withPins } from './pin/list.js';
 import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post/post.js';
@@ -267,6 +268,7 @@ export async function userView({ name: written, show, place }) {
       h(
         'section',
         { class: 'profile', 'data-user': user.name },
+        headerPicture(user),
         avatar(user.name, true),
         h(
           'div',
@@ -289,6 +291,7 @@ export async function userView({ name: written, show, place }) {
             )
           : me() && !user.blockedByViewer && h('div', { class: 'buttons' }, messageButton(name), followButton(user)),
         user.about && h('div', { class: 'about' }, contentOf({ text: user.about })),
+        fieldList(user),
         h(
           'p',
           { class: 'figures-line' },

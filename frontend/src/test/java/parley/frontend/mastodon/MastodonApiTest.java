@@ -559,7 +559,7 @@ class MastodonApiTest extends MastodonTest {
           PATCH /api/v1/accounts/update_credentials?locked=on  | 422 | Anyone can follow you here.
           PATCH /api/v1/accounts/update_credentials?discoverable=False | 422 | Everyone can find every account here.
           PATCH /api/v1/accounts/update_credentials?source[privacy]=private | 422 | Your posts are public
-          PATCH /api/v1/accounts/update_credentials?fields_attributes[7][value]=x | 422 | Profiles have no extra fields here.
+          PATCH /api/v1/accounts/update_credentials?fields_attributes[7][value]=x | 422 | A profile field has no name
           PATCH /api/v1/accounts/update_credentials?avatar=data:image/png | 422 | Send the avatar as a file
           GET /api/v1/timelines/home?limit=all                 | 422 | Limit must be a number, not all
           GET /api/v1/statuses/999                             | 404 | 999

@@ -172,6 +172,28 @@ class MediaTest extends MastodonTest {
     assertThat(fields(account, "avatar")).endsWith("/avatars/alice");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {9, 2_000})
+  void oneFormSetsAvatarHeaderAndFields(int pixels) throws Exception {
+    Form form =
+        new Form()
+            .file("avatar", Photos.jpeg(pixels, pixels))
+            .field("fields_attributes[0][name]", "Room")
+            .file("header", Photos.jpeg(pixels + 1, pixels))
+            .field("fields_attributes[0][value]", "12");
+    HttpResponse<String> answer = send("PATCH /api/v1/accounts/update_credentials", form);
+
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    assertThat(fields(answer, "header")).contains("/media/");
+    assertThat(fields(json(bob, "GET /v1/users/alice"), "picture.width", "header.width"))
+        .isEqualTo(pixels + " " + (pixels + 1));
+
+    JsonObject account = json(alice, "DELETE /api/v1/profile/header").getAsJsonObject();
+    assertThat(fields(account, "header")).endsWith("/missing.png");
+    assertThat(fields(account, "avatar")).contains("/media/");
+    assertThat(fieldsOfEach(account.get("fields"), "name", "value")).containsExactly("Room 12");
+  }
+
   @Test
   void fieldsForFilesMayStayUntouched() throws Exception {
     Form form = new Form().untouched("header").untouched("avatar").field("display_name", "Al");
@@ -203,9 +225,9 @@ class MediaTest extends MastodonTest {
     assertThat(answer.body()).contains("Parley cannot read HEIC; send JPEG, PNG or GIF");
     assertThat(send("POST /api/v2/media", new Form().field("description", "x")).body())
         .contains("in the field file");
-    Form header = new Form().file("header", Photos.jpeg(9, 9));
+    Form header = new Form().file("avatar", Photos.jpeg(9, 9)).file("header", heic);
     assertThat(send("PATCH /api/v1/accounts/update_credentials", header).body())
-        .contains("Profiles have no header");
+        .contains("Parley cannot read HEIC");
     assertThat(as(alice, "POST /api/v1/statuses", "status", "x", "media_ids[]", "1").statusCode())
         .isEqualTo(404);
   }

@@ -379,12 +379,35 @@ class MessagesTest extends MastodonTest {
         .containsExactlyInAnyOrder("bob", "carol");
     assertThat(fieldsOfEach(json(cluster.store().signIn("alice"), TALKS), "unread"))
         .containsExactly("true", "false", "false");
-    assertThat(refusal(as(alice, "DELETE /api/v1/conversations/" + withBob)))
-        .startsWith("422")
-        .endsWith(http.port() + "/messages.");
     assertThat(ids(dora, TALKS)).isEmpty();
     assertThat(ids("", TALKS)).isEmpty();
     assertThat(as("alice.guessed", TALKS).statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  void aDeletedConversationIsHiddenFromOneListUntilItsNextMessage() throws Exception {
+    String talk = message(bob, "@alice One");
+    json(alice, "DELETE /api/v1/conversations/" + talk);
+
+    assertThat(ids(alice, TALKS)).isEmpty();
+    assertThat(ids(bob, TALKS)).containsExactly(talk);
+    JsonObject all = json(alice, "GET /v1/users/alice/talks?withHidden=true").getAsJsonObject();
+    assertThat(fieldsOfEach(all.get("talks"), "id", "unread")).containsExactly(talk + " false");
+
+    answer(bob, talk, "Two");
+    assertThat(fieldsOfEach(json(alice, TALKS), "id", "unread")).containsExactly(talk + " true");
+  }
+
+  @Test
+  void pagesSkipHiddenConversationsInBothDirections() throws Exception {
+    String first = message(bob, "@alice One");
+    for (String other : List.of(carol, dora)) {
+      json(alice, "DELETE /api/v1/conversations/" + message(other, "@alice Hi"));
+    }
+    String last = message(bob, "@alice @carol Two");
+
+    assertThat(pages(alice, TALKS + "?limit=1")).containsExactly(last, first);
+    assertThat(ids(alice, TALKS + "?limit=1&min_id=" + first)).containsExactly(last);
   }
 
   @Test

@@ -75,6 +75,11 @@ class CallErrorTest {
       UpdateUser         | name                 | about: 'x'
       UpdateUser         | display_name         | name: 'ann' display_name: '\\033'
       UpdateUser         | picture              | name: 'ann' picture: -1
+      UpdateUser         | header               | name: 'ann' header: -1
+      UpdateUser         | fields.items         | name: 'ann' fields { items { value: 'x' } }
+      UpdateUser         | fields.items.name    | name: 'ann' fields { items { name: 'x{256}' } }
+      UpdateUser         | fields.items.value   | name: 'ann' fields { items { name: 'x' value: '\\033' } }
+      UpdateUser         | fields               | name: 'ann' fields { (items { name: 'x' } ){5} }
       UpdateUser         | about                | name: 'ann' about: 'x{1001}'
       ListUsers          | query                | query: 'a\\nb'
       ListUsers          | viewer               | viewer: 'x{65}'
@@ -112,6 +117,8 @@ class CallErrorTest {
       UpdateUserList     | remove_member_ids    | user: 'ann' (remove_member_ids: 1 ){501}
       ListHomeTimeline   | list                 | user: 'ann' list: '1{65}'
       ListFollowedTags   | user                 | user: ''
+      GetTagHistory      | tags                 | tags: 'a b'
+      GetTagHistory      | tags                 | (tags: 'a' ){101}
       GetTag             | user                 | tag: 'tea'
       GetTag             | tag                  | user: 'ann' tag: 'a b'
       FollowTag          | user                 | tag: 'tea'
@@ -497,6 +504,8 @@ class CallErrorTest {
       ListMessages       | range.after          | user: 'eve' talk: 1 range { after: -1 }
       LeaveTalk          | user                 | talk: 1
       LeaveTalk          | talk                 | user: 'eve'
+      HideTalk           | user                 | talk: 1
+      HideTalk           | talk                 | user: 'eve'
       DeleteMessage      | author               | index: 1
       DeleteMessage      | index                | author: 'eve'
       DeleteMessage      | rule                 | author: 'eve' index: 1 rule: 1

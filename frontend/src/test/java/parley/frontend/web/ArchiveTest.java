@@ -47,6 +47,7 @@ import parley.log.More;
 import parley.log.Picture;
 import parley.log.RecordKind;
 import parley.log.Standing;
+import parley.proto.v1.ParleyGrpc;
 
 /**
  * A member gets all her data, nobody else does, and a partial archive never passes for a whole one.
@@ -130,6 +131,39 @@ class ArchiveTest {
             text,
             More.NONE.withDocuments(List.of(documents)),
             Command.PostKey.NONE));
+  }
+
+  @Test
+  void hasTheHeaderTheFieldsAndHiddenConversations() throws Exception {
+    Browser browser = cluster.browser(1);
+    HttpRequest upload =
+        browser
+            .request("/v1/users/ann/pictures")
+            .header("authorization", "Bearer " + ann)
+            .POST(BodyPublishers.ofByteArray(Photos.jpeg(9, 9)))
+            .build();
+    HttpResponse<String> header = browser.client().send(upload, BodyHandlers.ofString());
+    act(
+        "PATCH",
+        "",
+        Map.of(
+            "header",
+            Browser.fields(header, "id"),
+            "fields",
+            Map.of("items", List.of(Map.of("name", "Room", "value", "<12>")))));
+    long talk =
+        cluster
+            .parleyClient(1, "Bearer " + ann)
+            .call(
+                ParleyGrpc.getSendMessageMethod(),
+                "author: 'ann' people: 'bob' text: 'Out of sight' request_id: 'a'")
+            .getTalk();
+    act("POST", "/talks/" + talk + "/hide", Map.of());
+
+    Map<String, String> archive = archive();
+    assertThat(archive.keySet())
+        .anyMatch(path -> path.startsWith("pictures/" + Browser.fields(header, "name")));
+    assertThat(archive.get("index.html")).contains("Room: &lt;12&gt;", "Out of sight");
   }
 
   @Test

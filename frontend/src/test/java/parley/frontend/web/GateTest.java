@@ -181,6 +181,8 @@ class GateTest {
       401 401 403 200 200 GET /v1/users/{user}/talks
       401 401 403 404 404 GET /v1/users/{user}/talks/{talk}
       401 401 403 404 404 DELETE /v1/users/{user}/talks/{talk}
+      401 401 403 404 404 POST /v1/users/{user}/talks/{talk}/hide
+      401 401 403 200 200 GET /v1/tags:history
       401 401 403 404 404 POST /v1/users/{author}/messages {"talk":1,"requestId":"1"}
       401 401 403 404 404 DELETE /v1/users/{author}/messages/{index}
       401 401 403 200 200 POST /v1/groups {"group":"ofNAME"}
@@ -281,7 +283,7 @@ class GateTest {
       200 401 403 200 200 GET /api/v1/conversations/
       401 401 403 404 404 POST /api/v1/conversations/{id}/read
       422 422 422 422 422 POST /api/v1/conversations/{id}/unread
-      422 422 422 422 422 DELETE /api/v1/conversations/{id}
+      401 401 403 404 404 DELETE /api/v1/conversations/{id}
       200 200 200 200 200 GET /api/v1/custom_emojis
       200 200 200 200 200 GET /api/v1/domain_blocks
       200 200 200 200 200 GET /api/v1/endorsements
@@ -442,9 +444,9 @@ class GateTest {
           SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
           GetPoll Vote
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
-          SendMessage ListTalks ListMessages LeaveTalk DeleteMessage
+          SendMessage ListTalks ListMessages LeaveTalk HideTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList
-          ListFollowedTags GetTag FollowTag UnfollowTag
+          ListFollowedTags GetTag GetTagHistory FollowTag UnfollowTag
           CreateGroup GetGroup ListGroups UpdateGroup DeleteGroup JoinGroup SetGroupMember
           RemoveGroupMember ListGroupMembers UpdateGroupChoices CreateGroupPost ListGroupPosts
           ListBlocked AddReport DeletePicture\

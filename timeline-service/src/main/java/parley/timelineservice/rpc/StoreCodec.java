@@ -207,6 +207,7 @@ final class StoreCodec {
             .setName(user.name())
             .setDisplayName(account.profile().displayName())
             .setAbout(account.profile().about())
+            .setDetails(account.profile().details().encode())
             .setHasPassword(account.isProtected())
             .setSingleSignOn(account.isLinked())
             .setCreatedMs(user.createdMs())

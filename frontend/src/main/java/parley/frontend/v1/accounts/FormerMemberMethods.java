@@ -70,7 +70,11 @@ public record FormerMemberMethods(Passwords passwords, Pages pages) {
         User.newBuilder()
             .setName(name)
             .setDisplayName(user.getDisplayName())
-            .setAbout(user.getAbout());
+            .setAbout(user.getAbout())
+            .addAllFields(user.getFieldsList());
+    if (user.hasHeader()) {
+      own.setHeader(user.getHeader());
+    }
     if (user.hasPicture()) {
       own.setPicture(user.getPicture());
     }

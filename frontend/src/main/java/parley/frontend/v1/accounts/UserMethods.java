@@ -9,7 +9,6 @@ import java.util.Optional;
 import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
-import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.ReaderQuestions;
 import parley.frontend.replicas.UserPage;
@@ -20,7 +19,6 @@ import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.pages.Standings;
 import parley.frontend.v1.pages.Viewer;
-import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.GroupAccess;
@@ -29,14 +27,12 @@ import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
 import parley.log.EntryCodec;
 import parley.log.Outcome;
-import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.log.Standing;
 import parley.proto.v1.BatchGetUsersRequest;
 import parley.proto.v1.BatchGetUsersResponse;
 import parley.proto.v1.DeleteUserRequest;
 import parley.proto.v1.DeleteUserResponse;
-import parley.proto.v1.ErrorReason;
 import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.ListUsersRequest;
 import parley.proto.v1.ListUsersResponse;
@@ -60,61 +56,15 @@ public record UserMethods(Pages pages) {
           Rpc.of(ParleyGrpc.getDeleteUserMethod(), "DELETE /v1/users/{name}", UserMethods::delete)
               .allow(Audience.SIGNED_IN));
 
-  private static final ApiError ONLY_CLEAR =
-      new ApiError(
-          ErrorReason.ONLY_CLEARING_ALLOWED,
-          "administrators can only clear parts of another user's profile: send each part empty, or"
-              + " as it is");
-
   private User update(Call call, UpdateUserRequest request) {
     NamedUser user = call.user("name", request.getName());
-    call.rules().checkProfile(request.getDisplayName(), request.getAbout());
-    InputRules.checkIndexIfAny("picture", request.getPicture());
-    boolean moderates =
-        call.caller().administers()
-            && !call.caller().mayActAs(user.name())
-            && !user.name().equals(InputRules.CHECK_NAME);
+    ProfileChange change = new ProfileChange(call, user, request);
+    change.validate();
     call.requireRule(request.getRule());
     call.sync();
-    Picture picture = moderates ? checkClearing(call, request) : findPicture(call, user, request);
-    Command.Profile profile =
-        new Command.Profile(request.getDisplayName(), request.getAbout(), picture);
+    Command.Profile profile = change.newProfile();
     submit(call, user, new Command.SetProfile(user.name(), profile), request.getRule());
     return Profiles.current(call, user, "");
-  }
-
-  /** Lets an administrator only clear parts of a profile. Returns the picture that remains. */
-  private static Picture checkClearing(Call call, UpdateUserRequest request) {
-    Command.Profile present = UploadedPictures.readProfile(call, request.getName());
-    boolean onlyClears =
-        isEmptyOr(present.displayName(), request.getDisplayName())
-            && isEmptyOr(present.about(), request.getAbout())
-            && (request.getPicture() == 0 || request.getPicture() == present.picture().upload());
-    if (!onlyClears) {
-      throw ONLY_CLEAR;
-    }
-    return request.hasPicture() && request.getPicture() == 0 ? Picture.NONE : present.picture();
-  }
-
-  private static boolean isEmptyOr(String present, String wanted) {
-    return wanted.isEmpty() || wanted.equals(present);
-  }
-
-  /**
-   * Finds the picture for the new profile. The command replaces the whole profile, so it must
-   * include a picture that should stay.
-   *
-   * <p>A missing user is no error here, because the log reports it. Monitors take that answer as
-   * proof of a commit ({@code ClusterProbe}).
-   */
-  private static Picture findPicture(Call call, NamedUser user, UpdateUserRequest request) {
-    if (request.getPicture() != 0) {
-      return UploadedPictures.findUsable(call, user, "picture", List.of(request.getPicture()))
-          .get(0);
-    }
-    return request.hasPicture() || !call.services().hasPictures()
-        ? Picture.NONE
-        : UploadedPictures.readProfile(call, user.name()).picture();
   }
 
   private DeleteUserResponse delete(Call call, DeleteUserRequest request) {

@@ -7,6 +7,7 @@ import parley.frontend.v1.pictures.PictureMethods;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.NamedUser;
+import parley.log.ProfileDetails;
 import parley.log.Standing;
 import parley.proto.v1.User;
 
@@ -89,6 +90,13 @@ public final class Profiles {
     if (!publicProfile.own().picture().isNone()) {
       user.setPicture(PictureMethods.encode(publicProfile.own().picture()));
     }
+    ProfileDetails details = publicProfile.own().details();
+    if (!details.header().isNone()) {
+      user.setHeader(PictureMethods.encode(details.header()));
+    }
+    details
+        .fields()
+        .forEach(field -> user.addFieldsBuilder().setName(field.name()).setValue(field.value()));
     if (publicProfile.lastPostMs() != 0) {
       user.setLastPostTime(PostMapping.time(publicProfile.lastPostMs()));
     }

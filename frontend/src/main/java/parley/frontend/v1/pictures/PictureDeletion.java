@@ -100,8 +100,7 @@ final class PictureDeletion {
           && !add.removed()) {
         owner = add.name();
         id = add.again() == 0 ? index : add.again();
-      } else if (use instanceof Command.SetProfile set
-          && set.profile().picture().file().equals(file)) {
+      } else if (use instanceof Command.SetProfile set && set.profile().shows(file)) {
         owner = set.name();
       }
     }
@@ -117,10 +116,8 @@ final class PictureDeletion {
   private List<Command> uploadRemovals() {
     Command.Profile profile = UploadedPictures.readProfile(call, owner);
     List<Command> removals = new ArrayList<>();
-    if (profile.picture().file().equals(file)) {
-      removals.add(
-          new Command.SetProfile(
-              owner, new Command.Profile(profile.displayName(), profile.about())));
+    if (profile.shows(file)) {
+      removals.add(new Command.SetProfile(owner, profile.without(file)));
     }
     if (id != 0) {
       removals.add(new Command.RemovePicture(owner, id));

@@ -137,8 +137,7 @@ public final class UploadedPictures {
     List<Upload> uploads = find(call, user, field, ids);
     for (Upload upload : uploads) {
       Picture picture = upload.picture();
-      if (!upload.isUsed()
-          && !picture.file().equals(readProfile(call, user.name()).picture().file())) {
+      if (!upload.isUsed() && !readProfile(call, user.name()).shows(picture.file())) {
         String text =
             "the picture {id} was not shown for a day, and will be removed; upload it again";
         throw CallError.unmet(

@@ -1,14 +1,16 @@
 package parley.frontend.v1.talks;
 
 import com.google.common.collect.Lists;
+import com.google.protobuf.Int64Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import parley.frontend.call.InputRules;
 import parley.frontend.call.InvalidInput;
 import parley.frontend.replicas.FoundTalks;
-import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
 import parley.frontend.v1.pages.PageSize;
 import parley.frontend.v1.pages.Pages;
@@ -19,11 +21,16 @@ import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
 import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
+import parley.frontend.v1.steps.OwnRecords;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
+import parley.log.EntryCodec;
 import parley.log.Outcome;
 import parley.log.PostingKind;
+import parley.log.RecordKind;
 import parley.proto.v1.ErrorReason;
+import parley.proto.v1.HideTalkRequest;
+import parley.proto.v1.HideTalkResponse;
 import parley.proto.v1.LeaveTalkRequest;
 import parley.proto.v1.LeaveTalkResponse;
 import parley.proto.v1.ListMessagesRequest;
@@ -34,7 +41,7 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Talk;
 import parley.proto.v1.TalkMessage;
 
-/** Answers ListTalks, ListMessages and LeaveTalk. */
+/** Answers ListTalks, ListMessages, HideTalk and LeaveTalk. */
 public record TalkMethods(TalkReader talks, Pages pages) {
   public static final List<Rpc<TalkMethods>> CALLS =
       List.of(
@@ -44,12 +51,20 @@ public record TalkMethods(TalkReader talks, Pages pages) {
               "GET /v1/users/{user}/talks/{talk}",
               TalkMethods::listMessages),
           Rpc.of(
+                  ParleyGrpc.getHideTalkMethod(),
+                  "POST /v1/users/{user}/talks/{talk}/hide",
+                  TalkMethods::hide)
+              .since(EntryCodec.PROTECTED_FORMAT),
+          Rpc.of(
               ParleyGrpc.getLeaveTalkMethod(),
               "DELETE /v1/users/{user}/talks/{talk}",
               TalkMethods::leave));
 
   /** This many messages or reports of any length fit into one answer of a replica. */
   static final int AT_ONCE = 100;
+
+  private static final OwnRecords.Type<Int64Value> HIDDEN =
+      new OwnRecords.Type<>(RecordKind.HIDDEN_TALK, Int64Value.parser(), "hidden conversations");
 
   /**
    * Reads a request's field {@code people}. Leaves out the user, and names that come again.
@@ -89,12 +104,45 @@ public record TalkMethods(TalkReader talks, Pages pages) {
     Stretch stretch =
         pages.range(call, ResumeToken.TALKS, request.getPageToken(), request.getRange());
     Reader reader = talks.reader(call, user);
-    Lookup lookup =
-        talks.lookup().talks().part(stretch.behind(), stretch.upTo(), stretch.oldest(), size + 1);
+    Map<Long, Int64Value> hidden =
+        request.getWithHidden() || !others.isEmpty() ? Map.of() : HIDDEN.open(call, user).all();
     FoundTalks found =
-        others.isEmpty() ? talks.read(call, reader, lookup) : talkWith(call, reader, others);
+        others.isEmpty()
+            ? listed(call, reader, stretch, size + 1, hidden)
+            : talkWith(call, reader, others);
     TalkReader.Shown shown = talks.show(call, reader, found.talks(), found.commands());
     return page(found, shown.messages(), stretch, others.isEmpty() ? size : 1);
+  }
+
+  /** Reads until it has {@code count} talks that are not hidden, or there are no more. */
+  private FoundTalks listed(
+      Call call, Reader reader, Stretch stretch, int count, Map<Long, Int64Value> hidden) {
+    List<FoundTalks.Talk> listed = new ArrayList<>();
+    NavigableMap<Long, Command> commands = new TreeMap<>();
+    long behind = stretch.behind();
+    long upTo = stretch.upTo();
+    for (int limit = count; ; limit = AT_ONCE) {
+      FoundTalks found =
+          talks.read(
+              call, reader, talks.lookup().talks().part(behind, upTo, stretch.oldest(), limit));
+      for (FoundTalks.Talk talk : found.talks()) {
+        long newest = talk.newestIndex();
+        if (listed.size() < count
+            && newest
+                > hidden.getOrDefault(talk.id(), Int64Value.getDefaultInstance()).getValue()) {
+          listed.add(talk);
+          commands.computeIfAbsent(newest, found.commands()::get);
+        }
+        if (stretch.oldest()) {
+          behind = newest;
+        } else {
+          upTo = newest - 1;
+        }
+      }
+      if (listed.size() == count || found.talks().size() < limit) {
+        return new FoundTalks(listed, found.unread(), commands);
+      }
+    }
   }
 
   /** Finds no talk by the name of a hidden person, who does not exist for the reader. */
@@ -146,6 +194,23 @@ public record TalkMethods(TalkReader talks, Pages pages) {
         .addAllDeletedPeople(shown.deletedPeople())
         .setHiddenPeople(shown.hiddenPeople())
         .build();
+  }
+
+  /** Marks the talk as read first, so that the unread count never includes a hidden talk. */
+  private HideTalkResponse hide(Call call, HideTalkRequest request) {
+    NamedUser user = call.user("user", request.getUser());
+    InputRules.checkIndex("talk", request.getTalk());
+    Reader reader = talks.currentReader(call, user);
+    FoundTalks.Talk talk = talks.find(call, reader, request.getTalk()).talks().get(0);
+    if (talk.newestIndex() > talk.readIndex()) {
+      call.submit(new Command.MarkRead(user.name(), 0, 0, 0, talk.id(), talk.newestIndex()))
+          .failWith(CallError.noUser(user), Outcome.INVALID_USER)
+          .check();
+    }
+    OwnRecords<Int64Value> hidden = HIDDEN.open(call, user);
+    hidden.makeRoom(talk.id(), all -> all.keySet().stream());
+    hidden.update(talk.id(), "talk", old -> Int64Value.of(talk.newestIndex()));
+    return HideTalkResponse.getDefaultInstance();
   }
 
   /** Begins again if somebody else has left meanwhile. Nobody joins a talk, so this ends. */

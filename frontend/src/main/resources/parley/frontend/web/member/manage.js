@@ -175,12 +175,15 @@ function demote(user) {
 function clearProfile(user) {
   return ask(
     rich('Clear the profile of {name}?', { name: nameLabel(user.name) }),
-    [h('p', {}, t('This deletes their display name, bio and picture. It can’t be undone.')), ruleField()],
+    [
+      h('p', {}, t('This deletes their display name, bio, extra fields and pictures. It can’t be undone.')),
+      ruleField(),
+    ],
     t('Clear profile'),
     async (/** @type {Values} */ values) => {
       const body = { displayName: '', about: '', picture: '0', rule: ruleIn(values) };
       await call('PATCH', path`/v1/users/${user.name}`, { body });
-      meet([Object.assign(user, { displayName: '', about: '', picture: undefined })]);
+      meet([Object.assign(user, { displayName: '', about: '', picture: undefined, header: undefined, fields: [] })]);
     },
   );
 }

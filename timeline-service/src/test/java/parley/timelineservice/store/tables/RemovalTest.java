@@ -30,6 +30,7 @@ import parley.log.Command;
 import parley.log.Deed;
 import parley.log.More;
 import parley.log.Picture;
+import parley.log.ProfileDetails;
 import parley.timelineservice.state.Account;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.PictureUse;
@@ -198,6 +199,27 @@ class RemovalTest {
     Set<String> gone = ConcurrentHashMap.newKeySet();
     replica.storage.onPicturesRemoved(gone::addAll);
     return gone;
+  }
+
+  @Test
+  void headerAndFieldsSurviveARestartAndAreErasedWhenReplaced() throws IOException {
+    Picture header = picture(1, "");
+    var details =
+        new ProfileDetails(header, List.of(new ProfileDetails.Field("my room", "the attic")));
+    var profile = new Command.Profile("", "", Picture.NONE, details);
+    replica.commit(
+        new Command.AddPicture("ann", header, 0), new Command.SetProfile("ann", profile));
+    replica.store();
+    restart();
+    assertThat(replica.reads.graph().account(0).profile()).isEqualTo(profile);
+    assertThat(use(header).isShown()).isTrue();
+    assertThat(isAnywhereOnDisk("the attic")).isTrue();
+
+    Set<String> gone = heardOfPictures();
+    replica.commit(new Command.SetProfile("ann", Command.Profile.EMPTY));
+    replica.write();
+    eventually().until(() -> !isAnywhereOnDisk("my room") && !isAnywhereOnDisk("the attic"));
+    eventually().untilAsserted(() -> assertThat(gone).containsExactly(header.name()));
   }
 
   @Test
