@@ -146,3 +146,14 @@ test('follows a person, and adds them to the existing list with that title', asy
   }
   assert.equal((await importing).length, 0);
 });
+
+test('asks to follow a locked account, and reports that the row waits', async () => {
+  const { browser, importRows } = await open('importer');
+  const user = { ...MATCHES[0].user, locked: true };
+  const importing = importRows([{ ...MATCHES[0], user, list: 'Tee' }], 'lists', () => true);
+  await browser.take().answer({ lists: [{ id: '7', title: 'Tee' }] });
+  const request = browser.take();
+  assert.equal(request.url.search, '?allowRequest=true');
+  await request.answer({ changed: true, requested: true });
+  assert.match((await importing)[0].reason, /waiting for approval/);
+});

@@ -26,7 +26,9 @@ public interface NotificationDetails {
      * For managers: the user has joined a group by an invitation, or was added by an administrator.
      * Users also get it when somebody else adds them.
      */
-    GROUP_JOINED
+    GROUP_JOINED,
+    /** The user asks to follow the notified user. */
+    FOLLOW_REQUEST
   }
 
   Notification notification();

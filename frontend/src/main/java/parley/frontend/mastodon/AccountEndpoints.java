@@ -102,6 +102,7 @@ final class AccountEndpoints {
     Optional.ofNullable(pictures.get(HEADER)).ifPresent(change::setHeader);
     profileFields(request).ifPresent(change::setFields);
     request.call(ParleyGrpc.getUpdateUserMethod(), change.build());
+    FollowRequestEndpoints.updateLock(request, user);
     return own(request);
   }
 

@@ -148,6 +148,8 @@ final class ErrorTexts {
                   + " group.");
       case LIMIT_REACHED ->
           Text.of("You have reached the limit of {limit}. Remove one first.", value.apply("limit"));
+      case TOO_MANY_FOLLOW_REQUESTS ->
+          Text.of("Too many follow requests are waiting. Try again later.");
       case POLL_ENDED -> Text.of("This poll has ended.");
       case ALREADY_VOTED -> Text.of("You have already voted, and a vote can’t be changed.");
       case HOSTS_UNAVAILABLE -> Text.of("Can’t reach Parley right now. Please try again.");

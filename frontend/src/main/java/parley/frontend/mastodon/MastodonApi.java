@@ -118,6 +118,9 @@ public final class MastodonApi {
         "POST /api/v1/accounts/{id}/unfollow",
         accountOr(RelationshipEndpoints::unfollow, GroupEndpoints::leave));
     add("POST /api/v1/accounts/{id}/remove_from_followers", RelationshipEndpoints::removeFollower);
+    addOwnList("GET /api/v1/follow_requests", FollowRequestEndpoints::list);
+    add("POST /api/v1/follow_requests/{id}/authorize", FollowRequestEndpoints::authorize);
+    add("POST /api/v1/follow_requests/{id}/reject", FollowRequestEndpoints::reject);
     add(
         "POST /api/v1/accounts/{id}/mute",
         accountOr(RelationshipEndpoints::mute, GroupEndpoints::refuse));

@@ -20,7 +20,6 @@ final class MissingFeatures {
           "/api/v1/endorsements",
           "/api/v1/featured_tags",
           "/api/v1/featured_tags/suggestions",
-          "/api/v1/follow_requests",
           "/api/v1/instance/activity",
           "/api/v1/instance/domain_blocks",
           "/api/v1/instance/peers",
@@ -88,7 +87,6 @@ final class MissingFeatures {
       Map.of(
           "bot", Text.of("Accounts can't be marked as automated here."),
           "hide_collections", Text.of("Everyone can see whom you follow here."),
-          "locked", Text.of("Anyone can follow you here. You can't approve followers."),
           "source[sensitive]",
               Text.of("Parley can't hide your pictures by default. Choose it for each post."));
 

@@ -41,6 +41,7 @@ final class NotificationEndpoints {
           Notification.Kind.LIKED,
           Notification.Kind.BOOSTED,
           Notification.Kind.FOLLOWED,
+          Notification.Kind.FOLLOW_REQUEST,
           Notification.Kind.POSTED,
           Notification.Kind.WAITS,
           Notification.Kind.REPORTED);

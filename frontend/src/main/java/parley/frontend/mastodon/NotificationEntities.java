@@ -107,6 +107,7 @@ record NotificationEntities(Entities entities) {
       case BOOSTED -> "reblog";
       case POSTED -> "status";
       case FOLLOWED -> "follow";
+      case FOLLOW_REQUEST -> "follow_request";
       case WAITS -> "admin.sign_up";
       case REPORTED -> "admin.report";
       case MODERATED, REPORT_CLOSED, GROUP_REQUEST, GROUP_JOINED, KIND_UNSPECIFIED, UNRECOGNIZED ->

@@ -102,13 +102,18 @@ final class RelationshipEndpoints {
             request,
             ParleyGrpc.getFollowUserMethod(),
             (self, other) ->
-                FollowUserRequest.newBuilder().setFollower(self).setFollowee(other).build());
+                FollowUserRequest.newBuilder()
+                    .setFollower(self)
+                    .setFollowee(other)
+                    .setAllowRequest(true)
+                    .build());
     boolean notify = request.flag("notify");
     // Apps send notify=false with a plain follow, which must work before all hosts know records.
     boolean differs =
         request.has("notify")
             && notify != entity(request, request.accountInPath()).get("notifying").getAsBoolean();
-    return differs
+    // An alert needs a follow. The answer tells the app that a pending request has none.
+    return differs && !request.accountInPath(request.self()).getRequestedByViewer()
         ? update(request, UpdateRelationshipRequest.newBuilder().setNotify(notify))
         : followed;
   }

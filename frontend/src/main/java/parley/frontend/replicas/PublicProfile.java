@@ -35,6 +35,7 @@ public record PublicProfile(
     OptionalInt posts,
     boolean followedByViewer,
     boolean followsViewer,
+    Lock lock,
     boolean mutedByViewer,
     long mutedUntilMs,
     boolean blockedByViewer,
@@ -42,4 +43,8 @@ public record PublicProfile(
     boolean membershipEnded,
     Standing standing,
     String joinReason,
-    long lastPostMs) {}
+    long lastPostMs) {
+  /** Whether new followers need approval, and the pending requests that the reader may know. */
+  public record Lock(
+      boolean locked, boolean requestedByViewer, boolean requestsViewer, int requests) {}
+}

@@ -286,6 +286,17 @@ public final class ReaderQuestions {
         callback);
   }
 
+  /** Reads the users who ask to follow a user. It needs {@link EntryCodec#PROTECTED_FORMAT}. */
+  public void requesters(
+      String user, long asOfIndex, long from, int limit, ReplicaCallback<UserPage> callback) {
+    users(
+        UsersRequest.newBuilder().setRequestingViewer(true).setWithProfiles(true).setViewer(user),
+        asOfIndex,
+        from,
+        limit,
+        callback);
+  }
+
   /** Reads the staff among {@link #usersWith}. It needs {@link EntryCodec#STAFF_FORMAT}. */
   public void staff(
       String words,
@@ -652,6 +663,11 @@ public final class ReaderQuestions {
         profile.hasPosts() ? OptionalInt.of(profile.getPosts()) : OptionalInt.empty(),
         profile.getFollowedByViewer(),
         profile.getFollowsViewer(),
+        new PublicProfile.Lock(
+            profile.getLocked(),
+            profile.getRequestedByViewer(),
+            profile.getRequestsViewer(),
+            profile.getFollowRequests()),
         profile.getMutedByViewer(),
         profile.getMutedUntilMs(),
         profile.getBlockedByViewer(),

@@ -61,6 +61,7 @@ import parley.frontend.v1.push.PushSender;
 import parley.frontend.v1.push.UnreadNews;
 import parley.frontend.v1.relations.BlockMethods;
 import parley.frontend.v1.relations.FollowMethods;
+import parley.frontend.v1.relations.LockMethods;
 import parley.frontend.v1.relations.MuteMethods;
 import parley.frontend.v1.steps.Handlers;
 import parley.frontend.v1.steps.PostSender;
@@ -105,6 +106,7 @@ public final class ParleyService implements AutoCloseable {
           new Feature<>(RelationshipMethods.CALLS, s -> new RelationshipMethods()),
           new Feature<>(ThreadMuteMethods.CALLS, s -> new ThreadMuteMethods(s.talks)),
           new Feature<>(BlockMethods.CALLS, s -> new BlockMethods(s.pages)),
+          new Feature<>(LockMethods.CALLS, s -> new LockMethods(s.pages)),
           new Feature<>(
               PostMethods.CALLS,
               s ->

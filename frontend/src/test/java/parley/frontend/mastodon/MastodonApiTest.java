@@ -556,7 +556,6 @@ class MastodonApiTest extends MastodonTest {
           POST /api/v1/accounts/1/follow                       | 422 | This is your own account.
           POST /api/v1/accounts/2/follow?reblogs=0             | 422 | You can't hide the boosts of a person
           POST /api/v1/accounts/2/follow?languages[]=de        | 422 | You can't choose the languages
-          PATCH /api/v1/accounts/update_credentials?locked=on  | 422 | Anyone can follow you here.
           PATCH /api/v1/accounts/update_credentials?discoverable=False | 422 | Everyone can find every account here.
           PATCH /api/v1/accounts/update_credentials?source[privacy]=private | 422 | Your posts are public
           PATCH /api/v1/accounts/update_credentials?fields_attributes[7][value]=x | 422 | A profile field has no name

@@ -135,6 +135,14 @@ class CallErrorTest {
       UnfollowUser       | follower             | followee: 'ann'
       UnfollowUser       | followee             | follower: 'ann'
       UnfollowUser       | followee             | follower: 'ann' followee: 'ann'
+      SetLocked          | user                 | locked: true
+      ListFollowRequests | user                 | page_size: 1
+      ListFollowRequests | page_size            | user: 'ann' page_size: -1
+      ListFollowRequests | page_token           | user: 'ann' page_token: 'm1.0.0.1'
+      ApproveFollowRequest | user                 | follower: 'ann'
+      ApproveFollowRequest | follower             | user: 'ann' follower: 'ann'
+      RejectFollowRequest | user                 | follower: 'ann'
+      RejectFollowRequest | follower             | user: 'ann' follower: 'ann'
       RemoveFollower     | user                 | follower: 'ann'
       RemoveFollower     | follower             | user: 'ann'
       RemoveFollower     | follower             | user: 'ann' follower: 'ann'

@@ -88,6 +88,19 @@ class UpgradeTest {
   }
 
   @Test
+  void accountsCannotBeLockedBeforeAllHostsKnowLocks() {
+    store.setFormat(EntryCodec.PROTECTED_FORMAT - 1);
+    store.createUsers("ann", "bob");
+    ParleyClient client = cluster.parleyClient(1);
+    String answer = "user: 'ann' follower: 'bob'";
+    assertTooEarly(() -> client.call(ParleyGrpc.getSetLockedMethod(), "user: 'ann' locked: true"));
+    assertTooEarly(() -> client.call(ParleyGrpc.getApproveFollowRequestMethod(), answer));
+    assertTooEarly(() -> client.call(ParleyGrpc.getRejectFollowRequestMethod(), answer));
+    assertThat(client.call(ParleyGrpc.getListFollowRequestsMethod(), "user: 'ann'").getUsersList())
+        .isEmpty();
+  }
+
+  @Test
   void operatorsStillDeleteBeforeThereIsACommunity() {
     store.setFormat(EntryCodec.COMMUNITY_FORMAT - 1);
     store.createUsers("ann", "bob");

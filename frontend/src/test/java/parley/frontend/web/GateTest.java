@@ -93,6 +93,10 @@ class GateTest {
       200 401 403 200 200 GET /v1/users/{user}/followees
       200 401 403 200 200 GET /v1/users/{user}/followers
       401 401 403 200 200 DELETE /v1/users/{user}/followers/{follower}
+      401 401 403 200 200 PUT /v1/users/{user}/locked
+      401 401 403 200 200 GET /v1/users/{user}/followRequests
+      401 401 403 200 200 PUT /v1/users/{user}/followRequests/{follower}
+      401 401 403 200 200 DELETE /v1/users/{user}/followRequests/{follower}
       401 401 403 200 200 POST /v1/users/{author}/posts {"text":"x","requestId":"1"}
       401 401 403 200 200 POST /v1/users/{author}/posts:stream {"opening":{"writer":7}}
       401 401 403 400 400 POST /v1/users/{user}/pictures
@@ -289,7 +293,9 @@ class GateTest {
       200 200 200 200 200 GET /api/v1/endorsements
       200 200 200 200 200 GET /api/v1/featured_tags
       200 200 200 200 200 GET /api/v1/featured_tags/suggestions
-      200 200 200 200 200 GET /api/v1/follow_requests
+      200 401 403 200 200 GET /api/v1/follow_requests
+      401 401 403 404 404 POST /api/v1/follow_requests/{id}/authorize
+      401 401 403 404 404 POST /api/v1/follow_requests/{id}/reject
       200 401 403 200 200 GET /api/v1/followed_tags
       200 200 200 200 200 GET /api/v1/instance/peers
       200 200 200 200 200 GET /api/v1/instance/rules
@@ -447,6 +453,7 @@ class GateTest {
           SendMessage ListTalks ListMessages LeaveTalk HideTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList
           ListFollowedTags GetTag GetTagHistory FollowTag UnfollowTag
+          SetLocked ListFollowRequests ApproveFollowRequest RejectFollowRequest
           CreateGroup GetGroup ListGroups UpdateGroup DeleteGroup JoinGroup SetGroupMember
           RemoveGroupMember ListGroupMembers UpdateGroupChoices CreateGroupPost ListGroupPosts
           ListBlocked AddReport DeletePicture\

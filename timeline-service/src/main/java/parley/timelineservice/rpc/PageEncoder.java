@@ -59,6 +59,7 @@ final class PageEncoder {
       int posts,
       Standing standing,
       boolean staff,
+      boolean locked,
       long lastPost,
       ByteString bytes) {}
 
@@ -120,6 +121,7 @@ final class PageEncoder {
     int postCount = graph.posts(id);
     Standing standing = visibility.standing(id);
     boolean staff = graph.community().isStaff(user.name());
+    boolean locked = graph.community().locks().isLocked(user.name());
     long shownPost = visibility.mayRead(user.name()) ? lastPost : 0;
     EncodedProfile known = profiles.getIfPresent(id);
     if (known != null
@@ -129,6 +131,7 @@ final class PageEncoder {
         && known.posts == postCount
         && known.standing == standing
         && known.staff == staff
+        && known.locked == locked
         && known.lastPost == shownPost) {
       return known.bytes;
     }
@@ -136,7 +139,8 @@ final class PageEncoder {
         StoreCodec.toProto(id, user, account)
             .setPosts(postCount)
             .setStanding(standing.message())
-            .setStaff(staff);
+            .setStaff(staff)
+            .setLocked(locked);
     reads
         .commands(new TreeSet<>(Set.of(shownPost)))
         .forEach(last -> profile.setLastPostMs(last.entry().command().timeMs()));
@@ -150,6 +154,7 @@ final class PageEncoder {
             postCount,
             standing,
             staff,
+            locked,
             shownPost,
             bytes));
     return bytes;

@@ -203,6 +203,9 @@ final class TimelineQueries {
     } else {
       among = among.and(id -> visibility.standing(id) != Standing.WAITING);
     }
+    if (request.getRequestingViewer()) {
+      among = among.and(visibility::isRequesting);
+    }
     if (request.getStaff()) {
       among = among.and(id -> reads.graph().community().isStaff(reads.graph().name(id)));
     }
@@ -290,6 +293,10 @@ final class TimelineQueries {
                     .setStaff(graph.community().isStaff(graph.name(id)))
                     .setFollowedByViewer(follows(viewer, id))
                     .setFollowsViewer(follows(id, viewer))
+                    .setLocked(graph.community().locks().isLocked(graph.name(id)))
+                    .setRequestedByViewer(visibility.isRequested(id))
+                    .setRequestsViewer(visibility.isRequesting(id))
+                    .setFollowRequests(visibility.followRequests(id))
                     .setMembershipEnded(visibility.membershipEnded(id))
                     .setMutedByViewer(visibility.isMuted(id))
                     .setMutedUntilMs(visibility.mutedUntilMs(id))

@@ -186,6 +186,9 @@ public final class Visibility {
    */
   public boolean mayRead(long index, Entry entry) {
     Command command = entry.command();
+    if (command instanceof Command.RequestFollow request) {
+      return isOwn(request.followee());
+    }
     if (command instanceof Command.Vote vote) {
       return vote.name().equals(caller) && isIn(entry.group());
     }
@@ -269,6 +272,22 @@ public final class Visibility {
   /** Returns when the viewer's mute of this user ends, in milliseconds since 1970; 0 for never. */
   public long mutedUntilMs(int user) {
     return isMuted(user) ? mutes.end(user) : 0;
+  }
+
+  /** Returns whether the viewer asks to follow this user, as far as the caller may learn it. */
+  public boolean isRequested(int user) {
+    return isOwn(viewer) && community.locks().requestedAt(viewer, graph.name(user)) != 0;
+  }
+
+  /** Returns whether this user asks to follow the viewer, as far as the caller may learn it. */
+  public boolean isRequesting(int user) {
+    return isOwn(viewer) && community.locks().requestedAt(graph.name(user), viewer) != 0;
+  }
+
+  /** Returns how many users ask to follow this one; 0 unless the caller is this user or a host. */
+  public int followRequests(int user) {
+    String name = graph.name(user);
+    return isOwn(name) ? community.locks().requestsTo(name).size() : 0;
   }
 
   /** Returns whether the viewer blocks this user. */

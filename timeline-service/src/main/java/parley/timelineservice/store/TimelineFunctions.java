@@ -206,6 +206,9 @@ public final class TimelineFunctions {
   }
 
   private static String kind(Command command) {
+    if (command instanceof Command.AnswerFollow answer) {
+      return answer.approved() ? "approve follow" : "reject follow";
+    }
     return command instanceof Command.Block block && block.off()
         ? "unblock"
         : lowerCase(command.getClass().getSimpleName().replaceAll("(?=\\B[A-Z])", " "));
@@ -241,6 +244,8 @@ public final class TimelineFunctions {
     } else if (command instanceof Command.SetCommunity set) {
       String readers = set.settings().closed() ? "closed" : "open";
       return readers + ", " + lowerCase(set.settings().joiners().name());
+    } else if (command instanceof Command.SetLocked set) {
+      return set.locked() ? "locked" : "unlocked";
     } else if (command instanceof Command.SetStaff set) {
       return set.staff() ? "granted" : "revoked";
     } else if (command instanceof Command.AddLinks add) {

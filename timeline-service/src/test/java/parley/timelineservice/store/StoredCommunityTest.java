@@ -97,6 +97,34 @@ class StoredCommunityTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void locksRequestsAndApprovalsSurviveARestart(boolean isOrderly) {
+    List<Object> before;
+    try (TestReplica replica = open()) {
+      ClosedCommunity.batches().forEach(replica::commit);
+      replica.raiseFormat();
+      replica.commitProven(new Command.SetLocked("ann", true));
+      for (String name : List.of("yan", "zoe")) {
+        replica.commitProven(
+            new Command.CreateUser(name, Command.Profile.EMPTY, "hash", 1),
+            new Command.RequestFollow(name, "ann", 1));
+      }
+      replica.commitProven(new Command.AnswerFollow("ann", "yan", true));
+      before = contents(replica);
+      if (isOrderly) {
+        replica.store();
+      }
+    }
+    try (TestReplica replica = open()) {
+      var locks = replica.reads.graph().community().locks();
+      assertThat(contents(replica)).isEqualTo(before);
+      assertThat(locks.isLocked("ann")).isTrue();
+      assertThat(locks.isApproved("yan", "ann")).isTrue();
+      assertThat(locks.requestedAt("zoe", "ann")).isPositive();
+    }
+  }
+
   @Test
   void folderWithoutTheTableOpensAndCanBeClosed() throws SQLException {
     open().close();

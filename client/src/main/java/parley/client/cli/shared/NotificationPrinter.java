@@ -53,6 +53,7 @@ public record NotificationPrinter(PostPrinter posts) {
         switch (matter) {
           case WAITS -> user + " has signed up, and waits for approval";
           case REPORTED -> user + " has reported " + details.about();
+          case FOLLOW_REQUEST -> user + " asks to follow you";
           case GROUP_REQUEST -> user + " asks to join " + details.group();
           case GROUP_JOINED ->
               details.about().isEmpty()

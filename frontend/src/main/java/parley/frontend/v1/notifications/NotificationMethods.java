@@ -66,7 +66,7 @@ public record NotificationMethods(
       throw new InvalidInput(
           "kinds",
           "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED, MODERATED,"
-              + " MESSAGE, POSTED, REPORT_CLOSED, GROUP_REQUEST and GROUP_JOINED");
+              + " FOLLOW_REQUEST, MESSAGE, POSTED, REPORT_CLOSED, GROUP_REQUEST and GROUP_JOINED");
     }
     Stretch range =
         pages.range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange());
@@ -212,6 +212,8 @@ public record NotificationMethods(
       return react.kind() == React.Kind.LIKE ? Kind.LIKED : Kind.BOOSTED;
     } else if (posting.command() instanceof Command.CreateUser) {
       return Kind.WAITS;
+    } else if (posting.command() instanceof Command.RequestFollow) {
+      return Kind.FOLLOW_REQUEST;
     } else if (posting.command() instanceof Command.SetMembership set) {
       return set.role() == GroupRole.REQUESTED ? Kind.GROUP_REQUEST : Kind.GROUP_JOINED;
     } else if (posting.command() instanceof Command.Report) {

@@ -19,6 +19,8 @@ public enum ResumeToken {
   FOLLOWEES("e1", 1),
   /** For ListFollowers: the number of users looked at, and the index as of which they were. */
   FOLLOWERS("r1", 2),
+  /** For ListFollowRequests: see {@link #FOLLOWERS}. */
+  FOLLOW_REQUESTS("fr1", 2),
   /** For ListMuted: see {@link #FOLLOWERS}. */
   MUTED("m1", 2),
   /** For ListBlocked: see {@link #FOLLOWERS}. */

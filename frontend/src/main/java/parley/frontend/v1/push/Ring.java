@@ -99,6 +99,13 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
               url(post),
               "");
       case FOLLOWED -> words.follow();
+      case FOLLOW_REQUEST ->
+          words.ring(
+              "follow_request",
+              Text.of("{name} asked to follow you", name),
+              cut(actor.own().about()),
+              "/follow-requests",
+              "");
       case WAITS -> words.official("admin.sign_up", Text.of("{name} wants to join", name));
       case REPORTED ->
           words.official(

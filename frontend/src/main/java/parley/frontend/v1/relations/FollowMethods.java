@@ -11,6 +11,7 @@ import parley.frontend.v1.pages.Profiles;
 import parley.frontend.v1.pages.ResumeToken;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.CommandResult;
 import parley.frontend.v1.steps.NamedUser;
 import parley.frontend.v1.steps.Rpc;
 import parley.log.Command;
@@ -58,8 +59,40 @@ public record FollowMethods(Pages pages) {
     NamedUser other = call.user("followee", request.getFollowee());
     Relation relation = Relation.of(call, user, "follow", other);
     call.requireRoom("users or follows");
-    boolean changed = relation.change(new Command.Follow(user.name(), other.name()));
-    return FollowUserResponse.newBuilder().setChanged(changed).build();
+    CommandResult sent;
+    // The outcome is OUT_OF_SEQUENCE if the account was unlocked between the two commands.
+    do {
+      sent = relation.submit(new Command.Follow(user.name(), other.name()));
+      if (sent.outcome() == Outcome.ACCOUNT_LOCKED) {
+        sent = requestFollow(relation, request.getAllowRequest());
+      }
+    } while (sent.outcome() == Outcome.OUT_OF_SEQUENCE);
+    return FollowUserResponse.newBuilder()
+        .setChanged(sent.check(Outcome.ALREADY_FOLLOWING, Outcome.ALREADY_POSTED))
+        .setRequested(
+            sent.command() instanceof Command.RequestFollow
+                && sent.outcome() != Outcome.ALREADY_FOLLOWING)
+        .build();
+  }
+
+  /** Fails unless the client allows a request, because older clients take success for a follow. */
+  private static CommandResult requestFollow(Relation relation, boolean isAllowed) {
+    NamedUser user = relation.user();
+    NamedUser other = relation.other();
+    if (!isAllowed) {
+      throw CallError.unmet(
+          ErrorReason.ACCOUNT_LOCKED,
+          "'{name}' approves followers: ask on the web page, or call FollowUser with allow_request",
+          other);
+    }
+    String tooMany = "you or '{name}' have too many pending follow requests: try again later";
+    return relation
+        .submit(new Command.RequestFollow(user.name(), other.name(), 0))
+        .failWith(
+            LockMethods.needsPassword(user, "follow a locked account"), Outcome.ACCOUNT_LOCKED)
+        .failWith(
+            new ApiError(ErrorReason.TOO_MANY_FOLLOW_REQUESTS, tooMany, other.name()),
+            Outcome.TOO_MANY);
   }
 
   private UnfollowUserResponse unfollow(Call call, UnfollowUserRequest request) {

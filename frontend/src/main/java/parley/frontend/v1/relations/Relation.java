@@ -20,6 +20,11 @@ record Relation(Call call, NamedUser user, NamedUser other) {
 
   /** Begins or ends the relation. Returns false if it was so before. */
   boolean change(Command command) {
+    return submit(command).check(Outcome.ALREADY_FOLLOWING, Outcome.NOT_FOLLOWING);
+  }
+
+  /** Submits a command, and fails if one of the users does not exist or is blocked. */
+  CommandResult submit(Command command) {
     CommandResult sent = call.submit(command);
     if (sent.outcome() == Outcome.INVALID_USER) {
       call.requireExisting(user);
@@ -30,7 +35,7 @@ record Relation(Call call, NamedUser user, NamedUser other) {
     } else if (sent.outcome() == Outcome.NOT_FOLLOWING) {
       requireOther();
     }
-    return sent.check(Outcome.ALREADY_FOLLOWING, Outcome.NOT_FOLLOWING);
+    return sent;
   }
 
   /** Fails unless the other user exists for this one. The log's outcomes ignore most blocks. */

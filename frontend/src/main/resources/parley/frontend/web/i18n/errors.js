@@ -234,6 +234,10 @@ export function explain(reason, metadata) {
     case 'MEMBER_NOT_FOLLOWED':
     case 'FOLLOW_REQUIRED':
       return t('Follow this person first.');
+    case 'ACCOUNT_LOCKED':
+      return t('This person approves followers. Send a request from their profile.');
+    case 'TOO_MANY_FOLLOW_REQUESTS':
+      return t('Too many follow requests are waiting. Try again later.');
     case 'LIMIT_REACHED':
       return t('You have reached the limit of {limit}. Remove one first.', { limit });
     case 'POLL_ENDED':

@@ -7,7 +7,7 @@ import { listAddress, loadLists } from '../user-lists/dialogs.js';
 /**
  * @typedef {import('./csv.js').Kind} Kind
  * @typedef {import('./csv.js').Row} Row
- * @typedef {{id: string, name: string}} User
+ * @typedef {{id: string, name: string, locked?: boolean}} User
  * @typedef {Row & {user: User}} Match
  * @typedef {Row & {reason: string}} Skipped
  */
@@ -55,7 +55,7 @@ export async function matchRows(rows, kind) {
   return { matches, skipped };
 }
 
-/** @param {Kind} kind @returns {Promise<(match: Match) => Promise<void>>} */
+/** The result says whether a row waits for approval. @param {Kind} kind @returns {Promise<(match: Match) => Promise<boolean>>} */
 async function rowImporter(kind) {
   const own = path`/v1/users/${me()}`;
   const lists = new Map((kind === 'lists' ? await loadLists() : []).map(({ title, id }) => [title.normalize(), id]));
@@ -65,7 +65,10 @@ async function rowImporter(kind) {
       lists.set(list, (await call('POST', `${own}/lists`, { body: { title: list, requestId } })).id);
     }
     if (user.name !== me()) {
-      await call('PUT', own + path`/${RELATIONS[kind]}/${user.name}`);
+      const query = user.locked && RELATIONS[kind] === 'followees' ? '?allowRequest=true' : '';
+      if ((await call('PUT', own + path`/${RELATIONS[kind]}/${user.name}` + query)).requested) {
+        return true;
+      }
     }
     const id = lists.get(list);
     if (id) {
@@ -74,6 +77,7 @@ async function rowImporter(kind) {
     if (notify) {
       await call('PATCH', own + path`/relationships/${user.name}`, { body: { notify } });
     }
+    return false;
   };
 }
 
@@ -95,7 +99,9 @@ export async function importRows(matches, kind, proceed) {
       return stopAt(i, t('You canceled the import.'));
     }
     try {
-      await importRow(match);
+      if (await importRow(match)) {
+        failed.push({ ...match, reason: t('Your follow request is waiting for approval.') });
+      }
     } catch (error) {
       const { message, status } = /** @type {Error & {status?: number}} */ (error);
       if (!(error instanceof Refused) || status === 401) {
