@@ -118,6 +118,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has completed no backup for more than 36 hours. `parley status` says why."
 
+      - alert: ParleyMailOutage
+        expr: max(parley_mail_outage) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The mail server takes no mail, so password resets do not arrive. `parley status` says why."
+
       - alert: ParleyFilesLost
         expr: max(parley_pictures_lost) > 0
         for: 15m

@@ -23,11 +23,7 @@ final class MailLimits {
 
   /** Counts a request. Fails if email is off, or if the caller's IP address has sent too many. */
   void admit(Call call) {
-    if (!call.services().thisHost().mail()) {
-      throw new ApiError(
-          ErrorReason.MAIL_DISABLED,
-          "this server sends no email: ask an operator to set mail.server");
-    }
+    call.requireMail();
     long now = call.services().platform().nanoTime();
     long waitNanos = clients.waitNanos(call.unary().address(), now);
     if (waitNanos > 0) {
