@@ -829,6 +829,7 @@ class GateTest {
             .replaceAll("\\{(id|index|talk)}", Long.toString(visitor.post()))
             .replace("/pictures/{name}", "/pictures/" + FILE)
             .replace("/followers/{follower}", "/followers/bob")
+            .replace("/followRequests/{follower}", "/followRequests/bob")
             .replace("{name}/standing", "bob/standing")
             .replace("{name}/staff", "bob/staff")
             .replaceAll("\\{(name|user|author|follower|member|owner)}", visitor.name())
