@@ -227,9 +227,9 @@ public final class PostingKeys {
       keys.add(PostingKind.DELETED_REPLIES.key(post.parent()));
     }
     noticesOf(post, group, ids).forEach(keys);
-    if (!group.isNone()) {
+    if (!group.isNone() && !group.isFollowers()) {
       tags.forEach(tag -> keys.add(PostingKind.groupTag(PostingKind.tag(tag), group)));
-    } else if (!more.unlisted()) {
+    } else if (group.isNone() && !more.unlisted()) {
       tags.forEach(tag -> keys.add(PostingKind.tag(tag)));
     }
     picturesOf(post).forEach(keys);

@@ -79,7 +79,7 @@ public enum PostingKind {
   REPLY_REMOVALS,
   /** The dismissals of one version of an announcement by one user. The id is {@link #mine}. */
   DISMISSALS,
-  /** The posts of a group. */
+  /** The posts of a group. Under a user's id: those in that user's followers-only threads. */
   GROUP,
   /** The votes in the poll of the post at an index. */
   VOTES,

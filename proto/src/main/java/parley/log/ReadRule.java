@@ -5,6 +5,9 @@ package parley.log;
  * Mutes are a filter on top of this rule.
  */
 public final class ReadRule {
+  /** See {@link Facts#readsThreadsAfter}. */
+  public static final long NO_THREADS = Long.MAX_VALUE;
+
   /**
    * What is known about one reader.
    *
@@ -18,6 +21,15 @@ public final class ReadRule {
      */
     default GroupRole role(int group) {
       return GroupRole.NONE;
+    }
+
+    /**
+     * Returns the index after which a user's followers-only threads must begin for the reader to
+     * see them: 0 for that user and for approved followers, the index of any other follow, or
+     * {@link #NO_THREADS}.
+     */
+    default long readsThreadsAfter(int owner) {
+      return NO_THREADS;
     }
 
     /** Returns whether the reader reads as an administrator or a host. */
@@ -41,6 +53,8 @@ public final class ReadRule {
             case MEMBER -> !isBlocked(author, reader);
             case MANAGER -> !reader.blocks(author);
           };
+      case FOLLOWERS ->
+          reader.readsThreadsAfter((int) scope.id()) < scope.thread() && !isBlocked(author, reader);
       case MANAGERS -> reader.role((int) scope.id()) == GroupRole.MANAGER;
       case ADMINISTRATORS -> reader.administers();
       case NOBODY -> false;

@@ -117,6 +117,11 @@ final class Messages {
     }
 
     @Override
+    public String followersOf() {
+      return message.getFollowersOf();
+    }
+
+    @Override
     public List<String> matchedFilters() {
       return message.getFilteredList().stream().map(match -> match.getFilter().getTitle()).toList();
     }

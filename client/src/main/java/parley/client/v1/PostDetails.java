@@ -162,6 +162,14 @@ public interface PostDetails {
   }
 
   /**
+   * Returns the user whose followers alone may read the post; empty for any other post. Such posts
+   * need {@link ClientOptions#withGroups}.
+   */
+  default String followersOf() {
+    return "";
+  }
+
+  /**
    * Returns whether the post is pinned in its group or to the viewer's own profile; false for posts
    * from a {@link Subscription}.
    */

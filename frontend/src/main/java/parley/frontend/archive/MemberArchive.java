@@ -203,7 +203,8 @@ public final class MemberArchive extends Archive {
             ParleyGrpc.getListGroupPostsMethod(),
             ListGroupPostsRequest.newBuilder().setOwn(true).setViewer(member).build(),
             ListPostsResponse::getPostsList);
-    return posts.append(inGroups);
+    // Both lists have the posts in the member's own followers-only threads.
+    return posts.append(inGroups.filter(post -> !post.getFollowersOf().equals(member)));
   }
 
   @Override

@@ -161,7 +161,7 @@ public final class AppliedTimeline {
     recent.add(event);
     fanout.onApplied(event);
     if (event instanceof TimelineEvent.Posted post) {
-      posts += post.isInGroup() ? 0 : 1;
+      posts += post.isPublic() ? 1 : 0;
       onPosted.accept(post.author());
       for (int i = 0; i < notices.size(); i++) {
         notices.get(i).onPosted(post.subject());

@@ -81,7 +81,7 @@ final class BoostedPosts {
     if (post < recent.firstIndex()) {
       return fetched.get(post);
     }
-    return recent.event(post) instanceof TimelineEvent.Posted posted && !posted.isInGroup()
+    return recent.event(post) instanceof TimelineEvent.Posted posted && posted.isPublic()
         ? Optional.of(posted)
         : Optional.empty();
   }

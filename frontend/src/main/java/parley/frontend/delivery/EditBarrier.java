@@ -1,9 +1,9 @@
 package parley.frontend.delivery;
 
 /**
- * Holds back an edited post of a group until this frontend has applied the edit. A replica sends
- * each post with its newest text, which may be newer than the memberships here. Example ({@code
- * LiveGroupsTest}):
+ * Holds back an edited post that is not public until this frontend has applied the edit. A replica
+ * sends each post with its newest text, which may be newer than the memberships here. Example
+ * ({@code LiveGroupsTest}):
  *
  * <ol>
  *   <li>Ann posts at index 500, removes Bob at 510, and edits the post at 520.

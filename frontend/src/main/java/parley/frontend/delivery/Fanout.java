@@ -204,6 +204,7 @@ public final class Fanout {
         new Subscription(index, followees, selection, settings, byGroup, subscriber);
     changes.headMap(index, true).values().forEach(subscription::change);
     changes.forEach(subscription.memberships::apply);
+    changes.forEach(subscription.audiences::apply);
     subscribedUser.subscriptions.add(subscription);
     if (subscribedUser.subscriptions.size() == 1) {
       subscribedUser.holdShared();
@@ -270,6 +271,7 @@ public final class Fanout {
     subscription.closed = true;
     subscription.live = false;
     subscription.memberships.close();
+    subscription.audiences.close();
     subscription.follows = null;
     subscription.release();
     receivers.remove(subscription.user, subscription);
@@ -482,7 +484,8 @@ public final class Fanout {
    */
   private boolean isHere(long index, TimelineEvent event, Subscription subscription) {
     if (event instanceof TimelineEvent.Posted post) {
-      return !post.isInGroup()
+      return post.isPublic()
+          || !subscription.mayRead(post)
           || subscription.edits.isPassed(index, post, () -> onReady(subscription));
     }
     if (event instanceof TimelineEvent.Messaged message && subscription.needsSeat(message)) {
@@ -523,6 +526,7 @@ public final class Fanout {
       }
     }
     for (Subscription subscription : subscribedUser.subscriptions) {
+      subscription.audiences.apply(recent.lastIndex(), event);
       if (subscription.live) {
         subscription.change(event);
       }

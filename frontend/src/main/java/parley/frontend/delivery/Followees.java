@@ -18,6 +18,7 @@ import parley.log.TimelineSettings;
  * @param blockers the users who block this user
  * @param settings the records that shape the user's timelines
  * @param groups the user's memberships; empty unless the reader has asked for groups
+ * @param approved the followed users who have approved the follow; empty likewise
  */
 public record Followees(
     int user,
@@ -28,7 +29,8 @@ public record Followees(
     List<Integer> blocked,
     List<Integer> blockers,
     List<TimelineSettings.Update> settings,
-    List<Membership> groups) {
+    List<Membership> groups,
+    List<Integer> approved) {
 
   /**
    * A group that the user may read.

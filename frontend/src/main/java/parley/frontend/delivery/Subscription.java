@@ -37,6 +37,7 @@ public final class Subscription {
   final Subscriber subscriber;
   final Seats seats = new Seats(this);
   final Memberships memberships;
+  final Audiences audiences;
   final EditBarrier edits;
 
   /**
@@ -112,6 +113,7 @@ public final class Subscription {
         follows.getLongSizeInBytes()
             + MUTE_BYTES * mutedUntilMs.size()
             + BLOCK_BYTES * (blocked.getLongCardinality() + blockers.getLongCardinality()));
+    this.audiences = new Audiences(this, followees);
     this.memberships = new Memberships(this, byGroup);
     followees.groups().forEach(one -> memberships.set(one.group(), one.role(), one.since()));
   }
@@ -294,6 +296,7 @@ public final class Subscription {
   /** Tests the event at the next position. */
   private boolean hasFollowedTag(TimelineEvent event) {
     return event instanceof TimelineEvent.Posted post
+        && post.isPublic()
         && settings.followsAny(post.more().tags(), nextIndex());
   }
 
@@ -400,6 +403,11 @@ public final class Subscription {
     @Override
     public GroupRole role(int group) {
       return memberships.role(group);
+    }
+
+    @Override
+    public long readsThreadsAfter(int owner) {
+      return audiences.readsThreadsAfter(owner);
     }
 
     /** Administrators moderate through queries. Their streams are those of plain members. */

@@ -42,6 +42,10 @@ public sealed interface TimelineEvent {
     /** Returns the user who has written what the event shows or changes. */
     int author();
 
+    default boolean isPublic() {
+      return scope().kind() == Scope.Kind.PUBLIC;
+    }
+
     default boolean isInGroup() {
       return scope().kind() == Scope.Kind.GROUP;
     }
@@ -94,7 +98,12 @@ public sealed interface TimelineEvent {
   }
 
   /** From this index on, {@code follower} receives the posts of {@code followee}. */
-  record Followed(int follower, int followee) implements TimelineEvent {
+  record Followed(int follower, int followee, boolean approved) implements TimelineEvent {
+    /** Creates a follow that needed no approval. */
+    public Followed(int follower, int followee) {
+      this(follower, followee, false);
+    }
+
     @Override
     public int subject() {
       return alone(follower);

@@ -31,7 +31,7 @@ import parley.proto.v1.User;
 record Entities(String origin, Map<String, User> users) {
 
   /** The visibility of group posts. Apps then offer no boost, and keep replies private. */
-  private static final String PRIVATE = "private";
+  static final String PRIVATE = "private";
 
   AccountEntities accounts() {
     return new AccountEntities(origin);
@@ -237,7 +237,7 @@ record Entities(String origin, Map<String, User> users) {
   }
 
   static String visibility(Post post) {
-    if (!post.getGroup().isEmpty()) {
+    if (!post.getGroup().isEmpty() || !post.getFollowersOf().isEmpty()) {
       return PRIVATE;
     }
     return post.getUnlisted() ? "unlisted" : "public";

@@ -95,6 +95,10 @@ final class ErrorTexts {
               : Text.of(
                   "@{name} is a group, and has its own list. Add only people.",
                   value.apply("group"));
+      case FOLLOWERS_POST_NOT_BOOSTABLE -> Text.of("Followers-only posts can’t be boosted.");
+      case REPLY_KEEPS_AUDIENCE ->
+          Text.of("A reply to this post can’t be followers-only. Choose another visibility.");
+      case ACCOUNT_NOT_LOCKED -> Text.of("To post to followers only, lock your account first.");
       case GROUP_POST_NOT_BOOSTABLE -> Text.of("Posts in groups can’t be boosted.");
       case TIMED_OUT ->
           Text.of(

@@ -89,6 +89,7 @@ final class PublicStream {
   /** Returns whether this stream would bring a post, apart from mutes. */
   boolean brings(Post post) {
     return !post.getUnlisted()
+        && post.getFollowersOf().isEmpty()
         && (post.getGroup().isEmpty() || !tag.isEmpty())
         && isWanted(post)
         && (tag.isEmpty() || post.getTagsList().contains(tag));

@@ -9,6 +9,7 @@ import parley.frontend.web.Response;
 import parley.proto.v1.CreateGroupPostRequest;
 import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.DeletePostRequest;
+import parley.proto.v1.GetUserRequest;
 import parley.proto.v1.GroupRole;
 import parley.proto.v1.MuteThreadRequest;
 import parley.proto.v1.ParleyGrpc;
@@ -116,7 +117,7 @@ final class StatusEndpoints {
 
   /** Refuses an edit with another visibility, because a post keeps its place in all lists. */
   private static void checkSameVisibility(AppRequest request, Post old) {
-    if (old.getGroup().isEmpty()) {
+    if (!Entities.visibility(old).equals(Entities.PRIVATE)) {
       checkVisibility(request);
     }
     String present = Entities.visibility(old);
@@ -224,6 +225,10 @@ final class StatusEndpoints {
       // The recipients need not be members, so the message must not reveal the post.
       return MessageEndpoints.write(request, address.text(), 0);
     }
+    if (!parent.getFollowersOf().isEmpty()
+        && !request.value("visibility").equals(MessageEntities.DIRECT)) {
+      return writeForFollowers(request, address.text(), parent.getIndex());
+    }
     return write(request, address, parent.getIndex());
   }
 
@@ -245,12 +250,31 @@ final class StatusEndpoints {
     if (request.value("visibility").equals(MessageEntities.DIRECT)) {
       return MessageEndpoints.write(request, address.text(), replyTo);
     }
+    if (request.value("visibility").equals(Entities.PRIVATE) && isLocked(request)) {
+      return writeForFollowers(request, address.text(), replyTo);
+    }
     checkVisibility(request);
     CreatePostRequest draft = Draft.post(request, address.text()).setReplyTo(replyTo).build();
     return AllowedMentions.forPost(
         request,
         draft.getText(),
         () -> answer(request, request.call(ParleyGrpc.getCreatePostMethod(), draft)));
+  }
+
+  private static boolean isLocked(AppRequest request) {
+    return request
+        .call(
+            ParleyGrpc.getGetUserMethod(),
+            GetUserRequest.newBuilder().setName(request.self()).build())
+        .getLocked();
+  }
+
+  private static Response writeForFollowers(AppRequest request, String text, long replyTo) {
+    CreatePostRequest draft = Draft.post(request, text).setReplyTo(replyTo).build();
+    return AllowedMentions.forPost(
+        request,
+        draft.getText(),
+        () -> answer(request, request.call(ParleyGrpc.getCreateFollowersPostMethod(), draft)));
   }
 
   static Response remove(AppRequest request) {

@@ -103,7 +103,7 @@ public final class EventDecoder {
 
   private TimelineEvent event(long index, Entry entry, Iterator<Integer> users) {
     Command command = entry.shownCommand();
-    GroupRef group = entry.group();
+    GroupRef group = entry.group().at(index);
     int[] ids = new int[command.users().size()];
     Arrays.setAll(ids, any -> users.next());
     int user = ids.length > 0 ? ids[0] : TimelineEvent.NOBODY;
@@ -132,7 +132,7 @@ public final class EventDecoder {
       case FOLLOW -> new TimelineEvent.Followed(user, other);
       case ANSWER_FOLLOW ->
           ((Command.AnswerFollow) command).approved()
-              ? new TimelineEvent.Followed(other, user)
+              ? new TimelineEvent.Followed(other, user, true)
               : new TimelineEvent.Other();
       case UNFOLLOW -> new TimelineEvent.Unfollowed(user, other);
       case REMOVE_POST ->

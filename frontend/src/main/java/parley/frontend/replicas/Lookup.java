@@ -225,7 +225,7 @@ public final class Lookup {
         deeds.put(found.getIndex(), entry.deed());
       }
       if (!entry.group().isNone()) {
-        groups.put(found.getIndex(), entry.group());
+        groups.put(found.getIndex(), entry.group().at(found.getIndex()));
       }
     }
     return new Found(

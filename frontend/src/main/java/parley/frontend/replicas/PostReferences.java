@@ -197,7 +197,8 @@ public final class PostReferences {
     }
 
     private void findOutsiders() {
-      if (!origin.group().isNone()) {
+      // Followers-only posts may name anybody. Only readers get the notification.
+      if (!origin.group().isNone() && !origin.group().isFollowers()) {
         outsiders.addAll(users.values());
       }
       author()

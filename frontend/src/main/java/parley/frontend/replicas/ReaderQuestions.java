@@ -547,7 +547,8 @@ public final class ReaderQuestions {
                                   new TimelineSettings.Update(
                                       it.getKind(), it.getKey(), it.getValue()))
                           .toList(),
-                      memberships(before.get(0))));
+                      memberships(before.get(0)),
+                      before.get(0).getApprovedList()));
         });
   }
 

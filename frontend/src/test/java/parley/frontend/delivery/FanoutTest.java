@@ -424,7 +424,16 @@ class FanoutTest {
     int[] ids = IntStream.rangeClosed(1, 100_001).toArray();
     Followees many =
         new Followees(
-            0, 0, ids, new long[ids.length], Map.of(), List.of(), List.of(), List.of(), List.of());
+            0,
+            0,
+            ids,
+            new long[ids.length],
+            Map.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
     List<Session> sessions = new ArrayList<>();
     for (int i = 0; i < 32; i++) {
       Session session = new Session(0, new Random(i));
@@ -594,6 +603,7 @@ class FanoutTest {
         muted.stream().collect(Collectors.toMap(id -> id, id -> 0L)),
         List.copyOf(blocked),
         List.copyOf(blockers),
+        List.of(),
         List.of(),
         List.of());
   }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import parley.log.Command;
 
 /**
  * Alice manages the closed group class5b and the open group chess. Bob is in class5b, and Carol in
@@ -512,5 +513,40 @@ class GroupsInAppsTest extends MastodonTest {
     v1(alice, "DELETE /v1/groups/class5b/members/bob", "");
     assertThat(fields(json(bob, "DELETE /api/v1/statuses/" + id), "text")).isEqualTo("@class5b Hi");
     assertThat(ids(alice, HOME)).isEmpty();
+  }
+
+  @Test
+  void privateStatusOfALockedAccountGoesToItsFollowers() throws Exception {
+    cluster.store().follow("carol", "alice");
+    cluster.store().commit(new Command.SetLocked("alice", true));
+
+    String id = fields(json(alice, POST, "status", "Hi", "visibility", "private"), "id");
+    String reply =
+        fields(
+            json(carol, POST, "status", "Hello", "visibility", "public", "in_reply_to_id", id),
+            "id");
+    json(alice, "PUT /api/v1/statuses/" + id, "status", "Hi all", "visibility", "private");
+    String inClass =
+        fields(json(alice, POST, "status", "@class5b Hi", "visibility", "private"), "id");
+
+    assertThat(fieldsOfEach(json(carol, HOME), "id", "visibility"))
+        .containsExactly(reply + " private", id + " private");
+    assertThat(ids(bob, HOME)).containsExactly(inClass);
+    assertRefused("404", bob, "GET /api/v1/statuses/" + reply);
+    assertRefused("422", carol, "POST /api/v1/statuses/%s/reblog".formatted(id));
+    assertRefused(
+        "422", alice, "PUT /api/v1/statuses/" + id, "status", "Hi", "visibility", "public");
+    assertRefused(
+        "422",
+        alice,
+        POST,
+        "status",
+        "Hi",
+        "visibility",
+        "private",
+        "in_reply_to_id",
+        post(bob, "public"));
+    json(carol, "DELETE /api/v1/statuses/" + reply);
+    assertThat(ids(carol, HOME)).containsExactly(id);
   }
 }

@@ -624,6 +624,10 @@ class CallErrorTest {
   private static ParleyClient eve;
 
   private record Refusal(Code code, String method, String field, String requests, String text) {
+    Refusal forFollowers() {
+      return new Refusal(code, "CreateFollowersPost", field, requests, text);
+    }
+
     Refusal inGroup() {
       return new Refusal(
           code, "CreateGroupPost", field, "group: 'g' post { %s }".formatted(requests), text);
@@ -673,7 +677,7 @@ class CallErrorTest {
     refusals.addAll(
         refusals.stream()
             .filter(it -> it.method.equals("CreatePost") && it.code == Code.INVALID_ARGUMENT)
-            .map(Refusal::inGroup)
+            .flatMap(it -> Stream.of(it.inGroup(), it.forFollowers()))
             .toList());
     return refusals;
   }

@@ -214,6 +214,22 @@ class ArchiveTest {
   }
 
   @Test
+  void hasEachOwnFollowersOnlyPostOnce() throws Exception {
+    store.follow("ann", "bob");
+    store.commit(new Command.SetLocked("ann", true));
+    store.commit(new Command.SetLocked("bob", true));
+    GroupRef his = GroupRef.followers(1, "bob");
+    store.commitIn(GroupRef.followers(0, "ann"), Deed.NONE, post("ann", "hers"));
+    store.commitIn(
+        his.at(store.commitIn(his, Deed.NONE, post("bob", "his"))),
+        Deed.NONE,
+        post("ann", "reply"));
+    store.commit(new Command.Unfollow("ann", "bob"));
+
+    assertThat(values(archive().get("posts.json"), "text")).containsExactly("hers", "reply");
+  }
+
+  @Test
   void hasSettingsAndReactions() throws Exception {
     act("PATCH", "", Map.of("about", "Teacher"));
     act("PATCH", "/preferences", Map.of("language", "tr"));

@@ -99,6 +99,7 @@ class GateTest {
       401 401 403 200 200 DELETE /v1/users/{user}/followRequests/{follower}
       401 401 403 200 200 POST /v1/users/{author}/posts {"text":"x","requestId":"1"}
       401 401 403 200 200 POST /v1/users/{author}/posts:stream {"opening":{"writer":7}}
+      401 401 403 412 412 POST /v1/users/{author}/followers-posts {"text":"x","requestId":"2"}
       401 401 403 400 400 POST /v1/users/{user}/pictures
       401 401 403 404 404 GET /v1/users/{user}/pictures/{id}
       401 401 403 404 404 PATCH /v1/users/{user}/pictures/{id}
@@ -456,7 +457,7 @@ class GateTest {
           SetLocked ListFollowRequests ApproveFollowRequest RejectFollowRequest
           CreateGroup GetGroup ListGroups UpdateGroup DeleteGroup JoinGroup SetGroupMember
           RemoveGroupMember ListGroupMembers UpdateGroupChoices CreateGroupPost ListGroupPosts
-          ListBlocked AddReport DeletePicture\
+          CreateFollowersPost ListBlocked AddReport DeletePicture\
           """,
           Caller.ADMINISTRATOR,
           """

@@ -218,7 +218,8 @@ record Probes(
           Optional.of(field)
               .filter(Probes::hasFields)
               .map(it -> fill(message.newBuilderForField(field), name, isSet))
-              .filter(it -> !field.isRepeated() || isWhole(it));
+              .filter(
+                  it -> !field.isRepeated() || isWhole(it) || field.getName().equals("invitees"));
       default -> Optional.empty();
     };
   }

@@ -49,10 +49,10 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
 
 /**
- * Nobody outside a talk or a group learns what is written there, or that anything is. Two clusters
- * get the same commands, but where one has a secret, the other has a MarkRead that changes nothing.
- * Outsiders send the same {@link Probes} to both, and all answers must be equal. For {@link
- * Secret#VOTERS}, both have the same vote by different users.
+ * Nobody outside a talk, a group or a followers-only thread learns what is written there, or that
+ * anything is. Two clusters get the same commands, but where one has a secret, the other has a
+ * MarkRead that changes nothing. Outsiders send the same {@link Probes} to both, and all answers
+ * must be equal. For {@link Secret#VOTERS}, both have the same vote by different users.
  */
 class SecrecyTest {
   private static final String WORD = "hush";
@@ -125,6 +125,20 @@ class SecrecyTest {
         "GetPoll",
         "GET /api/v1/polls/{id}",
         "GET /api/v2/search"),
+    FOLLOWERS_POSTS(
+        "GetPost",
+        "GetThread",
+        "ListPosts",
+        "DownloadDocument",
+        "ListHomeTimeline",
+        "SearchPosts",
+        "ListReactors",
+        "ListReactedPosts",
+        "ListNotifications",
+        "GetPoll",
+        "GET /api/v1/statuses/{id}",
+        "GET /api/v1/accounts/{id}/statuses",
+        "GET /api/v2/search"),
     VOTERS(
         "GetPoll",
         "GetPost",
@@ -142,7 +156,11 @@ class SecrecyTest {
     Stream<Who> strangers() {
       return Stream.of(Who.values())
           .filter(who -> who != Who.READER && (this == VOTERS || who != Who.AUTHOR))
-          .filter(who -> this == GROUP_POSTS || who != Who.REQUESTER && who != Who.WITHOUT_HEADER);
+          .filter(who -> isPosts() || who != Who.REQUESTER && who != Who.WITHOUT_HEADER);
+    }
+
+    boolean isPosts() {
+      return this == GROUP_POSTS || this == FOLLOWERS_POSTS;
     }
   }
 
@@ -190,6 +208,7 @@ class SecrecyTest {
     private final long talk;
     private final Picture picture;
     private final Picture document;
+    private GroupRef audience;
 
     Side(FakeCluster cluster, Secret secret, boolean hasSecrets) {
       this.cluster = cluster;
@@ -219,6 +238,29 @@ class SecrecyTest {
       setRole("rita", "rita", GroupRole.REQUESTED);
       store.post("alice", "#" + WORD);
       list = subscribeFred();
+      if (secret == Secret.FOLLOWERS_POSTS) {
+        lockAlice();
+      }
+    }
+
+    /** Carol is removed, Rita waits, and Fred keeps following only Bob and the tag. */
+    private void lockAlice() {
+      FANS.forEach(store::signUp);
+      Stream.concat(FANS.stream(), Stream.of("bob", "carol", "dora", "ida"))
+          .forEach(user -> store.follow(user, "alice"));
+      store.commit(new Command.SetLocked("alice", true));
+      store.commit(new Command.RequestFollow("rita", "alice", 0));
+      store.commit(new Command.Unfollow("carol", "alice"));
+      store.commit(new Command.Unfollow("fred", "alice"));
+    }
+
+    void readmitBob() {
+      ParleyClient alice = connect(Who.AUTHOR).client();
+      if (!alice.call(ParleyGrpc.getGetUserMethod(), "name: 'alice'").getLocked()) {
+        store.commit(new Command.SetLocked("alice", true));
+      }
+      store.commit(new Command.RequestFollow("bob", "alice", 0));
+      store.commit(new Command.AnswerFollow("alice", "bob", true));
     }
 
     private void setRole(String sender, String member, GroupRole role) {
@@ -270,15 +312,25 @@ class SecrecyTest {
               .withPictures(List.of(picture))
               .withDocuments(List.of(document));
       Command.Post first = new Command.Post("alice", TEXT, 0, 0, false).with(more);
-      long index = inGroup(first);
+      GroupRef start = secret == Secret.GROUP_POSTS ? group : GroupRef.followers(0, "alice");
+      long index = commitSecret(start, Deed.NONE, first);
+      audience = start.at(index);
       inGroup(vote("bob", index));
       inGroup(reply(index, "alice"));
-      inGroup(reply(carolsPost, "carol"));
+
       inGroup(new Command.EditPost("alice", index, TEXT + "!", more, 0));
       inGroup(new Command.RemovePost("bob", inGroup(reply(index, "alice"))));
-      commitSecret(group, new Deed("alice", 0), first);
-      inGroup(RecordKind.PIN.put("alice", carolsPost, ByteString.EMPTY, Command.RecordWrite.NEW));
-      like("alice", carolsPost, "carol");
+      if (secret == Secret.GROUP_POSTS) {
+        inGroup(reply(carolsPost, "carol"));
+        commitSecret(group, new Deed("alice", 0), first);
+        inGroup(RecordKind.PIN.put("alice", carolsPost, ByteString.EMPTY, Command.RecordWrite.NEW));
+        like("alice", carolsPost, "carol");
+      } else {
+        commitSecret(
+            GroupRef.NONE,
+            Deed.NONE,
+            RecordKind.PIN.put("alice", index, ByteString.EMPTY, Command.RecordWrite.NEW));
+      }
       like("bob", index, "alice");
       FANS.forEach(fan -> like(fan, index, "alice"));
     }
@@ -298,7 +350,7 @@ class SecrecyTest {
     }
 
     private long inGroup(Command command) {
-      return commitSecret(group, Deed.NONE, command);
+      return commitSecret(audience, Deed.NONE, command);
     }
 
     private long commitSecret(GroupRef in, Deed deed, Command command) {
@@ -469,8 +521,11 @@ class SecrecyTest {
     List<Asked> all = new ArrayList<>();
     turns.forEach(
         (turn, requests) -> {
-          // Alice's requests delete her poll.
+          // Alice's requests delete her poll, and the operator's end Bob's follow.
           if (turn == (secret == Secret.VOTERS ? DELETING : FIRST_OF_LAST)) {
+            if (secret == Secret.FOLLOWERS_POSTS) {
+              both(Side::readmitBob);
+            }
             assertThat(doorsThatTellTheReader(secrets)).as("so far").contains(secret.doors.get(0));
           }
           List<Asked> asked = requests.stream().map(it -> ask(it.getKey(), it.getValue())).toList();
@@ -549,9 +604,10 @@ class SecrecyTest {
         .isEmpty();
   }
 
-  @Test
-  void noOtherIndexOfAGroupTellsAStrangerAnything() {
-    start(Secret.GROUP_POSTS);
+  @ParameterizedTest
+  @EnumSource(names = {"GROUP_POSTS", "FOLLOWERS_POSTS"})
+  void noOtherIndexOfAThreadTellsAStrangerAnything(Secret secret) {
+    start(secret);
     long first = commitSecrets();
     for (long index = first + 1; index <= with.store.index() - Side.FANS.size(); index++) {
       for (Who who : List.of(Who.ADMINISTRATOR, Who.LEFT, Who.WITHOUT_HEADER)) {

@@ -1,14 +1,19 @@
 package parley.timelineservice.rpc;
 
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.RecordKind;
 import parley.log.SearchQuery;
@@ -70,9 +75,7 @@ final class HistoryQuery {
   HistoryReply.Builder answer() {
 
     List<String> from = search.map(query -> query.authors(me())).orElse(List.of());
-    if (request.hasGroup()
-        && (!visibility.role(request.getGroup()).isMember()
-            || graph.groups().find(request.getGroup()).isEmpty())) {
+    if (request.hasGroup() && !readsGroup(request.getGroup())) {
       return HistoryReply.newBuilder().setUnknownUser(true);
     }
     if (!from.isEmpty() && (isByAnybody() || visibility.knows(user))) {
@@ -85,6 +88,12 @@ final class HistoryQuery {
       return HistoryReply.newBuilder().setUnknownUser(true);
     }
     return posts(Optional.of(authors())).setHasPassword(graph.account(user).isProtected());
+  }
+
+  /** Only a host has a role under a user's id, which names that user's followers-only threads. */
+  private boolean readsGroup(int id) {
+    return visibility.role(id).isMember()
+        && (graph.groups().find(id).isPresent() || graph.isThere(id));
   }
 
   private String me() {
@@ -157,31 +166,35 @@ final class HistoryQuery {
 
   /**
    * Groups appear in a home timeline and in a search among everybody, but never in a list, a
-   * profile or the public timeline.
+   * profile or the public timeline. Followers-only threads also appear in lists, and in their
+   * owner's profile.
    */
   private TimelineReads.Sources sources() {
     if (request.hasGroup()) {
       return TimelineReads.Sources.only(request.getGroup());
     }
     boolean isHome = request.hasReader() && request.getList() == 0 && search.isEmpty();
-    if (!isHome && !(request.getEverybody() && search.isPresent())) {
-      return TimelineReads.Sources.PUBLIC;
+    boolean searchesAll = request.getEverybody() && search.isPresent();
+    int reader = request.hasReader() ? user : visibility.callerId();
+    SortedMap<Integer, Long> since = new TreeMap<>();
+    if (isHome || searchesAll) {
+      for (Groups.Membership own : visibility.groupsOf(reader)) {
+        if (isInTime(own.since())
+            && (request.getWithHiddenGroups() || !settings.hidesGroup(own.group().id()))) {
+          since.put(own.group().id(), request.getSinceFollow() ? own.since() : 0);
+        }
+      }
     }
-    List<Groups.Membership> groups =
-        visibility.groupsOf(isHome ? user : graph.id(request.getCaller()));
-    int[] ids = new int[groups.size()];
-    long[] since = new long[ids.length];
-    int count = 0;
-    for (Groups.Membership own : groups) {
-      if (isInTime(own.since())
-          && (request.getWithHiddenGroups() || !settings.hidesGroup(own.group().id()))) {
-        ids[count] = own.group().id();
-        since[count++] = request.getSinceFollow() ? own.since() : 0;
+    for (GroupRef audience : visibility.audiencesOf(reader)) {
+      if (request.hasReader() || searchesAll || audience.id() == user) {
+        since.put(
+            audience.id(),
+            Math.min(request.getUpToIndex(), visibility.readsThreadsAfter(audience.id())));
       }
     }
     return new TimelineReads.Sources(
         true,
-        new SocialGraph.Followees(Arrays.copyOf(ids, count), Arrays.copyOf(since, count)),
+        new SocialGraph.Followees(Ints.toArray(since.keySet()), Longs.toArray(since.values())),
         false);
   }
 
@@ -227,8 +240,19 @@ final class HistoryQuery {
                   .anyMatch(id -> id == graph.id(post.post().author())));
     }
     Predicate<IndexedPost> ifPublic = publicFilter(authors);
-    filters.add(post -> post.group().isNone() ? ifPublic.test(post) : isWantedInGroup(post.post()));
+    filters.add(
+        post -> {
+          if (post.group().isFollowers()) {
+            return (authors.isEmpty() || isByOneOf(authors.get(), post)) && ifPublic.test(post);
+          }
+          return post.group().isNone() ? ifPublic.test(post) : isWantedInGroup(post.post());
+        });
     return filters.stream().reduce(Predicate::and);
+  }
+
+  private boolean isByOneOf(SocialGraph.Followees authors, IndexedPost post) {
+    int position = Ints.indexOf(authors.ids(), graph.id(post.post().author()));
+    return position >= 0 && post.index() > authors.since()[position];
   }
 
   private boolean isWantedInGroup(Command.Post post) {

@@ -18,6 +18,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.More;
 import parley.log.PostingKind;
+import parley.log.ReadRule;
 import parley.proto.store.IndexedEntry;
 import parley.proto.store.LookupReply;
 import parley.proto.store.LookupRequest;
@@ -185,24 +186,28 @@ final class LookupQuery {
                   && followed < since
                   && after < request.getUpToIndex()
                   && visibility.shows(author)) {
-                long[] key = {
-                  (reads.graph().isGroup(author) ? PostingKind.GROUP : PostingKind.POSTS)
-                      .key(author)
-                };
-                posts.addAll(
-                    reads
-                        .lists(
-                            new TimelineReads.Lists(
-                                key,
-                                after,
-                                request.getUpToIndex(),
-                                request.getLimit(),
-                                request.getOldest()))
-                        .get(0));
+                reads
+                    .lists(
+                        new TimelineReads.Lists(
+                            alertKeys(author),
+                            after,
+                            request.getUpToIndex(),
+                            request.getLimit(),
+                            request.getOldest()))
+                    .forEach(posts::addAll);
               }
             });
     posts.sort(request.getOldest() ? Comparator.naturalOrder() : Comparator.reverseOrder());
     return posts.subList(0, Math.min(posts.size(), request.getLimit()));
+  }
+
+  private long[] alertKeys(int followed) {
+    if (reads.graph().isGroup(followed)) {
+      return new long[] {PostingKind.GROUP.key(followed)};
+    }
+    return visibility.readsThreadsAfter(followed) == ReadRule.NO_THREADS
+        ? new long[] {PostingKind.POSTS.key(followed)}
+        : new long[] {PostingKind.POSTS.key(followed), PostingKind.GROUP.key(followed)};
   }
 
   /** Returns the index at which the viewer followed a user or joined a group; 0 for neither. */

@@ -74,7 +74,7 @@ final class PageQuery {
     int[] likes = count(LIKES, LIKES_ENDED, indexes);
     int[] boosts = count(BOOSTS, BOOSTS_ENDED, indexes);
     Map<Long, Integer> reactions =
-        viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, indexes, likes, boosts);
+        viewer == SocialGraph.UNKNOWN ? Map.of() : reactions(viewer, posts, indexes, likes, boosts);
     HistoryReply.Builder reply = HistoryReply.newBuilder().setGoOnAt(found.goOnAt());
     List<PageEncoder.EncodedPost> encoded = new ArrayList<>(indexes.length);
     List<Long> polls = new ArrayList<>();
@@ -130,7 +130,8 @@ final class PageQuery {
   }
 
   /** Returns the viewer's reactions as bits, by post. Asks only for those that can exist. */
-  private Map<Long, Integer> reactions(int viewer, long[] posts, int[] likes, int[] boosts) {
+  private Map<Long, Integer> reactions(
+      int viewer, List<IndexedPost> found, long[] posts, int[] likes, int[] boosts) {
     long oldest = posts.length == 0 ? request.getAppliedIndex() : Longs.min(posts);
     boolean hasBookmarks =
         request.getIsOwn() && !newest(new long[] {BOOKMARKED.key(viewer)}, oldest).isEmpty();
@@ -142,7 +143,8 @@ final class PageQuery {
       if (boosts[i] > 0) {
         keys.addLong(MY_BOOSTS.mine(viewer, posts[i]));
       }
-      if (hasBookmarks) {
+      // Bookmarks of posts that are not public are in other lists.
+      if (hasBookmarks || request.getIsOwn() && !found.get(i).group().isNone()) {
         keys.addLong(MY_BOOKMARKS.mine(viewer, posts[i]));
       }
     }

@@ -364,6 +364,11 @@ final class TimelineQueries {
       }
     }
     if (request.getBehindIndex() == 0) {
+      visibility.audiencesOf(user).stream()
+          .filter(
+              audience ->
+                  graph.community().locks().isApproved(request.getUser(), audience.followersOf()))
+          .forEach(audience -> reply.addApproved(audience.id()));
       Mutes mutes = graph.mutes(user);
       Arrays.stream(mutes.ids()).forEach(reply::addMuted);
       Arrays.stream(mutes.untilMs()).forEach(reply::addMutedUntilMs);

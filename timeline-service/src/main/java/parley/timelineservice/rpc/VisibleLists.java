@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import parley.log.Deed;
+import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.PostingKind;
 import parley.proto.store.LookupRequest;
@@ -83,8 +84,10 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
     int user = (int) key;
     for (PostingKind kind : PERSONAL) {
       if (key == kind.key(user)) {
-        return visibility.groupsOf(user).stream()
-            .mapToLong(own -> kind.key(user, own.group()))
+        return Stream.concat(
+                visibility.groupsOf(user).stream().map(own -> own.group()),
+                visibility.audiencesOf(user).stream())
+            .mapToLong(group -> kind.key(user, group))
             .toArray();
       }
     }
@@ -117,8 +120,8 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
     long post = PostingKind.TALK.has(key) ? 0 : PostingKind.behind(key);
     return post == 0
         || post > reads.appliedIndex()
-        || reads.graph().groups().created() == 0
-        || visibility.isIn(groupAt(post));
+        || reads.graph().groups().created() == 0 && reads.format() < EntryCodec.PROTECTED_FORMAT
+        || visibility.isIn(groupAt(post).at(post));
   }
 
   /** Tries the lasting commands first, because they are cached. */

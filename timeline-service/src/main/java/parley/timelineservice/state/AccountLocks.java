@@ -37,6 +37,11 @@ public final class AccountLocks {
     return settings.getOrDefault(user, NEVER_LOCKED).locked();
   }
 
+  /** Returns whether no present account was ever locked. */
+  synchronized boolean isUnused() {
+    return settings.isEmpty();
+  }
+
   /** Returns the index at which an account was last locked or unlocked; 0 if never. */
   public synchronized long changedAt(String user) {
     return settings.getOrDefault(user, NEVER_LOCKED).index();

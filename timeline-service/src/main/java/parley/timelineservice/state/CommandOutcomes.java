@@ -84,7 +84,7 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     boolean isReserved =
         community.settings().settings().onlyStaffStartPosts()
             && parent == 0
-            && entry.group().isNone();
+            && (entry.group().isNone() || entry.group().isFollowers());
     return byKey == Outcome.DONE && isReserved && !community.isOfficial(author)
         ? Outcome.NOT_STAFF
         : byKey;

@@ -25,6 +25,7 @@ final class EntryHash implements Command.Cases<Long> {
   static long hashOf(Entry entry) {
     long sender = hash(7, entry.producerId(), entry.sequence(), entry.authenticated() ? 1 : 0);
     sender = withIfSet(sender, entry.group().id() + 1L);
+    sender = withIfSet(sender, entry.group().thread());
     Deed deed = entry.deed();
     return entry
         .command()

@@ -35,6 +35,9 @@ final class GroupOutcomes {
     if (entry.group().isNone()) {
       return Outcome.DONE;
     }
+    if (entry.group().isFollowers() && format >= EntryCodec.PROTECTED_FORMAT) {
+      return new FollowerAccess(graph).judge(entry);
+    }
     // Authors need no role to delete their posts, even those that a deleted group left behind.
     if (format >= EntryCodec.STRICT_FORMAT
         && entry.command() instanceof Command.RemovePost

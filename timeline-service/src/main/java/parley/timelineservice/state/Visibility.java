@@ -83,7 +83,21 @@ public final class Visibility {
 
   /** Returns whether the caller may read in a group, or outside groups, before blocks apply. */
   public boolean isIn(GroupRef group) {
-    return group.isNone() || role(group.id()).isMember();
+    return group.isFollowers()
+        ? readsThreadsAfter(group.id()) < group.thread()
+        : group.isNone() || role(group.id()).isMember();
+  }
+
+  /** Answers {@link ReadRule.Facts#readsThreadsAfter} for the caller. A host reads all threads. */
+  public long readsThreadsAfter(int owner) {
+    return callerFacts.readsThreadsAfter(owner);
+  }
+
+  /**
+   * Returns the followers-only audiences that include a user; none unless {@link #readsGroupsOf}.
+   */
+  public List<GroupRef> audiencesOf(int user) {
+    return readsGroupsOf(user) ? new FollowerAccess(graph).audiencesOf(user) : List.of();
   }
 
   /** Returns whether the caller may learn what a user does in groups. */
@@ -175,7 +189,7 @@ public final class Visibility {
 
   /** Returns whether the caller may read a post, and its boost if it has one. */
   public boolean mayRead(TimelineReads.IndexedPost found) {
-    return mayRead(found.group().scope(), found.post().author())
+    return mayRead(found.group().at(found.index()).scope(), found.post().author())
         && (found.boost().isEmpty() || mayRead(found.boost().get().name()));
   }
 
@@ -325,6 +339,14 @@ public final class Visibility {
       return community.standing(user).isMember()
           ? graph.groups().of(id, group).role()
           : GroupRole.NONE;
+    }
+
+    @Override
+    public long readsThreadsAfter(int owner) {
+      if (!withGroups) {
+        return ReadRule.NO_THREADS;
+      }
+      return Deed.isHost(user) ? 0 : new FollowerAccess(graph).readsThreadsAfter(id, owner);
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.Deed;
 import parley.log.EntryCodec;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.PostingKind;
 import parley.log.RecordKind;
@@ -350,6 +351,33 @@ class GroupQueriesTest {
       assertThat(texts(outsider)).containsExactly("public #trip");
       assertThat(queries.history(outsider.build()).getGoOnAt()).isZero();
     }
+  }
+
+  @Test
+  void followersOnlyPostIsFoundAfterARestartAndErasedWithItsAuthor() throws IOException {
+    replica.raiseFormat();
+    replica.commitProven(new Command.SetLocked("ann", true), new Command.Unfollow("dee", "ann"));
+    replica.commit(Deed.NONE, GroupRef.followers(0, "ann"), post("ann", "limited picnic"));
+    replica.store();
+    close();
+    open();
+
+    try (SearchIndexer indexer =
+        replica.reads.indexIn(folder.resolve("search"), new IdleMachine())) {
+      TestReplica.eventually().until(() -> !indexer.step() && indexer.status().lag() == 0);
+      for (String reader : List.of("cy", "dee")) {
+        assertThat(
+                List.of(
+                    history(reader),
+                    history(reader).setAuthor("ann"),
+                    history(reader).setAuthor("ann").setWords("picnic"),
+                    history(reader).setEverybody(true).setWords("picnic")))
+            .allMatch(request -> texts(request).contains("limited picnic") == reader.equals("cy"));
+      }
+    }
+    assertThat(texts(history("dee").setGroup(0))).isEmpty();
+    replica.commitProven(new Command.RemoveUser("ann"));
+    replica.awaitNoFileHas("limited picnic");
   }
 
   /** Its clock advances by a second at each reading, so that the indexer commits soon. */

@@ -469,4 +469,30 @@ class GroupsTest extends TimelineTest {
     in(Outcome.NO_SUCH_GROUP, post("ann", "late"));
     in(DONE, settings("ann", true, true, false), post("ann", "we stay"));
   }
+
+  @Test
+  void logChecksEachCommandInAFollowersOnlyThread() {
+    GroupRef followers = GroupRef.followers(graph.id("ann"), "ann");
+    Command byAnn = new Command.Post("ann", "x", 0, 0, false);
+    Command byBob = new Command.Post("bob", "x", 0, 0, false);
+    send(Outcome.NOT_IN_GROUP, followers, "", byAnn);
+    expectProven(DONE, new Command.Follow("bob", "ann"), new Command.SetLocked("ann", true));
+    long first = send(DONE, followers, "", byAnn);
+    GroupRef thread = followers.at(first);
+
+    send(Outcome.NOT_IN_GROUP, followers, "", byBob);
+    send(Outcome.NO_SUCH_GROUP, GroupRef.followers(CLASS.id(), "ann"), "", byAnn);
+    send(Outcome.NOT_PROVEN, followers, "ann", byAnn);
+    send(Outcome.NOT_PROVEN, thread, "bob", new Command.RemovePost("ann", first));
+    send(
+        Outcome.NOT_PROVEN,
+        thread,
+        "",
+        set("ann", "cy", MEMBER),
+        new Command.React("bob", "ann", first, Command.React.Kind.BOOST, 0, 1, 0));
+    send(DONE, thread, "", byBob);
+    expectProven(DONE, new Command.Unfollow("bob", "ann"));
+    send(Outcome.NOT_IN_GROUP, thread, "", byBob);
+    assertThat(graph.posts(graph.id("ann"))).isZero();
+  }
 }

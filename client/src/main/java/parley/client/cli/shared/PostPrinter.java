@@ -176,6 +176,9 @@ public final class PostPrinter {
   }
 
   private static String audience(PostDetails post) {
+    if (!post.followersOf().isEmpty()) {
+      return ", to followers of " + Printable.of(post.followersOf());
+    }
     return post.group().isEmpty() ? "" : ", in " + Printable.of(post.group());
   }
 

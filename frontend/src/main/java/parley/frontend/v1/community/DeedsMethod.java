@@ -57,7 +57,7 @@ public record DeedsMethod(Pages pages) {
             .setBy(posting.deed().by())
             .setUser(user)
             .setRule(posting.deed().rule());
-    if (!posting.group().isNone()) {
+    if (!posting.group().name().isEmpty()) {
       deed.setGroup(posting.group().name())
           .setText("%s (group %s)".formatted(deed.getText(), posting.group().name()));
     }

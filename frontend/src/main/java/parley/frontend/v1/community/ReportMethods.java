@@ -6,6 +6,7 @@ import com.google.common.primitives.Ints;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import parley.frontend.call.Audience;
 import parley.frontend.call.InputRules;
@@ -156,8 +157,14 @@ public record ReportMethods(Pages pages, TalkReader talks) {
             .filter(GroupView::isMember)
             .map(GroupView::ref)
             .toList();
+    Set<Long> readable = call.commands(call.reader(), named).keySet();
     return Maps.filterKeys(
-        found.commands(), index -> found.group(index).isNone() || own.contains(found.group(index)));
+        found.commands(),
+        index ->
+            found.group(index).isNone()
+                || readable.contains(index)
+                || found.group(index).followersOf().equals(user.name())
+                || own.contains(found.group(index)));
   }
 
   private static PublicProfile findReported(Call call, AddReportRequest request) {

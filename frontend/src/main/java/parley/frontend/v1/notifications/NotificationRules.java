@@ -55,6 +55,9 @@ record NotificationRules(
    * members.
    */
   private boolean isAlerted(Post post) {
+    if (!post.getFollowersOf().isEmpty() && !post.getFollowersOf().equals(post.getAuthor())) {
+      return false;
+    }
     return post.getGroup().isEmpty()
         ? post.getReplyTo() == 0 || post.getReplyToAuthor().equals(post.getAuthor())
         : !post.getAuthor().equals(user);

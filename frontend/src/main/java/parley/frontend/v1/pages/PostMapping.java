@@ -11,6 +11,7 @@ import parley.frontend.replicas.IndexedPost;
 import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.PictureMethods;
 import parley.log.Command;
+import parley.log.GroupRef;
 import parley.log.More;
 import parley.log.TextLinks;
 import parley.proto.v1.Boost;
@@ -125,9 +126,7 @@ public final class PostMapping {
             .setLikeCount(placed.counts().likes())
             .setBoostCount(placed.counts().boosts());
     addReactions(placed.counts().viewerReactions(), encoded);
-    if (!placed.group().isNone()) {
-      encoded.setGroup(placed.group().name()).setGroupId(placed.group().id() + 1L);
-    }
+    setAudience(placed.group(), encoded);
     if (post.timeMs() != 0) {
       encoded.setCreateTime(time(post.timeMs()));
     }
@@ -139,6 +138,15 @@ public final class PostMapping {
         .boost()
         .ifPresent(boost -> encoded.setBoost(boost(boost.name(), placed.index(), boost.timeMs())));
     return encoded.build();
+  }
+
+  /** Names who reads a post, unless it is public. */
+  public static void setAudience(GroupRef group, Post.Builder post) {
+    if (group.isFollowers()) {
+      post.setFollowersOf(group.followersOf());
+    } else if (!group.isNone()) {
+      post.setGroup(group.name()).setGroupId(group.id() + 1L);
+    }
   }
 
   /** Adds the viewer's reactions, which a replica sends as bits. */

@@ -99,7 +99,7 @@ public record PinMethods(Pages pages, PersonalRulesCache personal) {
       Optional<GroupRef> managed = unpins ? managedGroup(call, index) : Optional.empty();
       return managed.orElseThrow(() -> CallError.noPost("index", index));
     }
-    GroupRef group = found.group(index);
+    GroupRef group = found.group(index).isFollowers() ? GroupRef.NONE : found.group(index);
     if (group.isNone() && !post.author().equals(user.name())) {
       throw new InvalidInput("index", "you can pin only your own posts to your profile");
     }

@@ -3,6 +3,7 @@ package parley.frontend.v1.posts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import parley.frontend.call.Destination;
 import parley.frontend.call.FrontendServices;
 import parley.frontend.call.InputRules;
@@ -24,6 +25,7 @@ import parley.frontend.v1.pictures.Documents;
 import parley.frontend.v1.pictures.UploadedPictures;
 import parley.frontend.v1.steps.Call;
 import parley.frontend.v1.steps.CallError;
+import parley.frontend.v1.steps.FollowersAudience;
 import parley.frontend.v1.steps.GroupAccess;
 import parley.frontend.v1.steps.Handlers;
 import parley.frontend.v1.steps.NamedUser;
@@ -45,10 +47,7 @@ import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.Post;
 
-/**
- * Answers CreatePost, CreateGroupPost and DeletePost. Each request_id stands for a writer that
- * posts only once.
- */
+/** Creates and deletes posts. Each request_id stands for a writer that posts only once. */
 public record PostMethods(
     FrontendServices services,
     PersonalRulesCache personal,
@@ -67,6 +66,11 @@ public record PostMethods(
                   "POST /v1/groups/{group}/posts",
                   PostMethods::createInGroup)
               .since(EntryCodec.GROUP_FORMAT),
+          Rpc.onLoop(
+                  ParleyGrpc.getCreateFollowersPostMethod(),
+                  "POST /v1/users/{author}/followers-posts",
+                  PostMethods::createForFollowers)
+              .since(EntryCodec.PROTECTED_FORMAT),
           Rpc.of(
               ParleyGrpc.getDeletePostMethod(),
               "DELETE /v1/users/{author}/posts/{index}",
@@ -86,11 +90,26 @@ public record PostMethods(
     create(
         call,
         request.getPost().toBuilder().setUnlisted(false).build(),
-        Optional.of(request.getGroup()));
+        Optional.of(
+            blocking -> {
+              // The log checks the membership, so that a former member's retry still finds its
+              // post.
+              GroupAccess.requireReader(blocking, request.getPost().getAuthor());
+              return GroupAccess.find(blocking, request.getGroup()).ref();
+            }));
+  }
+
+  private void createForFollowers(UnaryCall<?, Post> call, CreatePostRequest request) {
+    create(
+        call,
+        request.toBuilder().setUnlisted(false).build(),
+        Optional.of(blocking -> FollowersAudience.find(blocking, request)));
   }
 
   private void create(
-      UnaryCall<?, Post> call, CreatePostRequest request, Optional<String> groupName) {
+      UnaryCall<?, Post> call,
+      CreatePostRequest request,
+      Optional<Function<Call, GroupRef>> audience) {
     services.rules().checkAsked("author", request.getAuthor());
     services.rules().checkPost("", request.getText(), request.getWarning());
     RequestIds.check(request.getRequestId());
@@ -112,7 +131,7 @@ public record PostMethods(
     if (request.getPicturesCount() == 0
         && request.getDocumentsCount() == 0
         && !request.hasPoll()
-        && groupName.isEmpty()) {
+        && audience.isEmpty()) {
       submit(call, new Destination(GroupRef.NONE, request.getAnnounce()), post, more, request);
       return;
     }
@@ -122,12 +141,7 @@ public record PostMethods(
         request,
         false,
         blocking -> {
-          GroupRef group = GroupRef.NONE;
-          if (groupName.isPresent()) {
-            // The log checks the membership, so that a former member's retry still finds its post.
-            GroupAccess.requireReader(blocking, author.name());
-            group = GroupAccess.find(blocking, groupName.get()).ref();
-          }
+          GroupRef group = audience.map(find -> find.apply(blocking)).orElse(GroupRef.NONE);
           Destination to = new Destination(group, request.getAnnounce());
           List<Picture> shown =
               UploadedPictures.findShown(blocking, author, request.getPicturesList(), List.of());
@@ -139,7 +153,7 @@ public record PostMethods(
             blocking.sync();
             whole = whole.withPoll(PollMapping.start(request.getPoll(), services.time().nowMs()));
           }
-          if (groupName.isPresent() || whole.format() >= EntryCodec.POLL_FORMAT) {
+          if (audience.isPresent() || whole.format() >= EntryCodec.POLL_FORMAT) {
             services.checkFits("text", call.caller(), to, post.with(whole));
           }
           submit(call, to, post, whole, request);
@@ -303,7 +317,7 @@ public record PostMethods(
     if (hasRole || caller.administers() && call.isReported(index)) {
       return Optional.of(new IndexedPost(index, post, group));
     }
-    if (call.commands(call.reader(), List.of(index)).containsKey(index)) {
+    if (!group.isFollowers() && call.commands(call.reader(), List.of(index)).containsKey(index)) {
       throw GroupAccess.notManager(group);
     }
     return Optional.empty();

@@ -79,6 +79,12 @@ public record ReactionMethods(FrontendServices services, ReadBarrier readings, P
         past -> {
           if (past.post().isNone()) {
             call.fail(CallError.noPost("index", request.getIndex()));
+          } else if (past.kind() == React.Kind.BOOST && past.post().group().isFollowers()) {
+            call.fail(
+                new InvalidInput(
+                    "reaction",
+                    ErrorReason.FOLLOWERS_POST_NOT_BOOSTABLE,
+                    "only followers read this post, so it can't be boosted"));
           } else if (past.kind() == React.Kind.BOOST && !past.post().group().isNone()) {
             call.fail(
                 new InvalidInput(

@@ -99,6 +99,9 @@ public final class GroupAccess {
 
   /** Returns the error for an outcome that any command in a group can have. */
   public static Optional<ApiError> refusal(GroupRef group, Outcome outcome) {
+    if (group.isFollowers() && outcome == Outcome.NOT_IN_GROUP) {
+      return Optional.of(FollowersAudience.refusal(group));
+    }
     return switch (outcome) {
       case NO_SUCH_GROUP -> Optional.of(noGroup("group", group.name()));
       case NOT_IN_GROUP -> Optional.of(notMember(group));

@@ -135,15 +135,12 @@ public final class HomeTimelineMessages implements EventDecoder.WatchEncoder {
   @Override
   public byte[] more(Command.Post post, GroupRef group) {
     byte[] more = PostMapping.more(post).toByteArray();
-    return group.isNone()
-        ? more
-        : Bytes.concat(
-            more,
-            Post.newBuilder()
-                .setGroup(group.name())
-                .setGroupId(group.id() + 1)
-                .build()
-                .toByteArray());
+    if (group.isNone()) {
+      return more;
+    }
+    Post.Builder audience = Post.newBuilder();
+    PostMapping.setAudience(group, audience);
+    return Bytes.concat(more, audience.build().toByteArray());
   }
 
   /**

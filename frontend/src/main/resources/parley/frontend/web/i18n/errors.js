@@ -89,6 +89,12 @@ export function explain(reason, metadata) {
         'The text names the group {group}, but people outside it could read it. Leave out the @, or post it in the group if you are a member.',
         { group },
       );
+    case 'FOLLOWERS_POST_NOT_BOOSTABLE':
+      return t('Followers-only posts can’t be boosted.');
+    case 'REPLY_KEEPS_AUDIENCE':
+      return t('A reply to this post can’t be followers-only. Choose another visibility.');
+    case 'ACCOUNT_NOT_LOCKED':
+      return t('To post to followers only, lock your account first.');
     case 'GROUP_POST_NOT_BOOSTABLE':
       return t('Posts in groups can’t be boosted.');
     case 'INVALID_POLL':

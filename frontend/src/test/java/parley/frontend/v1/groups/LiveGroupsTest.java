@@ -67,7 +67,7 @@ class LiveGroupsTest {
   }
 
   /** Describes all that a stream has got, except for bare cursors. */
-  private static List<String> events(WatchStream stream) {
+  static List<String> events(WatchStream stream) {
     settle();
     return stream.received().stream()
         .map(LiveGroupsTest::describe)

@@ -1,0 +1,80 @@
+package parley.timelineservice.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import parley.log.Command;
+import parley.log.Entry;
+import parley.log.GroupRef;
+import parley.log.Outcome;
+import parley.log.ReadRule;
+
+/** Decides who takes part in followers-only threads, as of now. Any thread may call it. */
+record FollowerAccess(SocialGraph graph) {
+  /** See {@link ReadRule.Facts#readsThreadsAfter}. */
+  long readsThreadsAfter(int reader, int owner) {
+    if (!mayTakePart(reader)) {
+      return ReadRule.NO_THREADS;
+    }
+    if (reader == owner
+        || graph.community().locks().isApproved(graph.name(reader), graph.name(owner))) {
+      return 0;
+    }
+    long since = graph.followsSince(reader, owner);
+    return since == 0 ? ReadRule.NO_THREADS : since;
+  }
+
+  private boolean mayTakePart(int user) {
+    return graph.account(user).isProtected()
+        && graph.community().standing(graph.name(user)).isMember();
+  }
+
+  /** Returns the audiences that include a reader, of the accounts that were ever locked. */
+  List<GroupRef> audiencesOf(int reader) {
+    List<GroupRef> audiences = new ArrayList<>();
+    if (!graph.community().locks().isUnused() && mayTakePart(reader)) {
+      addIfEverLocked(reader, audiences);
+      for (int followee : graph.followees(reader, 0, Integer.MAX_VALUE).ids()) {
+        addIfEverLocked(followee, audiences);
+      }
+    }
+    return audiences;
+  }
+
+  private void addIfEverLocked(int user, List<GroupRef> audiences) {
+    String name = graph.name(user);
+    if (graph.community().locks().changedAt(name) != 0) {
+      audiences.add(GroupRef.followers(user, name));
+    }
+  }
+
+  /** Judges an entry for followers, which {@link Permissions} has allowed. */
+  Outcome judge(Entry entry) {
+    GroupRef audience = entry.group();
+    Command command = entry.command();
+    if (audience.id() < 0 || graph.idEver(audience.followersOf()) != audience.id()) {
+      return Outcome.NO_SUCH_GROUP;
+    }
+    if (command instanceof Command.RemovePost) {
+      // Authors delete their replies even after they have lost access.
+      return entry.deed().isNone() || graph.community().administers(entry.sender())
+          ? Outcome.DONE
+          : Outcome.NOT_PROVEN;
+    }
+    boolean isPossible =
+        entry.isPost()
+            || command instanceof Command.EditPost
+            || command instanceof Command.Vote
+            || command instanceof Command.React react && react.kind() != Command.React.Kind.BOOST;
+    if (!isPossible || !entry.deed().isNone()) {
+      return Outcome.NOT_PROVEN;
+    }
+    int sender = graph.id(command.user());
+    boolean isAllowed =
+        audience.thread() == 0
+            ? entry.isPost()
+                && sender == audience.id()
+                && graph.community().locks().isLocked(command.user())
+            : readsThreadsAfter(sender, audience.id()) < audience.thread();
+    return isAllowed ? Outcome.DONE : Outcome.NOT_IN_GROUP;
+  }
+}
