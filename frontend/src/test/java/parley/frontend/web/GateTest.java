@@ -187,7 +187,7 @@ class GateTest {
       401 401 403 404 404 GET /v1/users/{user}/talks/{talk}
       401 401 403 404 404 DELETE /v1/users/{user}/talks/{talk}
       401 401 403 404 404 POST /v1/users/{user}/talks/{talk}/hide
-      401 401 403 200 200 GET /v1/tags:history ?tags=tea
+      200 401 403 200 200 GET /v1/tags:history ?tags=tea
       401 401 403 404 404 POST /v1/users/{author}/messages {"talk":1,"requestId":"1"}
       401 401 403 404 404 DELETE /v1/users/{author}/messages/{index}
       401 401 403 200 200 POST /v1/groups {"group":"ofNAME"}
