@@ -173,7 +173,7 @@ class ArchitectureTest {
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
                   + "|AddressBook|MailJobs"
                   + "|PostMethods|ResentPostLookup|UploadedPictures|UserNames|LinkedAccountMethods|EmailRecords"
-                  + "|PersonalRulesCache.*|GroupDeletion|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
+                  + "|PersonalRulesCache.*|GroupDeletion|PollEndTask|Courier|Shift|Profiles|CommunityReader|ReportMethods.*)")
           .should()
           .accessField(Reader.class, "HOST")
           .because(
@@ -205,7 +205,7 @@ class ArchitectureTest {
                   // These read as the host, and check the caller's rights themselves.
                   + "|PostReferences.*|PostMethods|ResentPostLookup|ReportMethods"
                   + "|OwnGroupPosts|DocumentDownload|EditedPostReader|FormerMemberMethods"
-                  + "|PictureDeletion|UploadedPictures|GroupDeletion|PinMethods)")
+                  + "|PictureDeletion|UploadedPictures|GroupDeletion|PollEndTask|PinMethods)")
           .should()
           .accessTargetWhere(
               describe(

@@ -108,6 +108,8 @@ public sealed interface Command {
 
     R of(Vote vote);
 
+    R of(EndPoll end);
+
     R of(SetStaff set);
   }
 
@@ -807,6 +809,28 @@ public sealed interface Command {
     /** Returns the key that all votes in this poll have among their user's reactions. */
     public PostKey key() {
       return new PostKey(Long.MIN_VALUE | index, 1);
+    }
+  }
+
+  /** Notifies a batch of users that a poll has ended. {@code log.proto} describes the fields. */
+  record EndPoll(
+      String author, long index, long afterIndex, long throughIndex, List<String> told, long timeMs)
+      implements Command {
+    /** The most users that one command notifies. */
+    public static final int TOLD_MAX = MarkedField.named("EndPoll", "told").maxCount();
+
+    public EndPoll {
+      told = List.copyOf(told);
+    }
+
+    @Override
+    public <R> R passTo(Cases<R> cases) {
+      return cases.of(this);
+    }
+
+    /** Returns the key that this batch has among the author's reactions. */
+    public PostKey key() {
+      return new PostKey(Hash64.mix(Hash64.mix(index) ^ afterIndex), 1);
     }
   }
 
@@ -1550,8 +1574,18 @@ public sealed interface Command {
    * @param writer drawn by the client at random; 0 for none
    * @param sequence numbers the writer's posts without gaps from 1
    */
-  record PostKey(long writer, long sequence) {
+  record PostKey(long writer, long sequence, long scheduled) {
     /** The key of a post that is sent only once. */
     public static final PostKey NONE = new PostKey(0, 0);
+
+    /** Creates the key of a post that was not scheduled. */
+    public PostKey(long writer, long sequence) {
+      this(writer, sequence, 0);
+    }
+
+    /** Returns the key of the post that consumes a {@link RecordKind#SCHEDULED_POST}. */
+    public static PostKey ofScheduled(long recordKey, long recordIndex) {
+      return new PostKey(recordKey, 0, recordIndex);
+    }
   }
 }

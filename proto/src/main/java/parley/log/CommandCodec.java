@@ -239,6 +239,7 @@ final class CommandCodec {
             .setAuthor(post.author())
             .setWriter(post.key().writer())
             .setSequence(post.key().sequence())
+            .setScheduled(post.key().scheduled())
             .setParent(post.parent())
             .setRemovedText(ByteString.EMPTY));
   }

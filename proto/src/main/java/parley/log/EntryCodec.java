@@ -328,9 +328,9 @@ public final class EntryCodec {
   }
 
   static Command.PostKey key(Post message) {
-    return message.getWriter() == 0 && message.getSequence() == 0
+    return message.getWriter() == 0 && message.getSequence() == 0 && message.getScheduled() == 0
         ? Command.PostKey.NONE
-        : new Command.PostKey(message.getWriter(), message.getSequence());
+        : new Command.PostKey(message.getWriter(), message.getSequence(), message.getScheduled());
   }
 
   /** Converts a post to a message. */
@@ -348,6 +348,7 @@ public final class EntryCodec {
             .setHasTime(post.hasTime())
             .setWriter(post.key().writer())
             .setSequence(post.key().sequence())
+            .setScheduled(post.key().scheduled())
             .setTimeMs(post.timeMs())
             .setEditedMs(post.editedMs())
             .setParent(post.parent());

@@ -62,6 +62,8 @@ final class EntryLimits {
       Picture.shownBy(command).forEach(EntryLimits::check);
     } else if (command instanceof Command.AddPicture add) {
       check(add.picture());
+    } else if (command instanceof Command.Put) {
+      ScheduledPosts.in(command).ifPresent(post -> check(post.getMore()));
     } else if (command instanceof Command.AddLinks add) {
       check(add);
     } else if (command instanceof Command.Report report) {

@@ -56,6 +56,7 @@ public enum Lifetime {
           SET_PUSH,
           MARK_PUSHED,
           SET_PUSH_KEY,
+          END_POLL,
           EDIT_POST,
           SET_JOIN_REASON,
           USE_LINK,

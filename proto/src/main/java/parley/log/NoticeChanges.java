@@ -20,6 +20,7 @@ public final class NoticeChanges {
       case ANSWER_FOLLOW -> List.of(command.user());
       case EDIT_POST -> More.decode(((Command.EditPost) command).more()).mentions();
       case MUTE -> command instanceof Command.Block ? command.users() : List.of(command.user());
+      case PUT, DROP -> ScheduledPosts.isWrite(command) ? command.users() : List.of();
       case REGISTER,
           CREATE_USER,
           FOLLOW,
@@ -47,10 +48,9 @@ public final class NoticeChanges {
           SET_PUSH,
           MARK_PUSHED,
           SET_PUSH_KEY,
+          END_POLL,
           SET_JOIN_REASON,
           USE_LINK,
-          PUT,
-          DROP,
           CREATE_GROUP,
           SET_GROUP,
           SET_MEMBERSHIP,

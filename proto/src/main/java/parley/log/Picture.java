@@ -97,6 +97,11 @@ public record Picture(
     if (command instanceof Command.TalkMessage message) {
       return More.decode(message.more()).files();
     }
+    if (command instanceof Command.Put) {
+      return ScheduledPosts.in(command)
+          .map(post -> More.decode(post.getMore()).files())
+          .orElse(List.of());
+    }
     if (command instanceof Command.Report report) {
       return report.copied().stream().flatMap(post -> shownBy(post).stream()).toList();
     }

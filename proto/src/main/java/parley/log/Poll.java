@@ -2,6 +2,7 @@ package parley.log;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The poll of a post, without its results. The post's text is the question. Immutable.
@@ -22,6 +23,18 @@ public record Poll(List<String> options, boolean multiple, boolean hideTotals, l
 
   public Poll {
     options = List.copyOf(options);
+  }
+
+  /** Returns the poll of a command, if it is a post that has one. */
+  public static Optional<Poll> in(Command command) {
+    return command instanceof Command.Post post
+        ? More.decode(post.more()).poll()
+        : Optional.empty();
+  }
+
+  /** Returns the same poll with a later end. */
+  public Poll delayedBy(long ms) {
+    return new Poll(options, multiple, hideTotals, endsMs + ms);
   }
 
   /** Returns whether a vote at this cluster time is too late. */

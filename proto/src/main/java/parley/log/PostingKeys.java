@@ -62,7 +62,20 @@ public final class PostingKeys {
             PostingKind.UPLOADS.key(ids.applyAsInt(command.user())),
             PostingKind.UPLOADS.key(PostingKind.EVERYBODY)
           };
-      case CREATE_USER, USE_LINK, SET_MEMBERSHIP, FOLLOW, REQUEST_FOLLOW, SET_PROFILE, REPORT ->
+      case END_POLL ->
+          LongStream.concat(
+                  LongStream.of(PostingKind.POLLS.key(((Command.EndPoll) command).index())),
+                  noticesOf(command, group, ids))
+              .distinct()
+              .toArray();
+      case CREATE_USER,
+          PUT,
+          USE_LINK,
+          SET_MEMBERSHIP,
+          FOLLOW,
+          REQUEST_FOLLOW,
+          SET_PROFILE,
+          REPORT ->
           LongStream.concat(picturesOf(command), noticesOf(command, group, ids))
               .distinct()
               .toArray();
@@ -89,7 +102,6 @@ public final class PostingKeys {
           SET_JOIN_REASON,
           CREATE_GROUP,
           SET_GROUP,
-          PUT,
           DROP,
           COMMAND_NOT_SET ->
           NONE;
@@ -169,6 +181,12 @@ public final class PostingKeys {
     if (command instanceof Command.Report report) {
       return report.told().stream().filter(name -> !report.users().contains(name)).toList();
     }
+    if (command instanceof Command.EndPoll end) {
+      return end.told();
+    }
+    if (ScheduledPosts.isFailure(command)) {
+      return command.users();
+    }
     if (command instanceof Command.Joining joining) {
       return joining.told();
     }
@@ -222,6 +240,9 @@ public final class PostingKeys {
     Arrays.stream(posts).forEach(keys);
     if (more.isReply()) {
       keys.add(PostingKind.REPLIES.key(more.replyTo()));
+    }
+    if (more.poll().isPresent()) {
+      keys.add(PostingKind.POLLS.key(PostingKind.EVERYBODY));
     }
     if (post.parent() != 0) {
       keys.add(PostingKind.DELETED_REPLIES.key(post.parent()));

@@ -90,7 +90,12 @@ public enum PostingKind {
   /** The corrections of the announcement at an index. See {@link Entry#isCorrection}. */
   CORRECTIONS,
   /** The posts of one group with a hashtag. See {@link #groupTag}. */
-  GROUP_TAG;
+  GROUP_TAG,
+  /**
+   * Under {@link #EVERYBODY}: all posts with a poll. Under a post's index: its {@link
+   * Command.EndPoll}s. Only hosts read these.
+   */
+  POLLS;
 
   /** An id that no user has. */
   public static final long EVERYBODY = (1L << 56) - 1;

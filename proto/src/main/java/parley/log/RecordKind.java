@@ -53,7 +53,9 @@ public enum RecordKind {
   /** A queued mail, by the first 64 bits of its link's digest, or by a random number. */
   MAIL_JOB(18, 2_000, 2_048, Readers.HOSTS, EntryCodec.MAIL_FORMAT),
   /** The last message of a hidden conversation, as an Int64Value, by the conversation's id. */
-  HIDDEN_TALK(24, 2_000, 20, Readers.OWNER, EntryCodec.PROTECTED_FORMAT);
+  HIDDEN_TALK(24, 2_000, 20, Readers.OWNER, EntryCodec.PROTECTED_FORMAT),
+  /** A post that waits for its time, by a hash of its request id. See {@link ScheduledPosts}. */
+  SCHEDULED_POST(21, 100, 16_384, Readers.OWNER, EntryCodec.PROTECTED_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import parley.common.PictureFolder;
 import parley.common.config.Settings;
 import parley.frontend.background.HostSteps;
+import parley.frontend.background.PrimaryRole;
 import parley.frontend.call.AccessControl;
 import parley.frontend.call.Connections;
 import parley.frontend.call.FairRateLimit;
@@ -68,6 +69,7 @@ import parley.frontend.replicas.TimelineTail;
 import parley.frontend.v1.ClusterMethods;
 import parley.frontend.v1.ParleyService;
 import parley.frontend.v1.pictures.PictureUploads;
+import parley.frontend.v1.scheduled.PostTimer;
 import parley.frontend.v1.timelines.HomeTimelineMessages;
 import parley.frontend.web.BlockingHandlers;
 import parley.frontend.web.Web;
@@ -326,6 +328,7 @@ public final class Frontend implements AutoCloseable {
             integrations.pushSettings(),
             integrations.push(),
             integrations.mail());
+    PostTimer.start(new HostSteps(loop, services), new PrimaryRole(loop, timeline, replicas));
     Connections connections = new Connections(loop, presence);
     List<ServerServiceDefinition> definitions =
         List.of(MessengerService.define(loop, services), parley.definition());

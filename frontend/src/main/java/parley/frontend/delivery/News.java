@@ -8,6 +8,7 @@ import parley.log.Command;
 import parley.log.Entry;
 import parley.log.GroupRef;
 import parley.log.NoticeChanges;
+import parley.log.Poll;
 import parley.log.PostingKeys;
 
 /**
@@ -21,11 +22,13 @@ public final class News {
   private final Set<String> withPush = new HashSet<>();
   private final Set<String> withNewRoles = new HashSet<>();
   private final Map<Long, GroupRef> announcements = new LinkedHashMap<>();
+  private final Map<Long, Long> pollEndsMs = new LinkedHashMap<>();
 
   /** Adds the entry at this index of the run. */
   public void add(long index, Entry entry) {
     noticed.addAll(PostingKeys.noticed(entry));
     noticed.addAll(NoticeChanges.users(entry.command()));
+    Poll.in(entry.command()).ifPresent(poll -> pollEndsMs.put(index, poll.endsMs()));
     if (entry.command().revealsTalk()) {
       inTalks.addAll(entry.command().users());
       if (entry.command() instanceof Command.MarkRead read) {
@@ -47,5 +50,6 @@ public final class News {
     withPush.forEach(listener::onPushChanged);
     withNewRoles.forEach(listener::onRoleChanged);
     announcements.forEach(listener::onAnnounced);
+    pollEndsMs.forEach(listener::onPollStarted);
   }
 }

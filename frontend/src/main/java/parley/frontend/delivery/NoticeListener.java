@@ -31,6 +31,9 @@ public interface NoticeListener {
    */
   default void onPosted(int source) {}
 
+  /** The post at this index has a poll that ends at this cluster time. */
+  default void onPollStarted(long index, long endsMs) {}
+
   /** This user has marked a talk as read. {@link #onTalkChanged} follows. */
   default void onTalkRead(String user) {}
 

@@ -46,6 +46,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
    * language, its poll, and the descriptions of the pictures that stay.
    */
   static UpdatePostRequest.Builder edit(AppRequest request, String text, Post old) {
+    ScheduleEndpoints.refuseTime(request);
     PollEndpoints.checkUnchanged(request, old);
     Draft draft = of(request, EMPTY_POST, text, old);
     return UpdatePostRequest.newBuilder()
@@ -63,6 +64,7 @@ record Draft(AppRequest request, String text, String warning, List<ShownPicture>
    * @param text without the names at its beginning
    */
   static SendMessageRequest.Builder message(AppRequest request, String text) {
+    ScheduleEndpoints.refuseTime(request);
     if (PollEndpoints.isDrafted(request)) {
       throw AppErrors.impossible(
           Text.of("A direct message can't have a poll. Ask in a post or in a group."));

@@ -138,6 +138,7 @@ final class LiveTimelines {
             .setWithLists(true)
             .setWithHiddenGroups(true)
             .setWithInbox(true)
+            .setWithTimedEvents(true)
             .setWithFilters(true)
             .setWithEditedPosts(true)
             .setWithPostAlerts(true)

@@ -178,6 +178,10 @@ public final class MastodonApi {
     add("POST /api/v1/polls/{id}/votes", PollEndpoints::vote);
     routes.addUpload("POST /api/v1/media", List.of(MediaEndpoints.FILE), MediaEndpoints::create);
     routes.addUpload("POST /api/v2/media", List.of(MediaEndpoints.FILE), MediaEndpoints::create);
+    add("GET /api/v1/scheduled_statuses", ScheduleEndpoints::list);
+    add("GET /api/v1/scheduled_statuses/{id}", ScheduleEndpoints::one);
+    add("PUT /api/v1/scheduled_statuses/{id}", ScheduleEndpoints::move);
+    add("DELETE /api/v1/scheduled_statuses/{id}", ScheduleEndpoints::cancel);
     add("GET /api/v1/media/{id}", MediaEndpoints::one);
     add("PUT /api/v1/media/{id}", MediaEndpoints::update);
     add("DELETE /api/v1/media/{id}", MediaEndpoints::remove);

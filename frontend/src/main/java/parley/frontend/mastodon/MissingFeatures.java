@@ -24,7 +24,6 @@ final class MissingFeatures {
           "/api/v1/instance/domain_blocks",
           "/api/v1/instance/peers",
           "/api/v1/notifications/requests",
-          "/api/v1/scheduled_statuses",
           "/api/v1/suggestions",
           "/api/v1/trends",
           "/api/v1/trends/links",
@@ -106,8 +105,7 @@ final class MissingFeatures {
           "attribution_domains", Text.of("Parley can't name you as the author of websites."),
           "languages", Text.of("You can't choose the languages in which you read a person."),
           "quoted_status_id",
-              Text.of("Posts can't be quoted here. Write the post's address into yours."),
-          "scheduled_at", Text.of("Posts can't be scheduled here."));
+              Text.of("Posts can't be quoted here. Write the post's address into yours."));
 
   private MissingFeatures() {}
 

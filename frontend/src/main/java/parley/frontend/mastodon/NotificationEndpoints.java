@@ -39,6 +39,7 @@ final class NotificationEndpoints {
           Notification.Kind.MENTION,
           Notification.Kind.MESSAGE,
           Notification.Kind.LIKED,
+          Notification.Kind.POLL_CLOSED,
           Notification.Kind.BOOSTED,
           Notification.Kind.FOLLOWED,
           Notification.Kind.FOLLOW_REQUEST,
@@ -154,6 +155,7 @@ final class NotificationEndpoints {
             .setUser(request.self())
             .setPageSize(limit)
             .setRange(range)
+            .setWithTimedEvents(kinds.contains(Notification.Kind.POLL_CLOSED))
             .setWithPostAlerts(kinds.contains(Notification.Kind.POSTED))
             .addAllKinds(kinds);
     return MessageEndpoints.withThemIfAllowed(

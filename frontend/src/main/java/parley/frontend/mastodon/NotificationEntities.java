@@ -110,7 +110,14 @@ record NotificationEntities(Entities entities) {
       case FOLLOW_REQUEST -> "follow_request";
       case WAITS -> "admin.sign_up";
       case REPORTED -> "admin.report";
-      case MODERATED, REPORT_CLOSED, GROUP_REQUEST, GROUP_JOINED, KIND_UNSPECIFIED, UNRECOGNIZED ->
+      case POLL_CLOSED -> "poll";
+      case MODERATED,
+          SCHEDULE_FAILED,
+          REPORT_CLOSED,
+          GROUP_REQUEST,
+          GROUP_JOINED,
+          KIND_UNSPECIFIED,
+          UNRECOGNIZED ->
           throw new IllegalArgumentException("Mastodon has no such notifications: " + kind);
     };
   }

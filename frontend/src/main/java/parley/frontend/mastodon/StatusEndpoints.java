@@ -16,6 +16,7 @@ import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.PinPostRequest;
 import parley.proto.v1.Post;
 import parley.proto.v1.Reaction;
+import parley.proto.v1.SchedulePostRequest;
 import parley.proto.v1.Standing;
 
 /** Reads, writes, edits and deletes posts. It hands messages on to {@link MessageEndpoints}. */
@@ -245,7 +246,13 @@ final class StatusEndpoints {
       return AllowedMentions.forGroupPost(
           request,
           draft,
-          () -> answer(request, request.call(ParleyGrpc.getCreateGroupPostMethod(), draft)));
+          () ->
+              ScheduleEndpoints.scheduleOrPost(
+                  request,
+                  SchedulePostRequest.newBuilder()
+                      .setGroup(draft.getGroup())
+                      .setPost(draft.getPost()),
+                  () -> request.call(ParleyGrpc.getCreateGroupPostMethod(), draft)));
     }
     if (request.value("visibility").equals(MessageEntities.DIRECT)) {
       return MessageEndpoints.write(request, address.text(), replyTo);
@@ -258,7 +265,11 @@ final class StatusEndpoints {
     return AllowedMentions.forPost(
         request,
         draft.getText(),
-        () -> answer(request, request.call(ParleyGrpc.getCreatePostMethod(), draft)));
+        () ->
+            ScheduleEndpoints.scheduleOrPost(
+                request,
+                SchedulePostRequest.newBuilder().setPost(draft),
+                () -> request.call(ParleyGrpc.getCreatePostMethod(), draft)));
   }
 
   private static boolean isLocked(AppRequest request) {
@@ -274,7 +285,11 @@ final class StatusEndpoints {
     return AllowedMentions.forPost(
         request,
         draft.getText(),
-        () -> answer(request, request.call(ParleyGrpc.getCreateFollowersPostMethod(), draft)));
+        () ->
+            ScheduleEndpoints.scheduleOrPost(
+                request,
+                SchedulePostRequest.newBuilder().setFollowersOnly(true).setPost(draft),
+                () -> request.call(ParleyGrpc.getCreateFollowersPostMethod(), draft)));
   }
 
   static Response remove(AppRequest request) {

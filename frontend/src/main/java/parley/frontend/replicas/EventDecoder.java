@@ -172,6 +172,7 @@ public final class EventDecoder {
           SET_PUSH,
           MARK_PUSHED,
           SET_PUSH_KEY,
+          END_POLL,
           SET_JOIN_REASON,
           SET_STAFF,
           VOTE,

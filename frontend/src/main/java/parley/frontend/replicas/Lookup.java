@@ -117,6 +117,12 @@ public final class Lookup {
     return this;
   }
 
+  /** Asks for the {@link #part} of a poll's voters. Only a host may ask. */
+  public Lookup votersOf(long index) {
+    request.setVotersOf(index);
+    return this;
+  }
+
   /** Asks for one post, and how each of at most 1,024 users sees it. Only a host may ask. */
   public Lookup postFor(long index, List<String> readers) {
     request.addAllPostReaders(readers);

@@ -186,6 +186,14 @@ public final class ReaderQuestions {
             reply -> callback.onAnswer().accept(PostViews.of(reply, lookup.found(reply)))));
   }
 
+  /** Asks for {@link Lookup#votersOf}: names by the indexes of votes, empty for deleted users. */
+  public void voters(Lookup lookup, ReplicaCallback<Map<Long, String>> callback) {
+    lookup(
+        lookup.request(reader, replicas.nowMs()),
+        new ReplicaCallback<>(
+            callback.isWanted(), reply -> callback.onAnswer().accept(reply.getVotersMap())));
+  }
+
   /** Asks for talks. A reader without messages has none. */
   public void talks(Lookup lookup, ReplicaCallback<FoundTalks> callback) {
     lookup(

@@ -63,6 +63,7 @@ import parley.frontend.v1.relations.BlockMethods;
 import parley.frontend.v1.relations.FollowMethods;
 import parley.frontend.v1.relations.LockMethods;
 import parley.frontend.v1.relations.MuteMethods;
+import parley.frontend.v1.scheduled.ScheduleMethods;
 import parley.frontend.v1.steps.Handlers;
 import parley.frontend.v1.steps.PostSender;
 import parley.frontend.v1.steps.ReadBarrier;
@@ -120,6 +121,7 @@ public final class ParleyService implements AutoCloseable {
                           s.services, s.personal, s.readings, s.userNames, s.resent, s.loop, call)),
           new Feature<>(EditMethod.CALLS, s -> new EditMethod(s.pages, s.sender)),
           new Feature<>(PollMethods.CALLS, s -> new PollMethods()),
+          new Feature<>(ScheduleMethods.CALLS, s -> new ScheduleMethods(s.personal, s.sender)),
           new Feature<>(ThreadMethods.CALLS, s -> new ThreadMethods(s.pages)),
           new Feature<>(PinMethods.CALLS, s -> new PinMethods(s.pages, s.personal)),
           new Feature<>(

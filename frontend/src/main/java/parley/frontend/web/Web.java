@@ -54,6 +54,7 @@ public final class Web implements AutoCloseable {
           "/documents/{index}/{position}/file",
           "/documents/{index}/{position}",
           "/tags",
+          "/scheduled",
           "/tags/{name}",
           "/community",
           "/invite/{code}",

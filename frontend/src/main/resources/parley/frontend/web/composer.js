@@ -9,6 +9,7 @@ import { displayName } from './people.js';
 import { PollEditor } from './poll/editor.js';
 import { privateKey, rememberOwn } from './private.js';
 import { bus, me } from './session.js';
+import { load } from './shell/modules.js';
 import { keys, recall, remember } from './storage.js';
 import { bytes, isBlank } from './text.js';
 
@@ -89,9 +90,10 @@ function attachmentsOf(stored) {
  * @param onchange called when the reader has changed something
  * @param validate returns whether the post may be sent, and tells the reader if not
  * @param submit takes what was written, once its pictures are uploaded. The form waits if it returns a promise
+ * @param schedule takes the place of `submit` when the reader chooses the clock. Without it, there is no clock
  */
 export function postForm(options) {
-  const { label, placeholder, action, verb, beginning = '', attachments, onchange, submit } = options;
+  const { label, placeholder, action, verb, beginning = '', attachments, onchange, submit, schedule } = options;
   const { notes, buttons, footer, poll, mayBeEmpty, enterSends, validate = () => true } = options;
   const left = h('output', {
     'aria-live': 'off',
@@ -119,6 +121,7 @@ export function postForm(options) {
   const suggestions = nameCompletion(text);
   let isWaiting = false; // the reader has sent the post, and its pictures are still being uploaded
   let isSending = false;
+  let deliver = submit;
   const tool = (action, name, label, title, onclick) =>
     h(
       'button',
@@ -133,6 +136,7 @@ export function postForm(options) {
     tool('attach-document', 'document', t('Add documents'), t('Add PDF or office documents'), () =>
       attachments.documentUploads.choose(),
     );
+  const clock = tool('schedule', 'clock', t('Schedule post'), t('Schedule post'), () => finish(schedule));
   const warn = tool('warn', 'warning', t('Content warning'), t('Hide the post behind a content warning'), () => {
     fill({ text: text.value, warning: warning.hidden ? '' : undefined });
     (warning.hidden ? text : warning).focus();
@@ -182,9 +186,17 @@ export function postForm(options) {
     left.hidden = !problem && (room > NEAR_BYTES || !text.value);
     const isEmpty = isBlank(text.value) || text.value.trim() === beginning.trim();
     const isComplete = (poll?.validate(!isEmpty) ?? true) && (!isEmpty || attachments.count || mayBeEmpty);
-    button.disabled = Boolean(problem) || !isComplete || isWaiting || isSending;
+    button.disabled = clock.disabled = Boolean(problem) || !isComplete || isWaiting || isSending;
     button.textContent = isWaiting ? t('Uploading…') : isSending ? t('Saving…') : verb;
     text.readOnly = warning.readOnly = attach.disabled = warn.disabled = attachments.element.inert = isSending;
+  }
+
+  function finish(how) {
+    if (!button.disabled && validate()) {
+      deliver = how;
+      isWaiting = true;
+      proceed();
+    }
   }
 
   /** Sends the post once its pictures are uploaded. */
@@ -192,7 +204,7 @@ export function postForm(options) {
     isWaiting &&= !attachments.hasFailed;
     if (isWaiting && !attachments.isBusy) {
       isWaiting = false;
-      const sending = submit(written());
+      const sending = deliver(written());
       isSending = Boolean(sending);
       sending?.finally(() => {
         isSending = false;
@@ -227,17 +239,14 @@ export function postForm(options) {
       },
       onsubmit: event => {
         event.preventDefault();
-        if (!button.disabled && validate()) {
-          isWaiting = true;
-          proceed();
-        }
+        finish(submit);
       },
     },
     warning,
     text,
     poll?.element,
     notes,
-    h('div', { class: 'buttons' }, attach, attachDocument, poll?.button, warn, left, buttons, button),
+    h('div', { class: 'buttons' }, attach, attachDocument, poll?.button, warn, schedule && clock, left, buttons, button),
     footer,
     suggestions,
   );
@@ -276,12 +285,25 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     audience.show(draft);
   }
 
-  function post(written) {
-    send({
+  const addressed = written => ({
       ...written,
       ...(answered && { replyTo: String(answered.index), replyToAuthor: answered.author }),
       ...audience.chosen,
     });
+
+  function post(written) {
+    send(addressed(written));
+    clear();
+  }
+
+  function schedule(written) {
+    const later = addressed(written);
+    return load('schedule')
+      .then(module => module.schedule(later))
+      .then(isScheduled => isScheduled && clear(), error => say(error.message));
+  }
+
+  function clear() {
     Object.assign(attachments, filesIn({}));
     keepDraft(stored, emptyDraft());
     show(emptyDraft());
@@ -301,6 +323,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
     onchange: keep,
     validate: () => audience.validate(),
     submit: post,
+    schedule,
   });
   form.setAttribute(...(answered ? ['data-answer', answered.index] : ['data-composer', group ?? '']));
   form.prepend(audience.picker);

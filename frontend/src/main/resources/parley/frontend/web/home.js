@@ -177,6 +177,7 @@ export function homeView({ place, onwaiting }) {
         { class: 'views timelines large-only', 'aria-label': t('Your timelines') },
         h('a', { href: '/lists' }, t('Lists')),
         h('a', { href: '/tags' }, t('Followed hashtags')),
+        h('a', { href: '/scheduled' }, t('Scheduled posts')),
       ),
       form,
       announcements.element,

@@ -84,6 +84,7 @@ export function listen(cursor, { event = () => {}, lost = () => {} } = {}) {
             withFilters: true,
             withPostAlerts: true,
             withReportResults: true,
+            withTimedEvents: true,
             withAnnouncements: true,
             countAnnouncements: true,
           },

@@ -116,7 +116,7 @@ function enqueue(entry) {
 }
 
 /** Returns a post without the parts that only the page needs. The host refuses fields that it does not know. */
-const requestOf = ({ replyToAuthor, group, pictures, documents, ...fields }) => ({
+export const requestOf = ({ replyToAuthor, group, pictures, documents, ...fields }) => ({
   ...fields,
   pictures: pictures?.map(({ id, description }) => ({ id, description })),
   documents: documents?.map(({ id, name }) => ({ id, name })),

@@ -236,6 +236,15 @@ class CallErrorTest {
       MuteThread         | index                | user: 'ann'
       UnmuteThread       | user                 | user: ''
       UnmuteThread       | index                | user: 'ann'
+      SchedulePost       | group                | group: 'x{65}'
+      SchedulePost       | post                 | group: 'g'
+      SchedulePost       | publish_time         | post { author: 'ann' request_id: 'id' }
+      ListScheduledPosts | user                 | user: ''
+      MoveScheduledPost  | user                 | user: ''
+      MoveScheduledPost  | id                   | user: 'ann'
+      MoveScheduledPost  | publish_time         | user: 'ann' id: 1 publish_time { nanos: -1 }
+      CancelScheduledPost | user                | user: ''
+      CancelScheduledPost | id                  | user: 'ann'
       PinPost            | user                 | user: ''
       PinPost            | index                | user: 'ann'
       UnpinPost          | user                 | user: ''
@@ -628,6 +637,10 @@ class CallErrorTest {
       return new Refusal(code, "CreateFollowersPost", field, requests, text);
     }
 
+    Refusal scheduled() {
+      return new Refusal(code, "SchedulePost", field, "post { %s }".formatted(requests), text);
+    }
+
     Refusal inGroup() {
       return new Refusal(
           code, "CreateGroupPost", field, "group: 'g' post { %s }".formatted(requests), text);
@@ -677,7 +690,7 @@ class CallErrorTest {
     refusals.addAll(
         refusals.stream()
             .filter(it -> it.method.equals("CreatePost") && it.code == Code.INVALID_ARGUMENT)
-            .flatMap(it -> Stream.of(it.inGroup(), it.forFollowers()))
+            .flatMap(it -> Stream.of(it.inGroup(), it.scheduled(), it.forFollowers()))
             .toList());
     return refusals;
   }
@@ -850,8 +863,9 @@ class CallErrorTest {
         .flatMap(
             field -> {
               String path = prefix + field.getName();
-              // CreateGroupPost names the fields of its post as CreatePost does.
-              String outer = message.getName().equals("CreateGroupPostRequest") ? "" : path + ".";
+              // These calls name the fields of their post as CreatePost does.
+              String outer =
+                  message.getName().matches("(CreateGroup|Schedule)PostRequest") ? "" : path + ".";
               Stream<String> inner =
                   field.getJavaType() == JavaType.MESSAGE && !isTime(field)
                       ? fields(outer, field.getMessageType())

@@ -449,7 +449,7 @@ class GateTest {
           UpdatePost ListAnnouncements GetReadReceipts AddDocument DownloadDocument
           GetPicture UpdatePicture ListPosts ListHomeTimeline WatchHomeTimeline ListPublicTimeline
           SearchPosts GetPost MarkRead GetThread AddReaction RemoveReaction ListReactedPosts
-          GetPoll Vote
+          GetPoll Vote SchedulePost ListScheduledPosts MoveScheduledPost CancelScheduledPost
           ListReactors ListNotifications MuteUser UnmuteUser ListMuted BlockUser UnblockUser
           SendMessage ListTalks ListMessages LeaveTalk HideTalk DeleteMessage
           ListUserLists GetUserList CreateUserList UpdateUserList DeleteUserList

@@ -135,6 +135,11 @@ final class LookupQuery {
       // After the commands, so that no reader's rights are older than the text.
       reply.addAllPostViews(new PostViewsQuery(request, reads).views(request.getIndexes(0)));
     }
+    if (request.getVotersOf() != 0 && Deed.isHost(request.getCaller())) {
+      reply.putAllVoters(
+          new PollQuery(reads, visibility, request.getAppliedIndex())
+              .voters(request.getVotersOf(), request.getBehindIndex(), request.getLimit()));
+    }
     if (request.getWithRoots()) {
       reply.putAllRoots(threads.roots(commands.navigableKeySet()));
     }
@@ -242,6 +247,9 @@ final class LookupQuery {
   private static long post(Command command) {
     if (command instanceof Command.EditPost correction) {
       return correction.index();
+    }
+    if (command instanceof Command.EndPoll end) {
+      return end.index();
     }
     return command instanceof Command.React react ? react.index() : 0;
   }

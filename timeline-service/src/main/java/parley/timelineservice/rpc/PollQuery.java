@@ -57,6 +57,20 @@ record PollQuery(TimelineReads reads, Visibility visibility, long upToIndex) {
     return results.build();
   }
 
+  /** Returns the next voters by the indexes of their votes. A deleted user has an empty name. */
+  Map<Long, String> voters(long post, long afterIndex, int limit) {
+    long[] key = {PostingKind.VOTES.key(post)};
+    TreeMap<Long, String> voters = new TreeMap<>();
+    reads
+        .lists(new TimelineReads.Lists(key, afterIndex, upToIndex, limit, true))
+        .get(0)
+        .forEach(vote -> voters.put(vote, ""));
+    reads
+        .commands(new TreeSet<>(voters.keySet()))
+        .forEach(vote -> voters.put(vote.index(), vote.entry().command().user()));
+    return voters;
+  }
+
   List<Integer> ownChoices(long post) {
     long[] key = {PostingKind.MY_VOTES.mine(visibility.callerId(), post)};
     List<Long> candidates =

@@ -111,6 +111,9 @@ record VisibleLists(LookupRequest request, TimelineReads reads, Visibility visib
     if (PostingKind.GROUP_TAG.has(key)) {
       return false;
     }
+    if (PostingKind.POLLS.has(key)) {
+      return Deed.isHost(request.getCaller());
+    }
     if (PostingKind.hasVotes(key)) {
       return false;
     }

@@ -13,6 +13,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.RecordKind;
+import parley.log.ScheduledPosts;
 import parley.log.Standing;
 import parley.log.TokenDigest;
 import parley.timelineservice.state.Invitations.Invitation;
@@ -212,6 +213,11 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   }
 
   @Override
+  public List<Change> of(Command.EndPoll end) {
+    return List.of();
+  }
+
+  @Override
   public List<Change> of(Command.Vote vote) {
     return List.of();
   }
@@ -252,6 +258,10 @@ final class CommandChanges implements Command.Cases<List<Change>> {
     if (!after.isProtected()) {
       // Anybody can claim a name without a password, and would then read its groups.
       changes.addAll(graph.groups().leaveAll(user));
+      community
+          .records()
+          .of(set.name(), RecordKind.SCHEDULED_POST.number())
+          .forEach(stored -> changes.addAll(closed(stored.index())));
       changes.addAll(ended(community.staffSince(set.name())));
     }
     if (before.isProtected() != after.isProtected()) {
@@ -471,7 +481,8 @@ final class CommandChanges implements Command.Cases<List<Change>> {
 
   @Override
   public List<Change> of(Command.Drop drop) {
-    return erased(community.records().indexOf(entry.group(), drop));
+    long dropped = community.records().indexOf(entry.group(), drop);
+    return ScheduledPosts.isWrite(drop) ? closed(dropped) : erased(dropped);
   }
 
   @Override
@@ -522,8 +533,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
         .toList();
   }
 
-  private static List<Change> closed(long report) {
-    return join(ended(report), withPictures(report));
+  /** Returns the end of an entry in force, of its texts, and of its files. */
+  private static List<Change> closed(long inForce) {
+    return join(ended(inForce), withPictures(inForce));
   }
 
   private List<Change> withoutInvitations(Predicate<Invitation> which) {
@@ -551,7 +563,7 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   }
 
   /** Returns the end of an entry in force, and of its texts. */
-  private static List<Change> erased(long inForce) {
+  static List<Change> erased(long inForce) {
     return join(ended(inForce), List.of(new Change.TextRemoved(inForce)));
   }
 

@@ -9,6 +9,7 @@ import parley.log.EntryCodec;
 import parley.log.GroupRef;
 import parley.log.Identity;
 import parley.log.Outcome;
+import parley.log.RecordKind;
 import parley.log.Standing;
 
 /**
@@ -94,6 +95,15 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     int author = graph.id(name);
     if (author == SocialGraph.UNKNOWN) {
       return Outcome.INVALID_USER;
+    }
+    if (key.scheduled() != 0) {
+      return community
+              .records()
+              .find(name, RecordKind.SCHEDULED_POST, key.writer())
+              .filter(stored -> stored.index() == key.scheduled())
+              .isPresent()
+          ? Outcome.DONE
+          : Outcome.OUT_OF_SEQUENCE;
     }
     return key.writer() == 0 ? Outcome.DONE : writers.judge(author, key);
   }
@@ -319,6 +329,13 @@ final class CommandOutcomes implements Command.Cases<Outcome> {
     return reactions.mayHaveForgottenAfter(vote.checkedIndex())
         ? Outcome.OUT_OF_SEQUENCE
         : Outcome.DONE;
+  }
+
+  @Override
+  public Outcome of(Command.EndPoll end) {
+    return isUser(end.author()) && isThere(end.index())
+        ? reactions.judge(graph.id(end.author()), end.key())
+        : Outcome.NO_SUCH_POST;
   }
 
   @Override

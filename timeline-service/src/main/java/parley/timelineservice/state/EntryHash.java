@@ -44,7 +44,7 @@ final class EntryHash implements Command.Cases<Long> {
   }
 
   private long posted(String author, Command.PostKey key) {
-    return hash(sender, hash(author), key.writer(), key.sequence());
+    return withIfSet(hash(sender, hash(author), key.writer(), key.sequence()), key.scheduled());
   }
 
   @Override
@@ -260,6 +260,11 @@ final class EntryHash implements Command.Cases<Long> {
   @Override
   public Long of(Command.SetMembership set) {
     return hash(of(47, set.name(), hash(set.member())), set.role().ordinal(), 0, 0);
+  }
+
+  @Override
+  public Long of(Command.EndPoll end) {
+    return hash(of(350, end.author(), end.index()), end.afterIndex(), end.throughIndex(), 0);
   }
 
   @Override

@@ -32,7 +32,7 @@ final class GroupOutcomes {
 
   /** Returns DONE if the entry has no group, or its group allows it. */
   static Outcome of(SocialGraph graph, Entry entry, int format) {
-    if (entry.group().isNone()) {
+    if (entry.group().isNone() || entry.command() instanceof Command.EndPoll) {
       return Outcome.DONE;
     }
     if (entry.group().isFollowers() && format >= EntryCodec.PROTECTED_FORMAT) {

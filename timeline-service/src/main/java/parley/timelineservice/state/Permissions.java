@@ -6,6 +6,7 @@ import parley.log.Entry;
 import parley.log.EntryCodec;
 import parley.log.GroupRole;
 import parley.log.RecordKind;
+import parley.log.ScheduledPosts;
 import parley.log.SentBy;
 import parley.log.Standing;
 
@@ -54,6 +55,7 @@ final class Permissions {
 
   /**
    * Frontends send an Unfollow in a suspended user's name when the followee removes that follower.
+   * They also mark that user's scheduled posts as failed.
    */
   private static boolean fits(Standing standing, Command command, int format) {
     if (format >= EntryCodec.MAIL_FORMAT && erasesAddress(command)) {
@@ -62,8 +64,10 @@ final class Permissions {
     return switch (standing) {
       case MEMBER, ADMINISTRATOR -> true;
       case SUSPENDED ->
-          SentBy.SUSPENDED_USER.maySend(command)
-              && (format >= EntryCodec.SAFEGUARD_FORMAT || !(command instanceof Command.Unfollow));
+          ScheduledPosts.isWrite(command)
+              || SentBy.SUSPENDED_USER.maySend(command)
+                  && (format >= EntryCodec.SAFEGUARD_FORMAT
+                      || !(command instanceof Command.Unfollow));
       case WAITING -> SentBy.WAITING_USER.maySend(command);
     };
   }

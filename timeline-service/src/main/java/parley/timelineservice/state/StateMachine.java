@@ -159,19 +159,17 @@ public final class StateMachine implements StateSink {
       return;
     }
     if (command instanceof Command.Post post) {
-      takePost(post.author(), entry.group(), post.key(), slot.nextIndex());
+      takePost(post.author(), entry.group(), post.key(), slot);
     } else if (command instanceof Command.RemovedPost post) {
-      takePost(post.author(), entry.group(), post.key(), slot.nextIndex());
+      takePost(post.author(), entry.group(), post.key(), slot);
     } else {
-      for (Change change :
-          command.passTo(new CommandChanges(graph, format, slot.nextIndex(), entry))) {
-        change.passTo(maker);
-        slot.changed(change);
-      }
+      make(command.passTo(new CommandChanges(graph, format, slot.nextIndex(), entry)), slot);
       if (command instanceof Command.RemovePost remove && entry.group().isNone()) {
         graph.addPosts(graph.id(remove.author()), -1);
       } else if (command instanceof Command.React react && !react.isEnd()) {
         reactions.take(graph.id(react.name()), react.key(), slot.nextIndex());
+      } else if (command instanceof Command.EndPoll end) {
+        reactions.take(graph.id(end.author()), end.key(), slot.nextIndex());
       } else if (command instanceof Command.Vote vote) {
         reactions.take(graph.id(vote.name()), vote.key(), slot.nextIndex());
       } else if (command instanceof Command.TalkMessage message && message.key().writer() != 0) {
@@ -187,14 +185,23 @@ public final class StateMachine implements StateSink {
     return Hash64.mix(digest ^ EntryHash.hashOf(entry));
   }
 
-  private void takePost(String author, GroupRef group, Command.PostKey key, long index) {
+  private void takePost(String author, GroupRef group, Command.PostKey key, SlotInProgress slot) {
     int id = graph.id(author);
     if (group.isNone()) {
       posts++;
       graph.addPosts(id, 1);
     }
-    if (key.writer() != 0) {
-      writers.take(id, key, index);
+    if (key.scheduled() != 0) {
+      make(CommandChanges.erased(key.scheduled()), slot);
+    } else if (key.writer() != 0) {
+      writers.take(id, key, slot.nextIndex());
+    }
+  }
+
+  private void make(List<Change> changes, SlotInProgress slot) {
+    for (Change change : changes) {
+      change.passTo(maker);
+      slot.changed(change);
     }
   }
 

@@ -10,6 +10,7 @@ import parley.log.GroupRef;
 import parley.log.GroupRole;
 import parley.log.ReadRule;
 import parley.log.RecordKind;
+import parley.log.ScheduledPosts;
 import parley.log.Scope;
 import parley.log.Standing;
 
@@ -202,6 +203,15 @@ public final class Visibility {
     Command command = entry.command();
     if (command instanceof Command.RequestFollow request) {
       return isOwn(request.followee());
+    }
+    if (command instanceof Command.EndPoll end) {
+      return (Deed.isHost(caller) || end.told().contains(caller)) && isIn(entry.group());
+    }
+    if (ScheduledPosts.isWrite(command)) {
+      // Hosts look for the uses of a file, and the post may be for a group.
+      return Deed.isHost(caller)
+          ? withGroups
+          : isOwn(command.user()) && ScheduledPosts.isFailure(command);
     }
     if (command instanceof Command.Vote vote) {
       return vote.name().equals(caller) && isIn(entry.group());

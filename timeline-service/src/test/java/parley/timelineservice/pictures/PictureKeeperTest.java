@@ -27,6 +27,8 @@ import parley.common.PictureFolder;
 import parley.log.Command;
 import parley.log.More;
 import parley.log.Picture;
+import parley.log.RecordKind;
+import parley.proto.records.StoredPost;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.PictureUse;
 import parley.timelineservice.store.TestReplica;
@@ -130,6 +132,33 @@ class PictureKeeperTest {
 
   private boolean isThere(byte[] file) {
     return folder.length(name(file)) > 0;
+  }
+
+  @Test
+  void scheduledPostKeepsItsFilesUntilItIsCancelled() throws Exception {
+    folder.write(name(CAT), CAT);
+    folder.write(name(DOG), DOG);
+    commit(upload("ann", CAT), upload("ann", DOG));
+    long record = commit(scheduledWith(1, CAT), scheduledWith(2, DOG));
+    pass(100);
+    replica.store();
+    pass(1);
+    assertThat(List.of(CAT, DOG)).allMatch(this::isThere);
+
+    commit(
+        new Command.Post("ann", "look", 0, 0, false, Command.PostKey.ofScheduled(1, record))
+            .with(More.NONE.withPictures(List.of(picture(CAT)))),
+        RecordKind.SCHEDULED_POST.drop("ann", 2, Command.RecordWrite.ANY));
+    replica.store();
+    pass(1);
+    assertThat(isThere(CAT)).isTrue();
+    assertThat(isThere(DOG)).isFalse();
+  }
+
+  private static Command scheduledWith(long key, byte[] file) {
+    ByteString more = More.NONE.withPictures(List.of(picture(file))).encode();
+    return RecordKind.SCHEDULED_POST.put(
+        "ann", key, StoredPost.newBuilder().setMore(more).build().toByteString(), 0);
   }
 
   @Test

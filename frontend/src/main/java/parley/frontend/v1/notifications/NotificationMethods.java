@@ -33,6 +33,7 @@ import parley.log.Command;
 import parley.log.Command.React;
 import parley.log.GroupRef;
 import parley.log.GroupRole;
+import parley.log.ScheduledPosts;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
 import parley.proto.v1.Notification;
@@ -66,7 +67,8 @@ public record NotificationMethods(
       throw new InvalidInput(
           "kinds",
           "the kinds can be REPLY, MENTION, LIKED, BOOSTED, FOLLOWED, WAITS, REPORTED, MODERATED,"
-              + " FOLLOW_REQUEST, MESSAGE, POSTED, REPORT_CLOSED, GROUP_REQUEST and GROUP_JOINED");
+              + " FOLLOW_REQUEST, MESSAGE, POSTED, POLL_CLOSED, SCHEDULE_FAILED, REPORT_CLOSED,"
+              + " GROUP_REQUEST and GROUP_JOINED");
     }
     Stretch range =
         pages.range(call, ResumeToken.NOTIFICATIONS, request.getPageToken(), request.getRange());
@@ -89,7 +91,11 @@ public record NotificationMethods(
     PersonalRules own = call.await(then -> personal.read(user.name(), call::isPending, then));
     NotificationRules rules =
         new NotificationRules(
-            user.name(), own, request.getWithPostAlerts(), request.getWithReportResults());
+            user.name(),
+            own,
+            request.getWithPostAlerts(),
+            request.getWithTimedEvents(),
+            request.getWithReportResults());
     UnreadCount.Unread unread =
         call.await(then -> unreadCount.read(reader, account, rules, call::isPending, then));
     Viewer viewer = new Viewer(user.name(), account.id(), true);
@@ -165,7 +171,7 @@ public record NotificationMethods(
             personal.read(
                 user,
                 call::isPending,
-                own -> read.accept(news, new NotificationRules(user, own, true, true))));
+                own -> read.accept(news, new NotificationRules(user, own, true, true, true))));
   }
 
   private static List<Posting> postings(TalkNews.Page news) {
@@ -203,6 +209,8 @@ public record NotificationMethods(
     if (timeMs != 0) {
       notification.setTime(PostMapping.time(timeMs));
     }
+    ScheduledPosts.in(posting.command())
+        .ifPresent(failed -> notification.setTime(PostMapping.time(failed.getFailureMs())));
     posting.post().map(detailed).ifPresent(notification::setPost);
     return notification.build();
   }
@@ -222,6 +230,10 @@ public record NotificationMethods(
       return Kind.REPORT_CLOSED;
     } else if (posting.command() instanceof Command.RemovePost) {
       return Kind.MODERATED;
+    } else if (posting.command() instanceof Command.EndPoll) {
+      return Kind.POLL_CLOSED;
+    } else if (ScheduledPosts.isFailure(posting.command())) {
+      return Kind.SCHEDULE_FAILED;
     } else if (posting.command() instanceof Command.TalkMessage) {
       return Kind.MESSAGE;
     } else if (posting.source() == PostingPage.Source.POST_ALERTS) {

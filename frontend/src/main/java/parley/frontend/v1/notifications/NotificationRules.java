@@ -9,6 +9,7 @@ import parley.frontend.v1.pages.PostingPage.Posting;
 import parley.frontend.v1.personal.PersonalRules;
 import parley.log.Command;
 import parley.log.PostingKind;
+import parley.log.ScheduledPosts;
 import parley.proto.v1.Filter;
 import parley.proto.v1.FilterMatch;
 import parley.proto.v1.Notification;
@@ -20,7 +21,11 @@ import parley.proto.v1.TalkMessage;
  * notifications.
  */
 record NotificationRules(
-    String user, PersonalRules rules, boolean withPostAlerts, boolean withReportResults) {
+    String user,
+    PersonalRules rules,
+    boolean withPostAlerts,
+    boolean withTimedEvents,
+    boolean withReportResults) {
 
   /** Selects the user's notifications, as far as they pass a further test. */
   PostingPage.Selection select(
@@ -39,6 +44,13 @@ record NotificationRules(
   private boolean isListed(Posting posting) {
     if (posting.command() instanceof Command.CloseReport) {
       return withReportResults;
+    }
+    if (ScheduledPosts.isWrite(posting.command())) {
+      return withTimedEvents;
+    }
+    if (posting.command() instanceof Command.EndPoll
+        && (!withTimedEvents || posting.post().isEmpty())) {
+      return false;
     }
     // A post from elsewhere is an announcement, which nothing hides.
     if (posting.post().isEmpty() || posting.source() == PostingPage.Source.OTHERS) {

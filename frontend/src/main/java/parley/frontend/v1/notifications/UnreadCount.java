@@ -90,6 +90,7 @@ public final class UnreadCount {
       String user,
       PersonalRules own,
       boolean withPostAlerts,
+      boolean withTimedEvents,
       boolean withReportResults,
       boolean withGroups,
       boolean withAnnouncements,
@@ -97,7 +98,8 @@ public final class UnreadCount {
       Consumer<Unread> then) {
     Reader plain = Reader.of(user, () -> {});
     Reader reader = withGroups ? plain.withGroups() : plain;
-    NotificationRules rules = new NotificationRules(user, own, withPostAlerts, withReportResults);
+    NotificationRules rules =
+        new NotificationRules(user, own, withPostAlerts, withTimedEvents, withReportResults);
     AnnouncementReader announcements = new AnnouncementReader(services, isWanted, reader, MAX);
     Consumer<PrivateAccount> count =
         account ->

@@ -233,6 +233,8 @@ public final class PostingPage {
       at = react.index();
     } else if (command instanceof Command.EditPost correction) {
       at = correction.index();
+    } else if (command instanceof Command.EndPoll end) {
+      at = end.index();
     }
     return found.commands().get(at) instanceof Command.Post post
         ? Optional.of(PostMapping.encode(new IndexedPost(at, post, found.group(at))))

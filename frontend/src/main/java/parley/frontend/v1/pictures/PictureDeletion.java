@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import parley.frontend.call.Destination;
+import parley.frontend.call.Principal;
 import parley.frontend.error.ApiError;
 import parley.frontend.replicas.Lookup;
 import parley.frontend.replicas.Reader;
@@ -13,6 +14,7 @@ import parley.log.Command;
 import parley.log.GroupRef;
 import parley.log.Picture;
 import parley.log.PostingKind;
+import parley.log.RecordKind;
 import parley.proto.v1.ErrorReason;
 
 /**
@@ -80,6 +82,11 @@ final class PictureDeletion {
         } else {
           removeInGroup(found.group(index), removal);
         }
+      } else if (use instanceof Command.Put put && UploadedPictures.isPostWith(put, file)) {
+        call.submitAs(
+            Principal.OPERATOR,
+            RecordKind.SCHEDULED_POST.drop(put.owner(), put.key(), Command.RecordWrite.ANY));
+        others++;
       } else if (use instanceof Command.Report report
           && report.copied().stream().anyMatch(copy -> UploadedPictures.isPostWith(copy, file))) {
         removals.add(

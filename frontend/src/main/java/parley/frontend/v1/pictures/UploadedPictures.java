@@ -26,6 +26,7 @@ import parley.log.Command.AddPicture;
 import parley.log.EntryCodec;
 import parley.log.Picture;
 import parley.log.PostingKind;
+import parley.log.ScheduledPosts;
 import parley.proto.v1.CreatePostRequest.ShownPicture;
 import parley.proto.v1.ErrorReason;
 
@@ -223,10 +224,10 @@ public final class UploadedPictures {
         isNew || uses.stream().anyMatch(use -> isPostWith(use, file)));
   }
 
-  /** Returns whether the command is a post that shows this file. */
+  /** Returns whether the command is a post or a scheduled post that shows this file. */
   static boolean isPostWith(Command command, ByteString file) {
-    return command instanceof Command.Post post
-        && Picture.shownBy(post).stream().anyMatch(shown -> shown.file().equals(file));
+    return (command instanceof Command.Post || ScheduledPosts.isWrite(command))
+        && Picture.shownBy(command).stream().anyMatch(shown -> shown.file().equals(file));
   }
 
   /**

@@ -73,26 +73,12 @@ public record PollMethods() {
     }
     while (true) {
       call.sync();
-      requireOwnToken(call, user);
+      // An operator's key is not enough, because a refusal would reveal that the user has voted.
+      call.requireOwnToken(user, "vote");
       Tally tally = read(call, request.getIndex());
       if (maybeCast(call, user, tally, request.getChoicesList())) {
         return current(call, tally.post.index(), user.name());
       }
-    }
-  }
-
-  /** An operator's key is not enough, because a refusal would reveal that the user has voted. */
-  private static void requireOwnToken(Call call, NamedUser user) {
-    if (!call.caller().proves(user.name())) {
-      throw call.actAs(user).isProtected()
-          ? new ApiError(
-              ErrorReason.WRONG_USER,
-              "an operator's key can't vote: sign in as '{name}'",
-              user.name())
-          : new ApiError(
-              ErrorReason.ACCOUNT_NEEDS_PASSWORD,
-              "'{name}' needs a password to vote: ask an operator to set one",
-              user.name());
     }
   }
 

@@ -110,24 +110,8 @@ public record PostMethods(
       UnaryCall<?, Post> call,
       CreatePostRequest request,
       Optional<Function<Call, GroupRef>> audience) {
-    services.rules().checkAsked("author", request.getAuthor());
-    services.rules().checkPost("", request.getText(), request.getWarning());
-    RequestIds.check(request.getRequestId());
-    More more = PostMapping.readMore("", request);
-    Command.Post post =
-        PostMapping.command(
-            request.getAuthor(),
-            request.getText(),
-            "author_time",
-            request.getAuthorTime(),
-            request.hasAuthorTime(),
-            RequestIds.writer(request.getRequestId()),
-            SEQUENCE);
-    if (request.hasPoll()) {
-      PollMapping.check("poll", request.getPoll());
-    }
-    UploadedPictures.checkShown(request.getPicturesList());
-    Documents.check(request.getDocumentsList());
+    Command.Post post = check(services.rules(), request);
+    More more = More.decode(post.more());
     if (request.getPicturesCount() == 0
         && request.getDocumentsCount() == 0
         && !request.hasPoll()
@@ -158,6 +142,29 @@ public record PostMethods(
           }
           submit(call, to, post, whole, request);
         });
+  }
+
+  /** Validates a request, and returns its post without files and poll. */
+  public static Command.Post check(InputRules rules, CreatePostRequest request) {
+    rules.checkAsked("author", request.getAuthor());
+    rules.checkPost("", request.getText(), request.getWarning());
+    RequestIds.check(request.getRequestId());
+    More more = PostMapping.readMore("", request);
+    Command.Post post =
+        PostMapping.command(
+            request.getAuthor(),
+            request.getText(),
+            "author_time",
+            request.getAuthorTime(),
+            request.hasAuthorTime(),
+            RequestIds.writer(request.getRequestId()),
+            SEQUENCE);
+    if (request.hasPoll()) {
+      PollMapping.check("poll", request.getPoll());
+    }
+    UploadedPictures.checkShown(request.getPicturesList());
+    Documents.check(request.getDocumentsList());
+    return post.with(more);
   }
 
   private void submit(

@@ -106,6 +106,9 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
               cut(actor.own().about()),
               "/follow-requests",
               "");
+      case POLL_CLOSED -> words.pollEnd(post);
+      case SCHEDULE_FAILED ->
+          words.official(MENTION, Text.of("A scheduled post was not published"));
       case WAITS -> words.official("admin.sign_up", Text.of("{name} wants to join", name));
       case REPORTED ->
           words.official(
@@ -208,6 +211,12 @@ record Ring(PushMessage message, String alert, Optional<PublicProfile> from) {
 
     Ring reaction(String type, Text title, Post post) {
       return ring(type, title, body(post), url(post), topic(post));
+    }
+
+    Ring pollEnd(Post post) {
+      Ring ring = ring("poll", Text.of("A poll has ended"), body(post), url(post), "");
+      // Authors do not follow themselves, so a policy would silence their own polls.
+      return new Ring(ring.message(), ring.alert(), Optional.empty());
     }
 
     Ring follow() {

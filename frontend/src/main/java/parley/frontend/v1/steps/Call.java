@@ -175,6 +175,23 @@ public final class Call implements PendingCall {
     return await(then -> barrier.whenAdmitted(this, user, then));
   }
 
+  /** Fails without a token of this very user. The error names the action, such as "vote". */
+  public void requireOwnToken(NamedUser user, String action) {
+    if (!caller().proves(user.name())) {
+      throw actAs(user).isProtected()
+          ? new ApiError(
+              ErrorReason.WRONG_USER,
+              "an operator's key can't {}: sign in as '{name}'",
+              action,
+              user.name())
+          : new ApiError(
+              ErrorReason.ACCOUNT_NEEDS_PASSWORD,
+              "'{name}' needs a password to {}: ask an operator to set one",
+              user.name(),
+              action);
+    }
+  }
+
   /** Reads an account without any check of the caller. */
   public Optional<PrivateAccount> account(String name) {
     return await(

@@ -122,6 +122,7 @@ public final class HomeTimelineWatch extends OpeningStream<WatchHomeTimelineRequ
             user.name(),
             request.getWithMessages(),
             request.getWithPostAlerts(),
+            request.getWithTimedEvents(),
             request.getWithReportResults(),
             readerAs(user.name()).readsGroups(),
             request.getCountAnnouncements());

@@ -55,6 +55,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
       String user,
       boolean withMessages,
       boolean withPostAlerts,
+      boolean withTimedEvents,
       boolean withReportResults,
       boolean withGroups,
       boolean withAnnouncements) {}
@@ -236,6 +237,7 @@ public final class Inboxes implements NoticeListener, AccessListener {
                 owner.user(),
                 rules,
                 owner.withPostAlerts(),
+                owner.withTimedEvents(),
                 owner.withReportResults(),
                 owner.withGroups(),
                 owner.withAnnouncements(),

@@ -108,6 +108,10 @@ export function explain(reason, metadata) {
     case 'POST_NOT_FOUND':
     case 'POLL_NOT_FOUND':
       return t('This post is no longer available.');
+    case 'SCHEDULED_POST_NOT_FOUND':
+      return t('This post has already been published or deleted.');
+    case 'INVALID_PUBLISH_TIME':
+      return t('Choose a time in the future, at most a year from now.');
     case 'TALK_NOT_FOUND':
       return t('This conversation is no longer available.');
     case 'MESSAGE_NOT_FOUND':

@@ -10,6 +10,7 @@ import { recall, remember } from '../storage.js';
 const KINDS = [
   { name: 'personal', label: t('Messages, replies and mentions'), on: ['mention', 'report_closed'] },
   { name: 'posts', label: t('New posts that you asked to be told about'), on: ['status'] },
+  { name: 'polls', label: t('Polls that have ended'), on: ['poll'] },
   { name: 'reactions', label: t('Likes and boosts'), on: ['favourite', 'reblog'] },
   { name: 'follows', label: t('New followers'), on: ['follow'] },
   {

@@ -109,6 +109,7 @@ const OFFICIAL = {
     return ['group', `${groupAddress(group)}?show=members`, words];
   },
   REPORT_CLOSED: notification => ['report', '/community', reportClosedText(notification)],
+  SCHEDULE_FAILED: () => ['clock', '/scheduled', t('A scheduled post was not published')],
   MODERATED: notification => ['remove', '/community', deletionWords(notification)],
 };
 
@@ -194,6 +195,9 @@ const fileWords = ({ pictures = [], documents = [] }) =>
 /** Returns the icon and the words above a post. @param {Notice} notification */
 function reasonFor({ kind, index, user: name, post }) {
   const user = userLink(name);
+  if (kind === 'POLL_CLOSED') {
+    return ['poll', t('A poll has ended')];
+  }
   if (post.announcement) {
     return ['announce', headline({ ...post, corrected: index !== post.index }, user)];
   }
@@ -239,7 +243,7 @@ export function notificationsView({ show }) {
   const kinds =
     show === 'replies'
       ? '&kinds=REPLY&kinds=MENTION'
-      : '&withPostAlerts=true&withReportResults=true&withAnnouncements=true';
+      : '&withPostAlerts=true&withReportResults=true&withTimedEvents=true&withAnnouncements=true';
   const fresh = h('button', { 'data-new-posts': '0', hidden: true, onclick: reveal });
   const place = h('div');
   let ready = Promise.resolve();

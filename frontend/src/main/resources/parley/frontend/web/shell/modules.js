@@ -28,6 +28,8 @@ const MODULES = {
     return import('./reading.js');
   },
   reset: () => import('../email/reset.js'),
+  schedule: () => import('../scheduled/dialog.js'),
+  scheduled: () => import('../scheduled/view.js'),
   search: () => import('../full-text/view.js'),
   setup: () => import('../setup/view.js'),
   tags: () => import('../followed-tags/views.js'),

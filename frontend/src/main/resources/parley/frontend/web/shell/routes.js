@@ -93,6 +93,8 @@ export function routeOf(url, { place, go, onwaiting }) {
       return me() ? ['notifications', module => module.notificationsView(parameters)] : login;
     case '/lists':
       return me() ? ['lists', module => module.listsView()] : login;
+    case '/scheduled':
+      return me() ? ['scheduled', module => module.scheduledView()] : login;
     case '/tags':
       return me() ? ['tags', module => module.followedTagsView()] : login;
     case '/public':

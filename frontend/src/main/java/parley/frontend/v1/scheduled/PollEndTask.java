@@ -1,0 +1,139 @@
+package parley.frontend.v1.scheduled;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import parley.frontend.background.HostSteps;
+import parley.frontend.call.Destination;
+import parley.frontend.call.Principal;
+import parley.frontend.replicas.Lookup;
+import parley.frontend.replicas.PostPlace;
+import parley.frontend.replicas.Reader;
+import parley.frontend.replicas.ReaderQuestions;
+import parley.frontend.replicas.ReplicaCallback;
+import parley.log.Command;
+import parley.log.Deed;
+import parley.log.GroupRef;
+import parley.log.Outcome;
+import parley.log.Poll;
+import parley.log.PostingKind;
+
+/** Notifies the next batch of users that the poll of a post has ended. The log has the progress. */
+record PollEndTask(long post) implements TimedTask {
+  /** Lets the votes commit that the primary received just before the end. */
+  static final long GRACE_MS = 2_000;
+
+  /** An older end is no news, for example after an upgrade or a restore. */
+  private static final long LATE_MS_MAX = TimeUnit.DAYS.toMillis(1);
+
+  /** Finds the open and the recently ended polls up to an index, one page at a time. */
+  record Scan(long upToIndex) implements TimedTask {
+    private static final int PAGE = 100;
+
+    @Override
+    public Map<TimedTask, Long> run(HostSteps host) {
+      Lookup.Found found =
+          lookUp(
+              host,
+              asOf ->
+                  new Lookup(asOf)
+                      .list(PostingKind.POLLS.key(PostingKind.EVERYBODY))
+                      .part(0, Math.min(asOf, upToIndex), false, PAGE));
+      long oldestEndMs = host.nowMs() - LATE_MS_MAX;
+      Map<TimedTask, Long> next = new HashMap<>();
+      found
+          .commands()
+          .forEach(
+              (index, command) ->
+                  Poll.in(command)
+                      .filter(poll -> poll.endsMs() > oldestEndMs)
+                      .ifPresent(
+                          poll -> next.put(new PollEndTask(index), poll.endsMs() + GRACE_MS)));
+      List<Long> page = found.lists().get(0);
+      long oldestStartMs = oldestEndMs - Poll.DURATION_MAX.toMillis();
+      if (page.size() == PAGE
+          && found.commands().values().stream().allMatch(it -> it.timeMs() > oldestStartMs)) {
+        next.put(new Scan(page.get(PAGE - 1) - 1), host.nowMs());
+      }
+      return next;
+    }
+  }
+
+  @Override
+  public Map<TimedTask, Long> run(HostSteps host) {
+    Lookup.Found found =
+        lookUp(host, asOf -> new Lookup(asOf).command(post).list(PostingKind.POLLS.key(post)));
+    PostPlace place = found.post(post);
+    if (place.isNone()) {
+      return Map.of();
+    }
+    Optional<Command.EndPoll> batch =
+        found.commands().lastEntry().getValue() instanceof Command.EndPoll last
+            ? nextVoters(host, last, place.group())
+            : Optional.of(
+                new Command.EndPoll(place.author(), post, 0, post, List.of(place.author()), 0));
+    if (batch.isEmpty()) {
+      return Map.of();
+    }
+    Outcome outcome =
+        host.await(
+            result ->
+                host.services()
+                    .commands(
+                        Principal.OPERATOR,
+                        "",
+                        Destination.of(place.group()),
+                        (sent, answer, index) -> result.complete(answer))
+                    .add(batch.get()));
+    return outcome == Outcome.DONE || outcome == Outcome.ALREADY_POSTED
+        ? Map.of(this, host.nowMs())
+        : Map.of();
+  }
+
+  private Optional<Command.EndPoll> nextVoters(
+      HostSteps host, Command.EndPoll last, GroupRef group) {
+    Map<Long, String> found =
+        host.await(
+            result -> {
+              long asOf = host.services().timeline().appliedIndex();
+              Lookup lookup =
+                  new Lookup(asOf)
+                      .votersOf(post)
+                      .part(last.throughIndex(), asOf, true, Command.EndPoll.TOLD_MAX);
+              replica(host).voters(lookup, completing(result));
+            });
+    // Long names can exceed batch.bytes.max.
+    for (var voters = new TreeMap<>(found); !voters.isEmpty(); voters.pollLastEntry()) {
+      List<String> told =
+          voters.values().stream()
+              .filter(name -> !name.isEmpty() && !name.equals(last.author()))
+              .toList();
+      var batch =
+          new Command.EndPoll(last.author(), post, last.throughIndex(), voters.lastKey(), told, 0);
+      if (host.onLoop(() -> host.services().producer().excessBytes(Deed.NONE, group, batch) == 0)) {
+        return Optional.of(batch);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Lookup.Found lookUp(HostSteps host, LongFunction<Lookup> asOf) {
+    return host.await(
+        result ->
+            replica(host)
+                .lookup(asOf.apply(host.services().timeline().appliedIndex()), completing(result)));
+  }
+
+  private static ReaderQuestions replica(HostSteps host) {
+    return host.services().replicas().as(Reader.HOST.withGroups());
+  }
+
+  private static <T> ReplicaCallback<T> completing(CompletableFuture<T> result) {
+    return new ReplicaCallback<>(() -> !result.isDone(), result::complete);
+  }
+}

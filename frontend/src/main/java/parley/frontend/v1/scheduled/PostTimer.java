@@ -1,0 +1,125 @@
+package parley.frontend.v1.scheduled;
+
+import io.grpc.StatusRuntimeException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import parley.frontend.background.HostSteps;
+import parley.frontend.background.PrimaryRole;
+import parley.frontend.delivery.NoticeListener;
+import parley.log.EntryCodec;
+import parley.log.RecordKind;
+
+/**
+ * Publishes scheduled posts and reports the ends of polls, on the primary's frontend and by the
+ * cluster's clock. Each term rebuilds the queue from the log. The state machine rejects repeated
+ * commands, so terms may overlap. Owned by the loop.
+ */
+public final class PostTimer implements PrimaryRole.Work, NoticeListener {
+  private static final Logger LOG = LoggerFactory.getLogger(PostTimer.class);
+  private static final long RETRY_MS = 5_000;
+
+  private record Turn(long dueMs, long order) {}
+
+  private final HostSteps host;
+  private final Executor thread;
+  private final NavigableMap<Turn, TimedTask> queue =
+      new TreeMap<>(Comparator.comparingLong(Turn::dueMs).thenComparingLong(Turn::order));
+  private final Map<TimedTask, Turn> turns = new HashMap<>();
+  private long added;
+  private boolean isInTerm;
+  private boolean isBusy;
+
+  private PostTimer(HostSteps host) {
+    this.host = host;
+    thread = host.services().platform().newBlockingPool("post-timer", 1, 1);
+  }
+
+  /** Starts a timer. Call it before the loop starts, or on the loop. */
+  public static void start(HostSteps host, PrimaryRole role) {
+    PostTimer timer = new PostTimer(host);
+    host.services().timeline().onNotices(timer);
+    role.run(EntryCodec.PROTECTED_FORMAT, timer);
+  }
+
+  @Override
+  public void beginTerm() {
+    isInTerm = true;
+    add(new PublishTask.Scan(), 0);
+    add(new PollEndTask.Scan(Long.MAX_VALUE), 0);
+  }
+
+  @Override
+  public void endTerm() {
+    isInTerm = false;
+    queue.clear();
+    turns.clear();
+  }
+
+  @Override
+  public void onRecordChanged(String owner, RecordKind kind, long key) {
+    if (kind == RecordKind.SCHEDULED_POST) {
+      add(new PublishTask(owner), host.nowMs());
+    }
+  }
+
+  @Override
+  public void onPollStarted(long index, long endsMs) {
+    add(new PollEndTask(index), endsMs + PollEndTask.GRACE_MS);
+  }
+
+  @Override
+  public void onRemoved(String author, long post) {
+    // An edit also comes here, so the task itself finds out whether its post is gone.
+  }
+
+  @Override
+  public void tick() {
+    if (isBusy || queue.isEmpty() || queue.firstKey().dueMs() > host.nowMs()) {
+      return;
+    }
+    TimedTask task = queue.pollFirstEntry().getValue();
+    turns.remove(task);
+    isBusy = true;
+    thread.execute(
+        () -> {
+          Map<TimedTask, Long> next = run(task);
+          host.loop().execute(() -> onFinished(next));
+        });
+  }
+
+  private Map<TimedTask, Long> run(TimedTask task) {
+    try {
+      host.sync();
+      return task.run(host);
+    } catch (StatusRuntimeException e) {
+      LOG.warn("The post timer can't use the log, and will retry: {}", e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.error("{} has failed, and will be retried", task, e);
+    }
+    return Map.of(task, host.nowMs() + RETRY_MS);
+  }
+
+  private void onFinished(Map<TimedTask, Long> next) {
+    isBusy = false;
+    next.forEach(this::add);
+    tick();
+  }
+
+  /** Adds a task, or brings it forward. */
+  private void add(TimedTask task, long dueMs) {
+    Turn old = turns.get(task);
+    if (isInTerm && (old == null || dueMs < old.dueMs())) {
+      Optional.ofNullable(old).ifPresent(queue::remove);
+      Turn turn = new Turn(dueMs, added++);
+      turns.put(task, turn);
+      queue.put(turn, task);
+    }
+  }
+}

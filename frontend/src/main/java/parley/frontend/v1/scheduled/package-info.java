@@ -1,0 +1,2 @@
+/** Scheduled posts and the ends of polls: see {@code design/scheduled.md}. */
+package parley.frontend.v1.scheduled;

@@ -1,0 +1,70 @@
+/** Lists the reader's scheduled posts, and moves or cancels them. */
+import { actionButton, ask, h, icon } from '../dom.js';
+import { groupNamed, titleOf } from '../group/memberships.js';
+import { t } from '../i18n/translate.js';
+import { call, path } from '../net.js';
+import { me, tell } from '../session.js';
+import { until } from '../text.js';
+import { askTime } from './dialog.js';
+
+/**
+ * @typedef {object} Preview
+ * @property {string} [text]
+ * @property {string} [warning]
+ * @property {string} [group]
+ * @property {string} [followersOf]
+ * @property {{description?: string}[]} [pictures]
+ * @property {{name: string}[]} [documents]
+ * @property {{options: {text: string}[]}} [poll]
+ */
+
+/** @type {Record<string, string>} */
+const FAILURES = {
+  NOT_ALLOWED: t('Not published: you weren’t allowed to post this at that time.'),
+  PARENT_GONE: t('Not published: the post that you replied to is no longer available.'),
+  RESTORED: t('Not published: the server was restored from a backup. Choose a new time if you still want it.'),
+};
+
+/** @param {string} symbol @param {string} text */
+const detail = (symbol, text) => h('p', {}, icon(symbol), ' ', h('bdi', {}, text));
+
+/** @param {Preview} post */
+const preview = ({ text, warning, group, followersOf, pictures = [], documents = [], poll }) => [
+  detail('people', group ? titleOf(groupNamed(group)) : followersOf ? t('Followers only') : t('Everybody')),
+  warning && detail('warning', warning),
+  h('p', { class: 'text' }, text),
+  ...pictures.map(picture => detail('picture', picture.description || t('Picture'))),
+  ...documents.map(file => detail('document', file.name)),
+  ...(poll?.options ?? []).map(option => detail('poll', option.text)),
+];
+
+/** @param {{id: string, publishTime: string, post: Preview, failure?: string}} scheduled */
+function row({ id, publishTime, post, failure }) {
+  const address = path`/v1/users/${me()}/scheduled/${id}`;
+  const move = () =>
+    askTime(time => call('PATCH', address, { body: { publishTime: time } }), failure ? undefined : publishTime);
+  const cancel = () =>
+    ask(t('Delete this post?'), [], t('Delete'), () => call('DELETE', address).then(() => tell('redraw')));
+  return h(
+    'article',
+    { class: 'scheduled', 'data-scheduled': id, tabindex: '-1' },
+    h('h2', {}, h('time', { datetime: publishTime }, until(publishTime))),
+    failure && h('p', { class: 'problem' }, FAILURES[failure] ?? t('A scheduled post was not published')),
+    ...preview(post),
+    h(
+      'div',
+      { class: 'buttons' },
+      actionButton('move-scheduled', t('Change time'), move, {}),
+      actionButton('cancel-scheduled', t('Delete'), cancel, {}),
+    ),
+  );
+}
+
+export async function scheduledView() {
+  const { scheduledPosts = [] } = await call('GET', path`/v1/users/${me()}/scheduled`);
+  const title = t('Scheduled posts');
+  const content = scheduledPosts.length
+    ? h('div', { class: 'list' }, scheduledPosts.map(row))
+    : h('p', { class: 'notice' }, t('To schedule a post, write it and choose the clock.'));
+  return { title, passing: true, element: h('div', {}, h('h1', { tabindex: '-1' }, title), content) };
+}
