@@ -475,6 +475,8 @@ class GroupsTest extends TimelineTest {
     GroupRef followers = GroupRef.followers(graph.id("ann"), "ann");
     Command byAnn = new Command.Post("ann", "x", 0, 0, false);
     Command byBob = new Command.Post("bob", "x", 0, 0, false);
+    send(Outcome.NO_SUCH_GROUP, followers, "", byAnn);
+    apply(List.of(new Entry(0, 0, new Command.RaiseFormat(EntryCodec.PROTECTED_FORMAT))));
     send(Outcome.NOT_IN_GROUP, followers, "", byAnn);
     expectProven(DONE, new Command.Follow("bob", "ann"), new Command.SetLocked("ann", true));
     long first = send(DONE, followers, "", byAnn);
