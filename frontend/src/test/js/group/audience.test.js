@@ -64,3 +64,20 @@ test('an older host sends no count', async () => {
   const { options } = await open({ memberCount: undefined }, [CHOIR]);
   assert.equal(options.at(-1), 'Everybody');
 });
+
+test('locking the account asks for the audience once more', async () => {
+  const before = await open({}, [CHOIR]);
+  before.choose('');
+  const { audience, choose, options } = await open({ locked: true }, [], before.browser);
+  assert.deepEqual(options, ['Choose…', 'My followers', 'All 39 members']);
+  assert.equal(audience.validate(), false);
+  choose('');
+  assert.equal((await open({ locked: true }, [], before.browser)).audience.validate(), true);
+});
+
+test('a draft for followers keeps its audience after unlocking, and is no announcement', async () => {
+  const { audience } = await open({ standing: 'ADMINISTRATOR' }, []);
+  audience.show({ followersOf: 'ann', announce: true });
+  assert.equal(JSON.stringify(audience.chosen), '{"followersOf":"ann"}');
+  assert.deepEqual([audience.picker.hidden, audience.line.textContent], [false, 'Only your followers can read this.']);
+});

@@ -11,4 +11,7 @@ class AppsIT extends SharedHosts
         AppsInGroups,
         AppsThatEdit,
         AppsWithPolls,
+        AppsWithLocks,
+        AppsWithProfiles,
+        AppsThatSchedule,
         AppsThatRing {}

@@ -42,7 +42,7 @@ record Penfriends(LocalCluster hosts, String writersToken, String friendsToken, 
   private static final String GROUP = "penclub";
 
   /** Follows both, and has no password, as the users of {@code hw2}. */
-  private static final String NEIGHBOUR = "penneighbour";
+  static final String NEIGHBOUR = "penneighbour";
 
   private static final String PASSWORD = "a good password";
   private static final String NOT_YET = "not all hosts run this release yet";

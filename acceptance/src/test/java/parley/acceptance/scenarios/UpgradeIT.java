@@ -202,6 +202,9 @@ class UpgradeIT {
               assertThat(asOperator(2, "community", "--posters", "staff").errors())
                   .contains("not all hosts run this release yet");
             }
+            if (release.format() < EntryCodec.PROTECTED_FORMAT) {
+              new LockedAuthor(penfriends).requireNotYet(1, 2);
+            }
             if (release.format() < EntryCodec.FORMAT) {
               assertThat(log(3)).doesNotContain(RAISED);
             }
@@ -212,8 +215,24 @@ class UpgradeIT {
       commandsOfTheOldReleaseGoOn();
       everybodyHasSeenWhatEveryHostHolds();
       editWriteAndAnnounce();
+      lockAnAccount();
       reservePostsForStaff();
     }
+  }
+
+  private void lockAnAccount() throws Exception {
+    new LockedAuthor(penfriends).writeAndReadAtEveryHost();
+    assertThat(command("timeline", Penfriends.NEIGHBOUR))
+        .as("a follower without a password, by the old command")
+        .contains(WatchingProgram.LAST)
+        .doesNotContain(LockedAuthor.SECRET);
+    assertThat(
+            hosts
+                .script("parley", "follow", "--server", hosts.frontends(), "ann", Penfriends.WRITER)
+                .await(COMMAND_TIMEOUT)
+                .errors())
+        .as("by the old command")
+        .contains("approv");
   }
 
   private void reservePostsForStaff() throws Exception {

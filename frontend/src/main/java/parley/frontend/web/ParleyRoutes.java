@@ -15,6 +15,7 @@ import parley.frontend.v1.ParleyService;
 import parley.proto.v1.AddDocumentRequest;
 import parley.proto.v1.AddPictureRequest.Opening;
 import parley.proto.v1.CreateGroupPostRequest;
+import parley.proto.v1.CreatePostRequest;
 import parley.proto.v1.ErrorReason;
 import parley.proto.v1.ParleyGrpc;
 import parley.proto.v1.WatchHomeTimelineRequest;
@@ -177,7 +178,8 @@ final class ParleyRoutes {
       JsonMessages.read(body, question);
     }
     setFields(question, request);
-    if (call == ParleyGrpc.getCreatePostMethod() || call == ParleyGrpc.getSendMessageMethod()) {
+    if (question instanceof CreatePostRequest.Builder
+        || call == ParleyGrpc.getSendMessageMethod()) {
       request
           .header(POST_KEY)
           .ifPresent(key -> JsonMessages.set(question, "requestId", List.of(key)));

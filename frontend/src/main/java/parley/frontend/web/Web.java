@@ -45,6 +45,7 @@ public final class Web implements AutoCloseable {
           "/people",
           "/groups",
           "/groups/{group}",
+          "/follow-requests",
           "/lists",
           "/lists/{id}",
           "/notifications",

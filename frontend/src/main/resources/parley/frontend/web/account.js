@@ -14,6 +14,7 @@ import { peopleFeed } from './people.js';
 import { postingSettings } from './personal/defaults.js';
 import { filterSettings } from './personal/filters.js';
 import { profileSettings } from './profile/settings.js';
+import { lockSettings } from './protected/settings.js';
 import { me, renewing, tell, token } from './session.js';
 import { signOnSettings } from './sign-on/views.js';
 import { recall, remember } from './storage.js';
@@ -206,6 +207,7 @@ export async function settingsView() {
       languageChoice(),
       pushSettings({ withKinds: true }),
       token() && emailSettings(mine),
+      token() && lockSettings(mine),
       postingSettings(),
       home(),
       appearance(),

@@ -14,7 +14,6 @@ import { settingsPart, warnings } from './community-settings.js';
 import { markCopies } from './document/list.js';
 import { actionButton, h } from './dom.js';
 import { pagedFeed, settle } from './feed.js';
-import { groupMark } from './group/labels.js';
 import { rich, t } from './i18n/translate.js';
 import { linksPart } from './invitation/view.js';
 import { manageButton, removeAccount, setStanding } from './member/manage.js';
@@ -22,6 +21,7 @@ import { membersPart } from './member/view.js';
 import { removeMessage, removePost } from './moderation.js';
 import { call, path, query, unlessGone } from './net.js';
 import { avatar, called, meet, nameLink, userLink } from './people.js';
+import { audienceMark } from './post/labels.js';
 import { contentOf } from './post/post.js';
 import { auditRow, JOINERS } from './report/audit.js';
 import { closeReport } from './report/close.js';
@@ -99,8 +99,8 @@ function requestRow(user) {
 function copyOf(post) {
   const remove = async () => (await removePost(post)) && settle(post, button, t('Deleted'));
   const button = actionButton('remove-post', t('Delete post'), remove, { class: 'link danger' });
-  // Administrators cannot open a post in a group of which they are not members.
-  const source = groupMark(post.group) ?? h('a', { href: `/@${post.author}/${post.index}` }, t('Open post'));
+  // Administrators cannot open a post whose audience they are not in.
+  const source = audienceMark(post) ?? h('a', { href: `/@${post.author}/${post.index}` }, t('Open post'));
   return h('blockquote', {}, contentOf(post), h('footer', {}, source, post.outcome ?? button));
 }
 

@@ -4,7 +4,7 @@ import { h, icon, openDialog, say } from './dom.js';
 import { Audience } from './group/audience.js';
 import { t } from './i18n/translate.js';
 import { nameCompletion } from './names.js';
-import { send } from './outbox.js';
+import { isLimited, send } from './outbox.js';
 import { displayName } from './people.js';
 import { PollEditor } from './poll/editor.js';
 import { privateKey, rememberOwn } from './private.js';
@@ -23,39 +23,48 @@ const RIGHT_TO_LEFT_REPLY = /^(@[\w.-]+\s+)+\P{L}*[\p{sc=Arabic}\p{sc=Hebrew}]/u
 let forms = 0;
 
 /**
- * Returns where a form stores its draft. A draft for a group has a private key, so that a tab of an older release never
- * offers it as a public post. The form in which the writer chooses the audience has both keys, and uses one at a time.
+ * Returns where a form stores its draft. A draft for a group or for followers has a private key of its own, so that a tab
+ * of an older release never offers it as a public post. The form in which the writer chooses the audience has all keys,
+ * and uses one at a time.
  *
- * @param {{index: string}} [answered]
+ * @param {{index: string, followersOf?: string}} [answered]
  * @param {string} [group]
- * @returns {{open?: string, inGroup?: string}}
+ * @returns {{open?: string, inGroup?: string, forFollowers?: string}}
  */
 function draftKeys(answered, group) {
   const suffix = answered ? ` ${answered.index}` : group ? `.${group}` : ''; // names have no spaces
   return {
-    open: group ? undefined : `draft.${me()}${suffix}`,
+    open: group || answered?.followersOf ? undefined : `draft.${me()}${suffix}`,
     inGroup: group || !answered ? privateKey(`group-draft${suffix}`) : undefined,
+    forFollowers: answered?.followersOf || !suffix ? privateKey(`followers-draft${suffix}`) : undefined,
   };
 }
 
 const indexIn = name => Number(name.split(' ').at(-1));
 
 /** Returns a stored draft: its text, and its warning, files and poll if it has them. */
-function draftOf({ open, inGroup }) {
-  const draft = (inGroup && recall(inGroup)) ?? (open && recall(open));
+function draftOf({ open, inGroup, forFollowers }) {
+  const draft = (forFollowers && recall(forFollowers)) ?? (inGroup && recall(inGroup)) ?? (open && recall(open));
   return typeof draft === 'string' ? { text: draft } : (draft ?? {});
 }
 
 /** Stores a draft. Of unsent replies, it keeps those to the 100 newest posts. */
-function keepDraft({ open, inGroup }, { text, warning, pictures, sensitive, documents, poll, announce, group } = {}) {
-  const whole = { text, warning: warning || undefined, pictures, sensitive, documents, poll, announce, group };
+function keepDraft({ open, inGroup, forFollowers }, draft = {}) {
+  const { text, warning, pictures, documents, poll, announce, group, followersOf } = draft;
+  const whole = { text, warning: warning || undefined, ...filesIn(draft), poll, announce, group, followersOf };
   if (open) {
-    remember(open, group ? null : warning || pictures?.length || documents || poll || announce ? whole : text || null);
+    const hasMore = warning || pictures?.length || documents || poll || announce;
+    remember(open, isLimited(draft) ? null : hasMore ? whole : text || null);
+  }
+  if (forFollowers) {
+    rememberOwn(forFollowers, followersOf ? whole : null);
   }
   if (inGroup) {
     rememberOwn(inGroup, group ? whole : null);
   }
-  const answers = [`draft.${me()} `, privateKey('group-draft ')].flatMap(keys).sort((a, b) => indexIn(a) - indexIn(b));
+  const answers = [`draft.${me()} `, privateKey('group-draft '), privateKey('followers-draft ')]
+    .flatMap(keys)
+    .sort((a, b) => indexIn(a) - indexIn(b));
   answers.slice(0, -ANSWERS_MAX).forEach(old => remember(old, null));
 }
 
@@ -67,7 +76,7 @@ bus.addEventListener('session', () => attached.clear()); // pictures must not ou
 
 /** Returns the pictures of a draft. Their upload continues in any form that shows them, and also in none. */
 function attachmentsOf(stored) {
-  const name = stored.open ?? stored.inGroup;
+  const name = stored.open ?? stored.inGroup ?? stored.forFollowers;
   if (!attached.has(name)) {
     attached.set(name, new Attachments());
     Object.assign(attached.get(name), filesIn(draftOf(stored)));
@@ -267,10 +276,10 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
   const label = answered ? t('Reply to {name}', { name: displayName(answered.author) }) : t('Write a post');
   const stored = draftKeys(answered, group);
   const attachments = attachmentsOf(stored);
-  const audience = new Audience(group, Boolean(answered));
+  const audience = new Audience(group, Boolean(answered), answered?.followersOf);
   const poll = new PollEditor();
-  /** A chosen group stays chosen, so that the next post is not public by surprise. */
-  const emptyDraft = () => (group ? {} : { group: audience.group });
+  /** A chosen audience stays chosen, so that the next post is not public by surprise. */
+  const emptyDraft = () => (group || answered ? {} : { group: audience.group, followersOf: audience.followersOf });
 
   function keep() {
     const { text, warning } = form.elements;
@@ -341,7 +350,7 @@ export function composer({ answered, group = answered?.group, done = () => {} } 
  * @param {Record<string, any>} [post] a refused post to change, which replaces the draft
  */
 export function write(post) {
-  const answered = post?.replyTo && { index: post.replyTo, author: post.replyToAuthor };
+  const answered = post?.replyTo && { index: post.replyTo, author: post.replyToAuthor, followersOf: post.followersOf };
   const group = post ? post.group : document.querySelector('main [data-writes-to]')?.dataset.writesTo;
   const stored = draftKeys(answered, group);
   const here = answered ? null : document.querySelector(`main [data-composer="${group ?? ''}"]`);

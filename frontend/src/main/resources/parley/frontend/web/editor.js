@@ -7,7 +7,7 @@ import { postForm } from './composer.js';
 import { administers } from './community.js';
 import { h, say, sure } from './dom.js';
 import { learnEdit } from './edits.js';
-import { groupAudience } from './group/labels.js';
+import { limitedAudience } from './group/audience.js';
 import { groupNamed, isManager } from './group/memberships.js';
 import { list, rich, t } from './i18n/translate.js';
 import { linksIn } from './links.js';
@@ -142,7 +142,7 @@ function editor(post, close) {
     attachments,
     mayBeEmpty: hasDocuments && !post.poll,
     notes: [...unchanged, notifies ? correction : mentions, problem],
-    footer: post.group ? h('small', {}, groupAudience(post.group)) : undefined,
+    footer: limitedAudience(post) && h('small', {}, limitedAudience(post)),
     buttons: h('button', { type: 'button', 'data-action': 'cancel', onclick: cancel }, t('Cancel')),
     onchange: () => mentions.draw(form.elements.text.value),
     submit: save,

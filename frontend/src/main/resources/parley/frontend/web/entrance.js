@@ -17,7 +17,7 @@ import { addressQuestion, invitationName, invitedGroups, joinForm } from './grou
 import { rich, t } from './i18n/translate.js';
 import { formerMemberForm } from './my-data/download.js';
 import { call, path, query } from './net.js';
-import { holdBack, unsent, unsentMessages } from './outbox.js';
+import { holdBack, isLimited, unsent, unsentMessages } from './outbox.js';
 import { isWeak } from './password/strength.js';
 import { me, renewing, setNewcomer, setSession, tell, token } from './session.js';
 import { signOnButton } from './sign-on/views.js';
@@ -109,9 +109,9 @@ export async function signOut(everywhere) {
     return;
   }
   if (
-    unsent().some(post => post.group) &&
+    unsent().some(isLimited) &&
     !(await sure(
-      t('You have unsent posts for groups'),
+      t('You have unsent posts'),
       t('Signing out deletes them, so that nobody finds them here.'),
       t('Sign out'),
     ))
@@ -119,7 +119,7 @@ export async function signOut(everywhere) {
     return;
   }
   if (
-    unsent().some(post => !post.group) &&
+    unsent().some(post => !isLimited(post)) &&
     !(await sure(
       t('You have unsent posts'),
       t('They stay in this browser, and will be sent when you sign in here again.'),

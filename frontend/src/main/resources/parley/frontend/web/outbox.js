@@ -5,7 +5,7 @@
  * whether the reader likes, boosts or bookmarks a post. Only the last wish counts, and replaces earlier ones.
  *
  * A message is kept like a post, but it is private: it leaves the browser when its author signs out. So does a post for a
- * group.
+ * group or for followers.
  *
  * A tab sends its own posts, in order. If a tab is gone, another one sends the rest:
  *
@@ -25,12 +25,15 @@ const SETTLED_MS = 2_000;
 const FORGOTTEN_MS = 60_000; // after this time, the cluster may have forgotten our key, because it has seen too many others
 const TAB = newKey();
 
-const namesPrivateEntry = key => key.includes(' outbox ') || key.includes(' group-post ');
+const namesPrivateEntry = key => / (outbox|group-post|followers-post) /.test(key);
+
+/** Returns whether a post is for a group or for followers. */
+export const isLimited = post => Boolean(post.group || post.followersOf);
 
 /**
  * All entries, by the name under which they are stored. Posts are `outbox.KEY`, wishes are `wish.USER REACTION INDEX`,
- * messages are `private.USER outbox KEY`, and posts for groups are `private.USER group-post KEY`. A tab of an older
- * release publishes what it takes for a post, so each new kind of entry needs a name that such a tab ignores.
+ * messages are `private.USER outbox KEY`, and limited posts are `private.USER group-post KEY` or `… followers-post KEY`.
+ * A tab of an older release publishes what it takes for a post, so each new kind of entry needs a name that it ignores.
  */
 const entries = new Map(
   [...keys('outbox.'), ...keys('wish.'), ...keys(PRIVATE).filter(namesPrivateEntry)]
@@ -87,11 +90,12 @@ export function holdBack(author, problem) {
  * Sends a post now, or as soon as a host can be reached.
  *
  * @param post the fields of a CreatePostRequest. Only the page needs `replyToAuthor`, and the rest of each file.
- *     With `group`, only that group gets it
+ *     With `group`, only that group gets it, and with `followersOf` only that user's followers
  */
 export function send(post) {
   const key = newKey();
-  enqueue({ ...post, request: requestOf(post), key, name: post.group ? privateKey(`group-post ${key}`) : undefined });
+  const name = isLimited(post) ? privateKey(`${post.group ? 'group' : 'followers'}-post ${key}`) : undefined;
+  enqueue({ ...post, request: requestOf(post), key, name });
 }
 
 function enqueue(entry) {
@@ -116,7 +120,7 @@ function enqueue(entry) {
 }
 
 /** Returns a post without the parts that only the page needs. The host refuses fields that it does not know. */
-export const requestOf = ({ replyToAuthor, group, pictures, documents, ...fields }) => ({
+export const requestOf = ({ replyToAuthor, group, followersOf, pictures, documents, ...fields }) => ({
   ...fields,
   pictures: pictures?.map(({ id, description }) => ({ id, description })),
   documents: documents?.map(({ id, name }) => ({ id, name })),
@@ -162,7 +166,8 @@ async function sendPost(entry) {
   }
   keep(entry, { attempts: entry.attempts + 1 });
   const request = { ...(entry.request ?? olderRequestOf(entry)), authorTime: new Date(entry.time).toISOString() };
-  const post = await call('POST', address, {
+  const target = entry.followersOf ? path`/v1/users/${entry.author}/followers-posts` : address;
+  const post = await call('POST', target, {
     body: entry.group ? { post: { ...request, author: entry.author } } : request,
     key: entry.key,
     isWanted,

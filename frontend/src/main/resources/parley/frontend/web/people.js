@@ -1,7 +1,7 @@
 /** Shows people: avatar, display name, username, and a button to follow them. */
 import { initialsOf, toneOf } from './avatar/letters.js';
 import { community, isClosed } from './community.js';
-import { ask, h, icon, say, soon } from './dom.js';
+import { ask, h, icon, say, soon, sure } from './dom.js';
 import { Feed } from './feed.js';
 import { groupNamed } from './group/memberships.js';
 import { rich, t } from './i18n/translate.js';
@@ -185,19 +185,31 @@ export const nameLabel = name =>
 export const userLink = name => h('a', { href: `/@${name}`, class: 'user' }, nameLabel(name));
 
 /**
- * People whom the reader has followed or unfollowed since the page was loaded. Lists that were loaded earlier have the
- * old state.
+ * The `data-following` (true, false or requested) of people whose button the reader has used since the page was loaded.
+ * Lists that were loaded earlier have the old state.
  */
 const changed = new Map();
 
+const followState = user => (user.requestedByViewer ? 'requested' : String(Boolean(user.followedByViewer)));
+
+/** Stores the follows in users that were just loaded, because their owners may have approved or removed the reader. */
+export function learnFollows(users = []) {
+  users.filter(user => changed.has(user.name)).forEach(user => changed.set(user.name, followState(user)));
+}
+
 function drawFollow(button) {
   const name = button.dataset.follow;
-  const following = changed.get(name) ?? button.dataset.following === 'true';
-  button.dataset.following = following;
-  button.className = following ? 'follow' : 'follow primary';
-  button.textContent = following ? t('button|Following') : t('Follow');
+  const state = changed.get(name) ?? button.dataset.following;
   const values = { name: displayName(name) };
-  button.setAttribute('aria-label', following ? t('Following {name}, unfollow', values) : t('Follow {name}', values));
+  const [text, label] = {
+    true: [t('button|Following'), t('Following {name}, unfollow', values)],
+    false: [t('Follow'), t('Follow {name}', values)],
+    requested: [t('button|Requested'), t('Requested to follow {name}, withdraw', values)],
+  }[state];
+  button.dataset.following = state;
+  button.className = state === 'false' ? 'follow primary' : 'follow';
+  button.textContent = text;
+  button.setAttribute('aria-label', label);
 }
 
 /** Updates the names, avatars and buttons in a part of the page. */
@@ -209,17 +221,42 @@ export function drawPeople(root) {
   root.querySelectorAll('[data-person]').forEach(element => element.draw());
 }
 
-async function toggleFollow({ currentTarget: button }) {
-  const name = button.dataset.follow;
-  const following = button.dataset.following !== 'true';
+/** Follows a person, or asks to if the account is locked. Returns whether the follow waits for approval. */
+async function follow(name) {
+  const address = path`/v1/users/${me()}/followees/${name}`;
+  // Older hosts refuse the parameter. Once an account is locked, there are none.
+  const { requested } = await call('PUT', address).catch(error =>
+    error.reason === 'ACCOUNT_LOCKED' ? call('PUT', `${address}?allowRequest=true`) : Promise.reject(error),
+  );
+  return requested;
+}
+
+const confirmUnfollow = name =>
+  sure(
+    t('Unfollow {name}?', { name: displayName(name) }),
+    t('To follow again, you’ll need their approval.'),
+    t('Unfollow'),
+  );
+
+async function toggleFollow(button, { name, locked }) {
+  const before = button.dataset.following;
+  if (before === 'true' && locked && !(await confirmUnfollow(name))) {
+    return;
+  }
+  const user = nameLabel(name);
   button.disabled = true;
   try {
-    await call(following ? 'PUT' : 'DELETE', path`/v1/users/${me()}/followees/${name}`);
-    changed.set(name, following);
+    if (before === 'false') {
+      const requested = await follow(name);
+      changed.set(name, requested ? 'requested' : 'true');
+      say(requested ? rich('You asked to follow {user}', { user }) : rich('You’re following {user}', { user }));
+    } else {
+      await call('DELETE', path`/v1/users/${me()}/followees/${name}`);
+      changed.set(name, 'false');
+      say(before === 'true' ? rich('You unfollowed {user}', { user }) : t('You withdrew your request.'));
+    }
     drawPeople(document);
     tell('home');
-    const user = nameLabel(name);
-    say(following ? rich('You’re following {user}', { user }) : rich('You unfollowed {user}', { user }));
   } catch (error) {
     say(error.message);
   } finally {
@@ -234,8 +271,8 @@ export function followButton(user) {
   }
   const button = h('button', {
     'data-follow': user.name,
-    'data-following': String(Boolean(user.followedByViewer)),
-    onclick: toggleFollow,
+    'data-following': followState(user),
+    onclick: () => toggleFollow(button, user),
   });
   drawFollow(button);
   return button;
@@ -363,7 +400,9 @@ export function peopleFeed(label, address, nothing, parameters, render = personR
     load: async ({ token }) => {
       const page = query({ ...parameters, pageSize: 50, pageToken: token });
       const { users = [], nextPageToken } = await call('GET', address + page, { patience: Infinity });
-      return { items: await seen(users), next: nextPageToken };
+      const items = await seen(users);
+      learnFollows(items);
+      return { items, next: nextPageToken };
     },
   });
   feed.start();

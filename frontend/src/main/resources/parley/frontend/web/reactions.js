@@ -144,7 +144,7 @@ export function reactionsTo(post, reply) {
     { class: 'reactions', 'data-reactions': post.index },
     button('reply', t('verb|Reply'), 'r', reply, { 'aria-expanded': 'false' }),
     Object.entries(REACTIONS)
-      .filter(([reaction]) => !(post.group && reaction === 'boost'))
+      .filter(([reaction]) => !((post.group || post.followersOf) && reaction === 'boost'))
       .map(([reaction, { label, key }]) => button(reaction, label, key, toggle)),
   );
   draw(row);

@@ -18,6 +18,7 @@ import {
   followButton,
   followerCount,
   handle,
+  learnFollows,
   meet,
   muteButton,
   nameLabel,
@@ -28,6 +29,7 @@ import { fieldList, headerPicture } from './profile/details.js';
 import { relationshipControls } from './personal/controls.js';
 import { withPins } from './pin/list.js';
 import { contentOf, meetPosts, postElement, postsFrom, refreshNumbers, whileSeen } from './post/post.js';
+import { followerRow, lockMark, requestsLink } from './protected/followers.js';
 import { hear, me, tell } from './session.js';
 import { mayPostToEveryone } from './staff/rights.js';
 import { dayOf } from './text.js';
@@ -57,7 +59,7 @@ export function pollingFeed(address, label, nothing, more = {}, group = undefine
   const posted = ({ detail }) =>
     (detail.group ? detail.group === group : ['/v1/posts', path`/v1/users/${detail.author}/posts`].includes(address)) &&
     !(more.withoutReplies && Number(detail.replyTo)) &&
-    !(context === 'PUBLIC' && (detail.unlisted || !mayPostToEveryone())) &&
+    !(context === 'PUBLIC' && (detail.unlisted || detail.followersOf || !mayPostToEveryone())) &&
     feed.add([detail]);
   const removed = ({ detail }) => feed.remove(detail.author, detail.index);
   const poll = inTurn(async () => {
@@ -187,6 +189,8 @@ const LISTS = {
       t('Followers of {name}', { name: displayName(name) }),
       path`/v1/users/${name}/followers`,
       rich('{user} has no followers yet.', { user: nameLabel(name) }),
+      {},
+      name === me() ? followerRow : personRow,
     ),
   likes: name =>
     tokenFeed(
@@ -236,6 +240,7 @@ export async function userView({ name: written, show, place }) {
   const user = await call('GET', path`/v1/users/${written}` + query({ viewer: me() }));
   const { name } = user;
   meet([user]);
+  learnFollows([user]);
   const mine = name === me();
   const here = `/@${name}`;
   const link = (label, value) =>
@@ -281,6 +286,7 @@ export async function userView({ name: written, show, place }) {
           user.followsViewer && h('span', { class: 'tag' }, t('follows you')),
           ' ',
           user.standing !== 'ADMINISTRATOR' && standingTag(user),
+          lockMark(user),
         ),
         mine
           ? h(
@@ -297,6 +303,7 @@ export async function userView({ name: written, show, place }) {
           { class: 'figures-line' },
           link(t('{count, plural, one {# following} other {# following}}', { count: user.followeeCount }), 'following'),
           link(followerCount(user), 'followers'),
+          mine && requestsLink(user),
           me() && !mine && personActions(user),
         ),
         h(

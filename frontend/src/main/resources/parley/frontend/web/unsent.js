@@ -1,11 +1,11 @@
 /** Shows the posts that the cluster does not have yet. */
 import { write } from './composer.js';
 import { h } from './dom.js';
-import { groupMark } from './group/labels.js';
 import { t } from './i18n/translate.js';
 import { isCut } from './net.js';
 import { discard, unsent } from './outbox.js';
 import { avatar, nameLink } from './people.js';
+import { audienceMark } from './post/labels.js';
 import { contentOf } from './post/post.js';
 
 /**
@@ -40,7 +40,7 @@ function unsentPost(entry) {
       ),
     ),
     contentOf(entry),
-    groupMark(entry.group),
+    audienceMark(entry),
     entry.state === 'refused' &&
       h(
         'p',

@@ -426,6 +426,7 @@ final class TimelineQueries {
     }
     reply
         .setLinkUsedUp(invitations.isUsedUp(link))
+        .setCallerIsLocked(community.locks().isLocked(request.getCaller()))
         .setCallerIsStaff(community.isStaff(request.getCaller()));
     Phones phones = community.phones();
     phones.key().ifPresent(key -> reply.getPushKeyBuilder().setPublicKey(key.publicKey()));

@@ -115,6 +115,7 @@ public record CommunityMethods(FrontendServices services, PushKeys pushKeys) {
                 services.knows(EntryCodec.SIGN_ON_FORMAT)
                     ? services.thisHost().signOnProvider()
                     : "")
+            .setLocked(view.readerIsLocked())
             .setSendsEmail(services.sendsMail())
             .setInvitationMistyped(
                 !code.isEmpty() && view.ofLink().isEmpty() && InvitationCode.looksMistyped(code))

@@ -1,19 +1,37 @@
 /** The part of the composer that chooses and shows who will read a post. */
 import { administers, audience, community } from '../community.js';
 import { choice, h, say } from '../dom.js';
-import { t } from '../i18n/translate.js';
+import { rich, t } from '../i18n/translate.js';
 import { hasGroups } from '../net.js';
+import { nameLabel } from '../people.js';
 import { privateKey, rememberOwn } from '../private.js';
+import { me } from '../session.js';
 import { mayPostToEveryone } from '../staff/rights.js';
 import { recall } from '../storage.js';
 import { fullName, groupAudience } from './labels.js';
 import { groupNamed, isManager, mayPost, myGroups } from './memberships.js';
 
-/** The picker's value until the writer has chosen. No group has this name. */
-const UNDECIDED = '?';
+/** @typedef {{group?: string, followersOf?: string, announce?: boolean}} Chosen */
 
-/** Stores that the writer last chose everybody. A chosen group is stored in the draft. */
+/** The picker's values that are no group. No group has these names. */
+const UNDECIDED = '?';
+const FOLLOWERS = '*';
+
+/** Stores that the writer last chose everybody. Any other choice is stored in the draft. */
 const everybodyKey = () => privateKey('posts-to-everybody');
+
+/** The value under that key for a locked account. Locking asks again, because people expect it to hide their posts. */
+const WHILE_LOCKED = 'locked';
+
+/** Returns the sentence that says who reads a post, unless everybody does. @param {Chosen} post */
+export function limitedAudience({ group, followersOf }) {
+  if (!followersOf) {
+    return group ? groupAudience(group) : undefined;
+  }
+  return followersOf === me()
+    ? [t('Only your followers can read this.')]
+    : rich('Only {user} and their followers can read this.', { user: nameLabel(followersOf) });
+}
 
 /** Returns the words for the whole community. An open community has no count, and older hosts send none. */
 function everybody() {
@@ -27,14 +45,15 @@ function everybody() {
 }
 
 /**
- * A member of groups chooses an audience before the first post, and the browser remembers the choice.
+ * A writer with groups or a locked account chooses an audience before the first post, and the browser remembers it.
  *
- * Only the writer changes the audience. A chosen group stays chosen even if the writer is removed from it, so that the
- * cluster refuses the post instead of publishing it.
+ * Only the writer changes the audience. It stays chosen even if the writer leaves the group or unlocks the account, so
+ * that the cluster refuses the post instead of publishing it.
  */
 export class Audience {
   #isFixed;
   #isReply;
+  /** @type {boolean | string} */
   #choseEverybody = false;
   #select = h('select', { name: 'group', oninput: () => this.#choose(this.#select.value) });
   #announceText = h('span');
@@ -47,8 +66,10 @@ export class Audience {
   /**
    * @param {string | undefined} group if absent, the writer chooses, except for a reply
    * @param {boolean} isReply
+   * @param {string} [followersOf] the owner of the followers-only thread that gets the reply
    */
-  constructor(group, isReply) {
+  constructor(group, isReply, followersOf) {
+    this.followersOf = followersOf || undefined;
     this.group = group || undefined;
     this.#isFixed = Boolean(group) || isReply;
     this.#isReply = isReply;
@@ -56,16 +77,18 @@ export class Audience {
     this.line.draw = () => this.#draw();
   }
 
-  /** @returns {{group?: string, announce?: boolean}} */
+  /** @returns {Chosen} */
   get chosen() {
-    return { group: this.group, announce: (this.#mayAnnounce() && this.announceBox.firstChild.checked) || undefined };
+    const announce = (this.#mayAnnounce() && this.announceBox.firstChild.checked) || undefined;
+    return { group: this.group, followersOf: this.followersOf, announce };
   }
 
-  /** @param {{group?: string, announce?: boolean}} draft */
-  show({ group, announce }) {
+  /** @param {Chosen} draft */
+  show({ group, followersOf, announce }) {
     if (!this.#isFixed) {
       this.group = group || undefined;
-      this.#choseEverybody = Boolean(recall(everybodyKey()));
+      this.followersOf = followersOf;
+      this.#choseEverybody = recall(everybodyKey()) ?? false;
     }
     this.announceBox.firstChild.checked = Boolean(announce);
     this.#draw();
@@ -82,22 +105,24 @@ export class Audience {
     return this.#isDecided();
   }
 
-  /** @param {string} group empty for everybody */
-  #choose(group) {
-    this.group = group || undefined;
-    this.#choseEverybody = !group;
-    rememberOwn(everybodyKey(), !group || null);
+  /** @param {string} value of the picker: empty for everybody */
+  #choose(value) {
+    this.group = (value !== FOLLOWERS && value) || undefined;
+    this.followersOf = value === FOLLOWERS ? me() : undefined;
+    this.#choseEverybody = !value && (community.locked ? WHILE_LOCKED : true);
+    rememberOwn(everybodyKey(), this.#choseEverybody || null);
     this.announceBox.firstChild.checked = false;
     this.#draw();
   }
 
   #isDecided() {
-    return this.#isFixed || Boolean(this.group) || (mayPostToEveryone() && (this.#choseEverybody || !hasGroups));
+    const toEverybody = community.locked ? this.#choseEverybody === WHILE_LOCKED : this.#choseEverybody || !hasGroups;
+    return this.#isFixed || Boolean(this.group || this.followersOf || (mayPostToEveryone() && toEverybody));
   }
 
   #sentence() {
     if (this.#isDecided()) {
-      return this.group ? groupAudience(this.group) : everybody().sentence;
+      return limitedAudience(this) ?? everybody().sentence;
     }
     return [
       mayPostToEveryone()
@@ -107,7 +132,11 @@ export class Audience {
   }
 
   #mayAnnounce() {
-    return !this.#isReply && this.#isDecided() && (this.group ? isManager(groupNamed(this.group)) : administers());
+    return (
+      !this.#isReply &&
+      this.#isDecided() &&
+      (this.group ? isManager(groupNamed(this.group)) : administers() && !this.followersOf)
+    );
   }
 
   #draw() {
@@ -126,16 +155,18 @@ export class Audience {
 
     const writable = myGroups().filter(mayPost);
     const names = this.#isFixed ? [] : [...new Set([...writable.map(each => each.name), group])].filter(Boolean);
+    const offersFollowers = this.followersOf || (community.locked && mayPostToEveryone());
     const options = [
       h('option', { value: UNDECIDED, disabled: true }, t('Choose…')),
       ...names.map(name => h('option', { value: name, translate: 'no' }, fullName(groupNamed(name)))),
+      ...(offersFollowers ? [h('option', { value: FOLLOWERS }, t('My followers'))] : []),
       ...(mayPostToEveryone() ? [h('option', { value: '' }, everybody().option)] : []),
     ];
     // Replacing the options would close an open list.
     if (this.#select.textContent !== options.map(option => option.textContent).join('')) {
       this.#select.replaceChildren(...options);
     }
-    this.#select.value = this.#isDecided() ? group : UNDECIDED;
-    this.picker.hidden = this.#isFixed || !(names.length || (hasGroups && mayPostToEveryone()));
+    this.#select.value = this.followersOf ? FOLLOWERS : this.#isDecided() ? group : UNDECIDED;
+    this.picker.hidden = this.#isFixed || !(names.length || offersFollowers || (hasGroups && mayPostToEveryone()));
   }
 }

@@ -12,7 +12,7 @@ const KINDS = [
   { name: 'posts', label: t('New posts that you asked to be told about'), on: ['status'] },
   { name: 'polls', label: t('Polls that have ended'), on: ['poll'] },
   { name: 'reactions', label: t('Likes and boosts'), on: ['favourite', 'reblog'] },
-  { name: 'follows', label: t('New followers'), on: ['follow'] },
+  { name: 'follows', label: t('New followers'), on: ['follow', 'follow_request'] },
   {
     name: 'joins',
     label: t('People who join your groups with a link'),

@@ -72,6 +72,7 @@ const GROUPED = {
  * @type {Record<string, (count: number, group: string) => Words>}
  */
 const ARRIVALS = {
+  FOLLOW_REQUEST: count => rich('{count, plural, one {# follow request} other {# follow requests}}', { count }),
   WAITS: count => rich('{count, plural, one {# person asked to join} other {# people asked to join}}', { count }),
   GROUP_REQUEST: (count, group) =>
     rich('{count, plural, one {# person asked to join {group}} other {# people asked to join {group}}}', {
@@ -83,11 +84,16 @@ const ARRIVALS = {
 };
 
 /**
- * The kinds that come from the community. Each returns its icon, the address that it opens, and its words.
+ * The kinds that are one link. Each returns its icon, the address that it opens, and its words.
  *
  * @type {Record<string, (notification: Notice) => [string, string, Words | string]>}
  */
 const OFFICIAL = {
+  FOLLOW_REQUEST: ({ user }) => [
+    'lock',
+    '/follow-requests',
+    rich('{name} asked to follow you', { name: nameLabel(user) }),
+  ],
   WAITS: ({ user }) => ['you', '/community?show=decide', rich('{user} asked to join', { user: nameLabel(user) })],
   REPORTED: ({ user, about }) => [
     'report',

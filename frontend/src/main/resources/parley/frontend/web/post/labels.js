@@ -19,6 +19,10 @@ export function byline(post) {
   return h('header', { class: 'byline' }, nameLink(post.author, { group: post.group }), when);
 }
 
+/** Creates the mark of a post that not everybody reads. @param {Record<string, any>} post */
+export const audienceMark = ({ group, followersOf }) =>
+  followersOf ? h('span', { class: 'lock-mark' }, icon('lock'), t('Followers only')) : groupMark(group);
+
 /** Creates a link to the post that this one answers. @param {Post} post */
 function answeredLink({ replyTo, replyToAuthor }) {
   const words = !replyToAuthor
@@ -41,7 +45,7 @@ export function labels(post, edited, inThread) {
     'div',
     { class: 'labels' },
     post.announcement && h('span', { class: 'announced' }, icon('announce'), t('Announcement')),
-    groupMark(post.group),
+    audienceMark(post),
     Number(post.replyTo) > 0 && !inThread && answeredLink(post),
     post.unlisted && h('span', { class: 'tag', title }, t('unlisted')),
     edited,

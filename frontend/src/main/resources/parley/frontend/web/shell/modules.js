@@ -16,6 +16,7 @@ const MODULES = {
   directory: () => import('../group/directory.js'),
   document: () => import('../document/view.js'),
   entrance: () => import('../entrance.js'),
+  followers: () => import('../protected/followers.js'),
   group: () => import('../group/view.js'),
   home: () => import('../home.js'),
   lists: () => import('../user-lists/views.js'),

@@ -91,6 +91,8 @@ export function routeOf(url, { place, go, onwaiting }) {
       return ['announcements', module => module.announcementsView()];
     case '/notifications':
       return me() ? ['notifications', module => module.notificationsView(parameters)] : login;
+    case '/follow-requests':
+      return me() ? ['followers', module => module.requestsView()] : login;
     case '/lists':
       return me() ? ['lists', module => module.listsView()] : login;
     case '/scheduled':
