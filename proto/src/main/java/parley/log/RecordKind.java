@@ -55,7 +55,7 @@ public enum RecordKind {
   /** The last message of a hidden conversation, as an Int64Value, by the conversation's id. */
   HIDDEN_TALK(24, 2_000, 20, Readers.OWNER, EntryCodec.PROTECTED_FORMAT),
   /** A post that waits for its time, by a hash of its request id. See {@link ScheduledPosts}. */
-  SCHEDULED_POST(21, 100, 16_384, Readers.OWNER, EntryCodec.PROTECTED_FORMAT);
+  SCHEDULED_POST(21, 50, 16_384, Readers.OWNER, EntryCodec.PROTECTED_FORMAT);
 
   /** Who may read the records of a kind. */
   public enum Readers {

@@ -259,7 +259,7 @@ class ScheduledPostsTest {
     assertRefused(ErrorReason.POST_NOT_FOUND, () -> schedule("reply", 1, "reply_to: 1", ""));
     assertRefused(
         ErrorReason.NOT_GROUP_MANAGER, () -> schedule("hear", 1, "announce: true", CLASS));
-    IntStream.range(0, 100).forEach(i -> schedule("post " + i, 1));
+    IntStream.range(0, 50).forEach(i -> schedule("post " + i, 1));
     assertRefused(ErrorReason.LIMIT_REACHED, () -> schedule("more", 1));
   }
 
