@@ -112,7 +112,8 @@ final class ScheduleEndpoints {
           .build();
     } catch (DateTimeParseException e) {
       throw AppErrors.impossible(
-          "The time in scheduled_at must look like 2030-01-31T08:00:00Z, not " + ApiError.quote(text));
+          "The time in scheduled_at must look like 2030-01-31T08:00:00Z, not "
+              + ApiError.quote(text));
     }
   }
 

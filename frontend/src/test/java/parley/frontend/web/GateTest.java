@@ -318,7 +318,15 @@ class GateTest {
       401 401 403 404 404 DELETE /api/v1/lists/{id}/accounts
       401 401 403 404 404 GET /api/v1/timelines/list/{id}
       401 401 403 404 404 GET /api/v1/streaming/list ?list=1
-      200 200 200 200 200 GET /api/v1/scheduled_statuses
+      401 401 403 200 200 GET /api/v1/scheduled_statuses
+      401 401 403 404 404 GET /api/v1/scheduled_statuses/{id}
+      401 401 403 404 404 PUT /api/v1/scheduled_statuses/{id}
+      401 401 403 404 404 DELETE /api/v1/scheduled_statuses/{id}
+      400 401 403 400 400 POST /v1/scheduled
+      401 401 403 200 200 GET /v1/users/{user}/scheduled
+      400 401 403 400 400 PATCH /v1/users/{user}/scheduled/{id}
+      401 401 403 404 404 DELETE /v1/users/{user}/scheduled/{id}
+      200 200 200 200 200 GET /scheduled
       200 200 200 200 200 GET /api/v1/trends/links
       200 200 200 200 200 GET /api/v1/trends/statuses
       200 200 200 200 200 GET /api/v1/trends/tags
