@@ -327,6 +327,7 @@ class GateTest {
       400 401 403 400 400 PATCH /v1/users/{user}/scheduled/{id}
       401 401 403 404 404 DELETE /v1/users/{user}/scheduled/{id}
       200 200 200 200 200 GET /scheduled
+      200 200 200 200 200 GET /follow-requests
       200 200 200 200 200 GET /api/v1/trends/links
       200 200 200 200 200 GET /api/v1/trends/statuses
       200 200 200 200 200 GET /api/v1/trends/tags
