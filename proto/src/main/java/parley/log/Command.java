@@ -1399,8 +1399,13 @@ public sealed interface Command {
     }
   }
 
-  /** Deletes a record. */
-  record Drop(String owner, int kind, long key, long replaces) implements RecordWrite {
+  /**
+   * Deletes a record.
+   *
+   * @param keepsPictures for a scheduled post: as in {@link RemovePost}
+   */
+  record Drop(String owner, int kind, long key, long replaces, boolean keepsPictures)
+      implements RecordWrite {
     @Override
     public <R> R passTo(Cases<R> cases) {
       return cases.of(this);

@@ -145,6 +145,6 @@ public enum RecordKind {
    * @param replaces see {@link Command.RecordWrite#replaces}
    */
   public Command.Drop drop(String owner, long key, long replaces) {
-    return new Command.Drop(owner, number, key, replaces);
+    return new Command.Drop(owner, number, key, replaces, false);
   }
 }

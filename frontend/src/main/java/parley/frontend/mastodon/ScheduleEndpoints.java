@@ -82,12 +82,14 @@ final class ScheduleEndpoints {
         entity(request, request.call(ParleyGrpc.getMoveScheduledPostMethod(), move.build())));
   }
 
+  /** Keeps the pictures, because apps edit a scheduled status by deleting and resending it. */
   static Response cancel(AppRequest request) {
     request.call(
         ParleyGrpc.getCancelScheduledPostMethod(),
         CancelScheduledPostRequest.newBuilder()
             .setUser(request.self())
             .setId(request.id())
+            .setKeepPictures(true)
             .build());
     return Response.json(Json.object());
   }

@@ -94,4 +94,17 @@ class ScheduledStatusesTest extends MastodonTest {
         .extracting(one -> fields(one, "type", "status.poll.expired"))
         .containsExactly("poll true");
   }
+
+  @Test
+  void anAppEditsAStatusWithAPictureByDeletingAndResendingIt() throws Exception {
+    String picture = Long.toString(cluster.store().addPicture("alice", "a bus"));
+    String id =
+        fields(json(alice, CREATE, "status", "tirp", "media_ids[]", picture, AT, NOON), "id");
+
+    json(alice, "DELETE " + LIST + "/" + id);
+    JsonElement edited = json(alice, CREATE, "status", "trip", "media_ids[]", picture, AT, NOON);
+
+    assertThat(fields(edited, "params.media_ids")).contains(picture);
+    assertThat(json(alice, "GET " + LIST).getAsJsonArray()).containsExactly(edited);
+  }
 }

@@ -482,7 +482,9 @@ final class CommandChanges implements Command.Cases<List<Change>> {
   @Override
   public List<Change> of(Command.Drop drop) {
     long dropped = community.records().indexOf(entry.group(), drop);
-    return ScheduledPosts.isWrite(drop) ? closed(dropped) : erased(dropped);
+    return ScheduledPosts.isWrite(drop) && !drop.keepsPictures()
+        ? closed(dropped)
+        : erased(dropped);
   }
 
   @Override

@@ -240,7 +240,11 @@ final class EntryHash implements Command.Cases<Long> {
 
   @Override
   public Long of(Command.Drop drop) {
-    return hash(of(43, drop.owner(), drop.kind()), drop.key(), drop.replaces(), 0);
+    return hash(
+        of(43, drop.owner(), drop.kind()),
+        drop.key(),
+        drop.replaces(),
+        drop.keepsPictures() ? 1 : 0);
   }
 
   @Override

@@ -155,6 +155,18 @@ class PictureKeeperTest {
     assertThat(isThere(DOG)).isFalse();
   }
 
+  @Test
+  void cancellingForARedraftKeepsThePicture() throws Exception {
+    folder.write(name(CAT), CAT);
+    commit(upload("ann", CAT));
+    long record = commit(scheduledWith(1, CAT));
+
+    commit(new Command.Drop("ann", RecordKind.SCHEDULED_POST.number(), 1, record, true));
+    replica.store();
+    pass(1);
+    assertThat(isThere(CAT)).isTrue();
+  }
+
   private static Command scheduledWith(long key, byte[] file) {
     ByteString more = More.NONE.withPictures(List.of(picture(file))).encode();
     return RecordKind.SCHEDULED_POST.put(

@@ -24,6 +24,7 @@ import parley.frontend.v1.steps.NamedUser;
 import parley.log.Command;
 import parley.log.Command.AddPicture;
 import parley.log.EntryCodec;
+import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostingKind;
 import parley.log.ScheduledPosts;
@@ -176,6 +177,20 @@ public final class UploadedPictures {
 
   private static Picture describe(Picture picture, ShownPicture wanted) {
     return wanted.hasDescription() ? picture.withAbout(wanted.getDescription()) : picture;
+  }
+
+  /**
+   * Returns the commands that keep a post's pictures for a redraft. Hosts remove pictures that
+   * nothing shows, unless they are added again first.
+   */
+  public static List<AddPicture> renewals(Command.Post post) {
+    More more = More.decode(post.more());
+    // A deletion keeps all files or none, and documents must go at once.
+    return more.documents().isEmpty()
+        ? more.pictures().stream()
+            .map(picture -> new AddPicture(post.author(), picture, picture.upload()))
+            .toList()
+        : List.of();
   }
 
   /** Reads a user's profile. It is empty if there is no such user. */

@@ -271,12 +271,8 @@ public record PostMethods(
             ? call.caller().administers() && !call.caller().mayActAs(post.author())
             : !call.caller().proves(post.author());
     List<Command> commands = new ArrayList<>();
-    // A removal keeps all files or none, and documents must go at once.
-    if (request.getKeepPictures() && !moderates && More.decode(post.more()).documents().isEmpty()) {
-      // Hosts remove pictures that nothing shows, unless they are added again first.
-      for (Picture picture : More.decode(post.more()).pictures()) {
-        commands.add(new Command.AddPicture(post.author(), picture, picture.upload()));
-      }
+    if (request.getKeepPictures() && !moderates) {
+      commands.addAll(UploadedPictures.renewals(post));
     }
     commands.add(
         Command.RemovePost.of(post, index, !commands.isEmpty(), services.logFormat().getAsInt()));

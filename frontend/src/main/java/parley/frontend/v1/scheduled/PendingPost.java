@@ -68,8 +68,8 @@ record PendingPost(String author, long key, long index, StoredPost value) {
     return RecordKind.SCHEDULED_POST.put(author, key, value.toByteString(), index);
   }
 
-  Command.Drop drop() {
-    return RecordKind.SCHEDULED_POST.drop(author, key, index);
+  Command.Drop drop(boolean keepsPictures) {
+    return new Command.Drop(author, RecordKind.SCHEDULED_POST.number(), key, index, keepsPictures);
   }
 
   /** Returns the post that consumes the record. Its poll starts at this cluster time. */

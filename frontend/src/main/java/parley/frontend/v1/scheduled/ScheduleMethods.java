@@ -134,7 +134,14 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
       if (!request.getGroup().isEmpty()) {
         throw new InvalidInput("group", "a post is for a group or for followers: choose one");
       }
-      return FollowersAudience.find(call, request.getPost());
+      GroupRef followers = FollowersAudience.find(call, request.getPost());
+      if (followers.thread() == 0
+          && call.profile(call.reader(), author.name(), "")
+              .filter(own -> own.lock().locked())
+              .isEmpty()) {
+        throw FollowersAudience.refusal(followers);
+      }
+      return followers;
     }
     boolean announces = request.getPost().getAnnounce();
     if (request.getGroup().isEmpty()) {
@@ -224,10 +231,16 @@ public record ScheduleMethods(PersonalRulesCache personal, PostSender sender) {
   private CancelScheduledPostResponse cancel(Call call, CancelScheduledPostRequest request) {
     NamedUser user = call.user("user", request.getUser());
     InputRules.checkIndex("id", request.getId());
-    PendingPost found;
+    Command.Drop drop;
     do {
-      found = find(call, user, request.getId());
-    } while (!maybeWrite(call, found.drop()));
+      PendingPost found = find(call, user, request.getId());
+      List<Command.AddPicture> renewals =
+          request.getKeepPictures()
+              ? UploadedPictures.renewals(found.post(found.dueMs()))
+              : List.of();
+      call.submitAll(renewals, 0);
+      drop = found.drop(!renewals.isEmpty());
+    } while (!maybeWrite(call, drop));
     return CancelScheduledPostResponse.getDefaultInstance();
   }
 

@@ -42,7 +42,7 @@ public final class FollowersAudience {
   }
 
   /** Returns the error for a sender whom the log has not admitted to this audience. */
-  static ApiError refusal(GroupRef audience) {
+  public static ApiError refusal(GroupRef audience) {
     return audience.thread() == 0
         ? new ApiError(
             ErrorReason.ACCOUNT_NOT_LOCKED,

@@ -10,6 +10,7 @@ import static parley.proto.v1.ParleyGrpc.getAddReportMethod;
 import static parley.proto.v1.ParleyGrpc.getCreateFollowersPostMethod;
 import static parley.proto.v1.ParleyGrpc.getCreatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getGetPostMethod;
+import static parley.proto.v1.ParleyGrpc.getListGroupPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getListHomeTimelineMethod;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getListPinnedPostsMethod;
@@ -312,5 +313,43 @@ class FollowersPostsTest {
     bea.call(getAddReportMethod(), report);
     cy.client().deletePost("ann", post);
     assertThat(profile(ann)).isEmpty();
+  }
+
+  @Test
+  void lateFollowerLearnsNothingOfAMentionInAnOlderThread() {
+    long old = post(ann, "old", "");
+    setLocked(false);
+    store.follow("cy", "ann");
+    cy.call(getUpdateRelationshipMethod(), "other: 'ann' notify: true");
+    String request = "with_post_alerts: true page_size: 1";
+    var before = cy.call(getListNotificationsMethod(), request);
+
+    reply(ann, "@cy again", reply(ann, "@cy hello", old));
+
+    assertThat(cy.call(getListNotificationsMethod(), request)).isEqualTo(before);
+    assertThat(search(cy, "query: 'hello'")).isEmpty();
+  }
+
+  @Test
+  void replyOutlastsItsThreadsOwnerUntilItsAuthorDeletesIt() {
+    long answer = reply(bea, "two", post(ann, "one", ""));
+    store.commit(new Command.RemoveUser("ann"));
+
+    assertThat(texts(bea.client().call(getListGroupPostsMethod(), "own: true").getPostsList()))
+        .containsExactly("two");
+    bea.client().deletePost("bea", answer);
+    assertThat(bea.client().call(getListGroupPostsMethod(), "own: true").getPostsList()).isEmpty();
+  }
+
+  @Test
+  void withdrawnRequestLeavesAnOpenStreamIntact() {
+    WatchStream open = cy.watch("");
+    store.commit(new Command.RequestFollow("cy", "ann", 0));
+    store.commit(new Command.Unfollow("cy", "ann"));
+    post(ann, "one", "");
+    approveCy();
+    post(ann, "two", "");
+
+    assertThat(events(open)).containsExactly("two");
   }
 }

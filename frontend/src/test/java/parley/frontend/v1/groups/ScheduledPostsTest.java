@@ -5,11 +5,14 @@ import static parley.frontend.fake.Simulation.advance;
 import static parley.frontend.fake.Simulation.runUntil;
 import static parley.frontend.v1.groups.Person.assertRefused;
 import static parley.proto.v1.ParleyGrpc.getCancelScheduledPostMethod;
+import static parley.proto.v1.ParleyGrpc.getCreateFollowersPostMethod;
 import static parley.proto.v1.ParleyGrpc.getDeletePictureMethod;
+import static parley.proto.v1.ParleyGrpc.getListGroupPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getListNotificationsMethod;
 import static parley.proto.v1.ParleyGrpc.getListScheduledPostsMethod;
 import static parley.proto.v1.ParleyGrpc.getMoveScheduledPostMethod;
 import static parley.proto.v1.ParleyGrpc.getSchedulePostMethod;
+import static parley.proto.v1.ParleyGrpc.getUpdatePostMethod;
 import static parley.proto.v1.ParleyGrpc.getVoteMethod;
 
 import java.time.Duration;
@@ -259,6 +262,8 @@ class ScheduledPostsTest {
     assertRefused(ErrorReason.POST_NOT_FOUND, () -> schedule("reply", 1, "reply_to: 1", ""));
     assertRefused(
         ErrorReason.NOT_GROUP_MANAGER, () -> schedule("hear", 1, "announce: true", CLASS));
+    assertRefused(
+        ErrorReason.ACCOUNT_NOT_LOCKED, () -> schedule("hi", 1, "", "followers_only: true"));
     IntStream.range(0, 50).forEach(i -> schedule("post " + i, 1));
     assertRefused(ErrorReason.LIMIT_REACHED, () -> schedule("more", 1));
   }
@@ -294,5 +299,43 @@ class ScheduledPostsTest {
                     .containsExactly(poll));
     assertThat(notices(bob, Kind.POLL_CLOSED)).isEmpty();
     assertThat(notices(former, Kind.POLL_CLOSED)).isEmpty();
+  }
+
+  @Test
+  void repliesToADeletedOwnersThreadFailWithoutBlockingLaterPosts() {
+    store.follow("ann", "bob");
+    store.commit(new Command.SetLocked("bob", true));
+    long thread =
+        bob.call(getCreateFollowersPostMethod(), "author: ME text: 'hi' request_id: 'hi'")
+            .getIndex();
+    schedule("in time", 1, POLL + " reply_to: " + thread, "followers_only: true");
+    schedule("too late", 2, "reply_to: " + thread, "followers_only: true");
+    schedule("public", 3);
+    pass(1);
+    assertThat(notices(bob, Kind.REPLY))
+        .extracting(one -> one.getPost().getFollowersOf())
+        .containsExactly("bob");
+
+    store.commit(new Command.RemoveUser("bob"));
+    pass(3);
+    assertFailed(Failure.NOT_ALLOWED);
+    assertThat(store.posts("ann")).contains("public").doesNotContain("too late");
+    assertThat(notices(ann, Kind.POLL_CLOSED)).isEmpty();
+    store.holdCommits();
+    pass(4);
+    assertThat(store.waiting()).as("commands that the timer repeats").isZero();
+  }
+
+  @Test
+  void aScheduledAnnouncementCanBeCorrected() {
+    bob.call(
+        getSchedulePostMethod(),
+        "post { author: ME text: 'Monday' request_id: 'a' announce: true } " + CLASS + at(1));
+    pass(1);
+    Post post = ann.inClass(getListGroupPostsMethod(), "").getPosts(0);
+    bob.call(getUpdatePostMethod(), "author: ME text: 'Tuesday' index: " + post.getIndex());
+
+    assertThat(post.getAnnouncement()).isTrue();
+    assertThat(ann.texts("")).containsExactly("Tuesday");
   }
 }
