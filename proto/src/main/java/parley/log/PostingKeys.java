@@ -14,7 +14,7 @@ public final class PostingKeys {
    * Raise this when the keys of stored entries change. Replicas then build their posting index
    * again.
    */
-  public static final int VERSION = 3;
+  public static final int VERSION = 4;
 
   private static final long[] NONE = {};
   private static final int NOBODY = -1;
