@@ -127,6 +127,7 @@ class ProtectedAccountIT {
     anna.write("Morgen geht es los.").tap("dialog [data-action=schedule]");
     anna.has("[name=publishTime]").check("schedule").confirm();
     anna.open("/scheduled").says("[data-scheduled]", "Followers only").check("scheduled");
+    anna.lacks("[data-scheduled] .problem");
     anna.act("move-scheduled")
         .until("phone.select(...arguments)", "[name=publishTime]", "2020-01-01T08:00");
     anna.act("confirm").has("dialog .problem:not(:empty)").checkDialog("move-scheduled");

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import parley.frontend.i18n.Text;
 import parley.frontend.web.Response;
 import parley.proto.v1.ListNotificationsRequest;
 import parley.proto.v1.ListNotificationsResponse;
@@ -40,6 +41,7 @@ final class NotificationEndpoints {
           Notification.Kind.MESSAGE,
           Notification.Kind.LIKED,
           Notification.Kind.POLL_CLOSED,
+          Notification.Kind.SCHEDULE_FAILED,
           Notification.Kind.BOOSTED,
           Notification.Kind.FOLLOWED,
           Notification.Kind.FOLLOW_REQUEST,
@@ -155,7 +157,9 @@ final class NotificationEndpoints {
             .setUser(request.self())
             .setPageSize(limit)
             .setRange(range)
-            .setWithTimedEvents(kinds.contains(Notification.Kind.POLL_CLOSED))
+            .setWithTimedEvents(
+                kinds.contains(Notification.Kind.POLL_CLOSED)
+                    || kinds.contains(Notification.Kind.SCHEDULE_FAILED))
             .setWithPostAlerts(kinds.contains(Notification.Kind.POSTED))
             .addAllKinds(kinds);
     return MessageEndpoints.withThemIfAllowed(
@@ -192,7 +196,27 @@ final class NotificationEndpoints {
         .namingAsync(Stream.concat(users, Entities.names(posts)))
         .thenCombine(
             reports,
-            (entities, byIndex) -> new NotificationEntities(entities).notifications(all, byIndex));
+            (entities, byIndex) ->
+                new NotificationEntities(entities)
+                    .notifications(
+                        Lists.transform(all, each -> explained(request, each)), byIndex));
+  }
+
+  /**
+   * Mastodon has no notification for a failed post, so apps get a direct status from its author.
+   */
+  private static Notification explained(AppRequest request, Notification notification) {
+    if (notification.getKind() != Notification.Kind.SCHEDULE_FAILED) {
+      return notification;
+    }
+    return notification.toBuilder()
+        .setMessage(
+            TalkMessage.newBuilder()
+                .setIndex(notification.getIndex())
+                .setAuthor(notification.getUser())
+                .setCreateTime(notification.getTime())
+                .setText(Text.of("A scheduled post was not published").in(request.language())))
+        .build();
   }
 
   /**

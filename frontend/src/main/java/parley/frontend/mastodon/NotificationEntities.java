@@ -102,7 +102,7 @@ record NotificationEntities(Entities entities) {
   /** Returns Mastodon's name for a kind of notifications. */
   static String type(Notification.Kind kind) {
     return switch (kind) {
-      case REPLY, MENTION, MESSAGE -> "mention";
+      case REPLY, MENTION, MESSAGE, SCHEDULE_FAILED -> "mention";
       case LIKED -> "favourite";
       case BOOSTED -> "reblog";
       case POSTED -> "status";
@@ -111,13 +111,7 @@ record NotificationEntities(Entities entities) {
       case WAITS -> "admin.sign_up";
       case REPORTED -> "admin.report";
       case POLL_CLOSED -> "poll";
-      case MODERATED,
-          SCHEDULE_FAILED,
-          REPORT_CLOSED,
-          GROUP_REQUEST,
-          GROUP_JOINED,
-          KIND_UNSPECIFIED,
-          UNRECOGNIZED ->
+      case MODERATED, REPORT_CLOSED, GROUP_REQUEST, GROUP_JOINED, KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("Mastodon has no such notifications: " + kind);
     };
   }

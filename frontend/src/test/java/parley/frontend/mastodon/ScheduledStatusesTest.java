@@ -71,6 +71,21 @@ class ScheduledStatusesTest extends MastodonTest {
   }
 
   @Test
+  void theAuthorLearnsOfARefusal() throws Exception {
+    cluster.store().commit(new Command.SetLocked("alice", true));
+    schedule("friends", "private");
+    cluster.store().commit(new Command.SetLocked("alice", false));
+    pass("12:01");
+
+    JsonElement told =
+        json(alice, "GET /api/v1/notifications?types=mention").getAsJsonArray().get(0);
+    assertThat(fields(told, "type", "status.visibility", "status.content"))
+        .isEqualTo("mention direct <p>A scheduled post was not published</p>");
+    assertThat(json(alice, "GET /api/v1/notifications/" + fields(told, "id"))).isEqualTo(told);
+    assertThat(json(bob, "GET /api/v1/notifications").getAsJsonArray()).isEmpty();
+  }
+
+  @Test
   void aScheduledPollEndsWithANotification() throws Exception {
     JsonElement created =
         json(

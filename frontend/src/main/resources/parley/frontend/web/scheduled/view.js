@@ -39,17 +39,18 @@ const preview = ({ text, warning, group, followersOf, pictures = [], documents =
 ];
 
 /** @param {{id: string, publishTime: string, post: Preview, failure?: string}} scheduled */
-function row({ id, publishTime, post, failure }) {
+function row({ id, publishTime, post, failure = 'FAILURE_UNSPECIFIED' }) {
   const address = path`/v1/users/${me()}/scheduled/${id}`;
+  const hasFailed = failure !== 'FAILURE_UNSPECIFIED';
   const move = () =>
-    askTime(time => call('PATCH', address, { body: { publishTime: time } }), failure ? undefined : publishTime);
+    askTime(time => call('PATCH', address, { body: { publishTime: time } }), hasFailed ? undefined : publishTime);
   const cancel = () =>
     ask(t('Delete this post?'), [], t('Delete'), () => call('DELETE', address).then(() => tell('redraw')));
   return h(
     'article',
     { class: 'scheduled', 'data-scheduled': id, tabindex: '-1' },
     h('h2', {}, h('time', { datetime: publishTime }, until(publishTime))),
-    failure && h('p', { class: 'problem' }, FAILURES[failure] ?? t('A scheduled post was not published')),
+    hasFailed && h('p', { class: 'problem' }, FAILURES[failure] ?? t('A scheduled post was not published')),
     ...preview(post),
     h(
       'div',
