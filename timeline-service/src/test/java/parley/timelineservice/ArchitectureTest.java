@@ -49,6 +49,7 @@ class ArchitectureTest {
   private static final String H2 = "parley.timelineservice.store.h2";
   private static final String TABLES = "parley.timelineservice.store.tables";
   private static final String RPC = "parley.timelineservice.rpc..";
+  private static final String QUERY = "parley.timelineservice.query..";
   private static final String SQL = "parley.timelineservice.sql..";
   private static final String BACKUP = "parley.timelineservice.backup..";
   private static final String APP = "parley.timelineservice.app..";
@@ -203,7 +204,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule wireTypesStayInAdapters =
-      noClassOutside(RPC, BACKUP)
+      noClassOutside(RPC, QUERY, BACKUP)
           .resideInAnyPackage("parley.proto..", "com.google.protobuf..")
           .because("wire formats change: use the records of .state, .paxos and .primary");
 
@@ -218,6 +219,23 @@ class ArchitectureTest {
       noClassIn(RPC)
           .resideInAnyPackage(STORAGE, SQL, BACKUP, APP)
           .because("reads come through TimelineReads, everything else through Replica");
+
+  @ArchTest
+  static final ArchRule queriesSeeOnlyAppliedState =
+      noClasses()
+          .that()
+          .resideInAPackage(QUERY)
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage("parley.timelineservice..")
+                  .and(not(resideInAnyPackage(QUERY, "parley.timelineservice.state.."))))
+          .because("any replica answers a query, whatever its role: ask TimelineReads");
+
+  @ArchTest
+  static final ArchRule onlyRpcRunsQueries =
+      noClassOutside(QUERY, RPC)
+          .resideInAPackage(QUERY)
+          .because("queries answer frontends: inside the service, ask TimelineReads");
 
   @ArchTest
   static final ArchRule runtimeDoesNotKnowItsAdapters =

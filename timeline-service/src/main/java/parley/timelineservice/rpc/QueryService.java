@@ -28,6 +28,7 @@ import parley.proto.store.RecordsRequest;
 import parley.proto.store.StoreGrpc;
 import parley.proto.store.UsersReply;
 import parley.proto.store.UsersRequest;
+import parley.timelineservice.query.TimelineQueries;
 import parley.timelineservice.state.TimelineReads;
 
 /** Answers the calls of the store that only read the timeline, and so need no role and no timer. */

@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import parley.common.StatusWords;
 import parley.log.EntryCodec;
 import parley.timelineservice.pictures.PictureStore;
+import parley.timelineservice.query.QueryException;
 import parley.timelineservice.state.TimelineReads;
 
 /**
@@ -32,6 +33,9 @@ final class RpcErrors {
     if (failure instanceof StatusRuntimeException status) {
       return status;
     }
+    if (failure instanceof QueryException refused) {
+      return status(refused.reason()).withDescription(refused.getMessage()).asRuntimeException();
+    }
     if (failure instanceof IllegalArgumentException) {
       return invalid(failure.getMessage());
     }
@@ -52,6 +56,15 @@ final class RpcErrors {
         .asRuntimeException();
   }
 
+  private static Status status(QueryException.Reason reason) {
+    return switch (reason) {
+      case INVALID -> Status.INVALID_ARGUMENT;
+      case NOT_MEMBER -> Status.PERMISSION_DENIED;
+      case NOT_APPLIED -> Status.FAILED_PRECONDITION;
+      case BUSY -> Status.RESOURCE_EXHAUSTED;
+    };
+  }
+
   static StatusRuntimeException invalid(String text) {
     return Status.INVALID_ARGUMENT.withDescription(text).asRuntimeException();
   }
@@ -63,14 +76,6 @@ final class RpcErrors {
   static StatusRuntimeException secondHop(int host) {
     return Status.FAILED_PRECONDITION
         .withDescription("Host " + host + " is not the primary, and the call was passed on before")
-        .asRuntimeException();
-  }
-
-  static StatusRuntimeException notApplied(int host, long upToIndex, long appliedIndex) {
-    return Status.FAILED_PRECONDITION
-        .withDescription(
-            "Host %d has applied the timeline up to index %d, not yet up to %d"
-                .formatted(host, appliedIndex, upToIndex))
         .asRuntimeException();
   }
 
@@ -91,12 +96,6 @@ final class RpcErrors {
         .asRuntimeException();
   }
 
-  static StatusRuntimeException notMember() {
-    return Status.PERMISSION_DENIED
-        .withDescription("Only members can read here")
-        .asRuntimeException();
-  }
-
   static StatusRuntimeException noPicture(int host, String name) {
     return Status.NOT_FOUND
         .withDescription("Host " + host + " does not have the picture " + name)
@@ -106,13 +105,6 @@ final class RpcErrors {
   static StatusRuntimeException noRoom(int host, PictureStore.NoRoom why) {
     return Status.RESOURCE_EXHAUSTED
         .withDescription("Host " + host + " has " + why.getMessage())
-        .asRuntimeException();
-  }
-
-  static StatusRuntimeException searching(int host) {
-    return Status.RESOURCE_EXHAUSTED
-        .withDescription(
-            "Host " + host + " searches for other words now; try again, or at another host")
         .asRuntimeException();
   }
 

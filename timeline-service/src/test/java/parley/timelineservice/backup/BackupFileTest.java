@@ -21,7 +21,7 @@ import parley.log.RecordKind;
 import parley.proto.store.BackupHeader;
 import parley.proto.store.LogSlot;
 import parley.proto.store.LogSlots;
-import parley.timelineservice.rpc.GroupLog;
+import parley.timelineservice.query.GroupLog;
 import parley.timelineservice.state.SocialGraph;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.state.TimelineReads.Lists;

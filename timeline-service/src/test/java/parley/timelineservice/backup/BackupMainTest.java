@@ -39,7 +39,7 @@ import parley.proto.store.StatusReply;
 import parley.proto.store.StatusRequest;
 import parley.proto.store.StatusUpdate;
 import parley.timelineservice.paxos.DurableState;
-import parley.timelineservice.rpc.MemoryTimeline;
+import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.ClosedCommunity;
 import parley.timelineservice.state.Graphs;
 import parley.timelineservice.state.Script;

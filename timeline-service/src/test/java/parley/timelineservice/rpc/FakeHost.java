@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import parley.common.PictureFolder;
 import parley.proto.store.StoreGrpc;
 import parley.timelineservice.pictures.PictureStore;
+import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.testing.Patience;
 

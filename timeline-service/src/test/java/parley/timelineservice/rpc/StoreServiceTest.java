@@ -48,6 +48,7 @@ import parley.proto.store.WatchRequest;
 import parley.timelineservice.primary.FromFrontend;
 import parley.timelineservice.primary.FrontendStream;
 import parley.timelineservice.primary.ToFrontend;
+import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.AppliedSlot;
 import parley.timelineservice.state.TimelineReads;
 import parley.timelineservice.testing.Patience;

@@ -27,7 +27,7 @@ import parley.common.config.OperatorKey;
 import parley.common.terminal.Printable;
 import parley.log.Entry;
 import parley.log.RecordKind;
-import parley.timelineservice.rpc.GroupLog;
+import parley.timelineservice.query.GroupLog;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.testing.CommandRun;
 import parley.timelineservice.testing.TalkLog;

@@ -28,7 +28,7 @@ import parley.log.EntryCodec;
 import parley.log.More;
 import parley.log.Outcome;
 import parley.log.PostingKind;
-import parley.timelineservice.rpc.MemoryTimeline;
+import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.Result;
 import parley.timelineservice.state.Script;
 import parley.timelineservice.state.SocialGraph.Followees;

@@ -15,7 +15,7 @@ import parley.log.Command;
 import parley.log.More;
 import parley.log.Picture;
 import parley.log.PostingKind;
-import parley.timelineservice.rpc.MemoryTimeline;
+import parley.timelineservice.query.MemoryTimeline;
 
 /**
  * Writes, edits and removes posts and messages as frontends do, which read a command before they

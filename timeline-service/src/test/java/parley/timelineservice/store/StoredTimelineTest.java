@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.log.Command;
 import parley.log.Entry;
 import parley.log.EntryCodec;
-import parley.timelineservice.rpc.MemoryTimeline;
+import parley.timelineservice.query.MemoryTimeline;
 import parley.timelineservice.state.Graphs;
 import parley.timelineservice.state.RandomEntries;
 import parley.timelineservice.state.SocialGraph;

@@ -33,6 +33,11 @@ import parley.proto.v1.Reaction;
  * Adds details to posts that are no part of them. These are the numbers of replies, likes and
  * boosts, poll results, and the viewer's own reactions. One question to a replica serves all posts
  * of a page. Owned by the loop.
+ *
+ * <p>A timeline page usually arrives with its counts from the replica's {@code PageQuery}, which
+ * saves a call. This class counts for all other posts, and must agree with it. It cannot leave that
+ * to the replica: during an upgrade, a replica of release 0.4 answers a lookup only with the
+ * lengths of lists, and an older one does not count for pages either.
  */
 public final class PostDetails {
   /** The lists whose lengths are needed for each post. */

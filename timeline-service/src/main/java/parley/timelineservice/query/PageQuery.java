@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import static parley.log.PostingKind.BOOKMARKED;
 import static parley.log.PostingKind.BOOSTS;
@@ -35,6 +35,8 @@ import parley.timelineservice.state.Visibility;
 /**
  * Adds counts, the viewer's reactions, poll results and profiles to the posts of a {@link
  * HistoryQuery}, so that a page needs only one call. For one thread and one request.
+ *
+ * <p>The frontend's {@code PostDetails} must compute the same counts, and says why both exist.
  */
 final class PageQuery {
   private static final int PROFILES_MAX = 200;

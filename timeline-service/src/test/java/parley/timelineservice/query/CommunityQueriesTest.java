@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -154,7 +154,8 @@ class CommunityQueriesTest {
       List.of("bob", "ann", HOST).forEach(question);
       for (String caller : outsiders) {
         assertThatThrownBy(() -> question.accept(caller))
-            .hasMessage("PERMISSION_DENIED: Only members can read here");
+            .hasFieldOrPropertyWithValue("reason", QueryException.Reason.NOT_MEMBER)
+            .hasMessage("Only members can read here");
       }
     }
     open();

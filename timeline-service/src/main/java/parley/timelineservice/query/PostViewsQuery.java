@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -89,7 +89,7 @@ final class LookupQuery {
     requireAtMost("the number of post_readers", request.getPostReadersCount(), INDEXES_MAX);
     if (request.getPostReadersCount() > 0
         && (request.getIndexesCount() == 0 || !Deed.isHost(request.getCaller()))) {
-      throw RpcErrors.invalid("post_readers needs an index, and a host as the caller");
+      throw QueryException.invalid("post_readers needs an index, and a host as the caller");
     }
   }
 
@@ -99,7 +99,7 @@ final class LookupQuery {
 
   private static void requireAtMost(String what, long value, int max) {
     if (value > max) {
-      throw RpcErrors.invalid("%s is %d; it must be %d at most".formatted(what, value, max));
+      throw QueryException.invalid("%s is %d; it must be %d at most".formatted(what, value, max));
     }
   }
 

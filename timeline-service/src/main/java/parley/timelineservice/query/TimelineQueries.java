@@ -1,7 +1,6 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import com.google.protobuf.ByteString;
-import io.grpc.StatusRuntimeException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -58,9 +57,9 @@ import parley.timelineservice.state.Visibility;
 
 /**
  * Answers the questions of frontends about users, follows and posts. It may block on the disk, and
- * any reader thread may call it. If there is no answer, it throws an error of {@link RpcErrors}.
+ * any reader thread may call it. If there is no answer, it throws a {@link QueryException}.
  */
-final class TimelineQueries {
+public final class TimelineQueries {
 
   static final int MAX_POSTS = 1_024;
   static final int MAX_FOLLOWEES = 100_000;
@@ -81,19 +80,19 @@ final class TimelineQueries {
   private final PageEncoder encoder;
   private final Semaphore searches = new Semaphore(SEARCHES_MAX);
 
-  TimelineQueries(int host, TimelineReads reads) {
+  public TimelineQueries(int host, TimelineReads reads) {
     this.host = host;
     this.reads = reads;
     this.encoder = new PageEncoder(reads);
   }
 
-  HistoriesReply histories(HistoriesRequest batch) {
+  public HistoriesReply histories(HistoriesRequest batch) {
     requireLimit(batch.getRequestsCount(), MAX_HISTORIES);
     HistoriesReply.Builder replies = HistoriesReply.newBuilder();
     for (int i = 0, bytes = 0; i < batch.getRequestsCount() && bytes < HISTORIES_BYTES; i++) {
       try {
         replies.addReplies(history(batch.getRequests(i)));
-      } catch (StatusRuntimeException refused) {
+      } catch (QueryException refused) {
         break; // the frontend repeats this request alone, and then gets the error
       }
       bytes += replies.getReplies(i).getSerializedSize();
@@ -101,17 +100,17 @@ final class TimelineQueries {
     return replies.build();
   }
 
-  HistoryReply history(HistoryRequest request) {
+  public HistoryReply history(HistoryRequest request) {
     HistoryRequest.Details details = request.getDetails();
     if (details.getAppliedIndex() < 0) {
-      throw RpcErrors.invalid("no command has an index as high as details.applied_index");
+      throw QueryException.invalid("no command has an index as high as details.applied_index");
     }
     requireApplied(details.getAppliedIndex());
 
     requireLimit(request.getLimit(), MAX_POSTS);
     requireApplied(request.getUpToIndex());
     if (request.getBehindIndex() < 0) {
-      throw RpcErrors.invalid("no post has an index as high as behind_index");
+      throw QueryException.invalid("no post has an index as high as behind_index");
     }
     Optional<PageQuery> page =
         request.hasDetails()
@@ -136,7 +135,7 @@ final class TimelineQueries {
       return query.answer().build();
     }
     if (!searches.tryAcquire()) {
-      throw RpcErrors.searching(host);
+      throw QueryException.searching(host);
     }
     try {
       return query.answer().build();
@@ -145,7 +144,7 @@ final class TimelineQueries {
     }
   }
 
-  LookupReply lookup(LookupRequest request) {
+  public LookupReply lookup(LookupRequest request) {
     LookupQuery.requireBounds(request);
     requireApplied(Math.max(request.getAppliedIndex(), request.getUpToIndex()));
     return new LookupQuery(
@@ -159,11 +158,11 @@ final class TimelineQueries {
         .answer();
   }
 
-  UsersReply users(UsersRequest request) {
+  public UsersReply users(UsersRequest request) {
     requireLimit(request.getLimit(), request.getWithProfiles() ? MAX_PROFILES : MAX_NAMES);
     requireApplied(request.getAppliedIndex());
     if (request.getFrom() < 0) {
-      throw RpcErrors.invalid("no user has an id as high as from");
+      throw QueryException.invalid("no user has an id as high as from");
     }
     SocialGraph graph = reads.graph();
     Visibility visibility = admit(request.getCaller(), request.getViewer(), request.getNowMs());
@@ -257,10 +256,10 @@ final class TimelineQueries {
             .anyMatch(given -> session.isEmpty() || session.equals(given.token().session()));
   }
 
-  ProfilesReply profiles(ProfilesRequest request) {
+  public ProfilesReply profiles(ProfilesRequest request) {
     int wanted = request.getNamesCount() + request.getIdsCount();
     if (wanted > MAX_PROFILES) {
-      throw RpcErrors.invalid(
+      throw QueryException.invalid(
           "%d users are asked for; it must be %d at most".formatted(wanted, MAX_PROFILES));
     }
     requireApplied(request.getAppliedIndex());
@@ -288,7 +287,7 @@ final class TimelineQueries {
     return ids.stream()
         .map(
             id ->
-                StoreCodec.toProto(id, graph.user(id), graph.account(id))
+                ReplyCodec.toProto(id, graph.user(id), graph.account(id))
                     .setPosts(graph.posts(id))
                     .setStaff(graph.community().isStaff(graph.name(id)))
                     .setFollowedByViewer(follows(viewer, id))
@@ -313,7 +312,7 @@ final class TimelineQueries {
         && reads.graph().followsSince(follower, followee) != 0;
   }
 
-  AccountReply account(AccountRequest request) {
+  public AccountReply account(AccountRequest request) {
     requireApplied(request.getAppliedIndex());
     SocialGraph graph = reads.graph();
     Identity identity = new Identity(request.getIdentity());
@@ -324,7 +323,7 @@ final class TimelineQueries {
     String name = graph.name(user);
     Community.Status status = graph.community().status(name);
     AccountReply.Builder reply =
-        StoreCodec.toProto(graph.account(user)).setName(identity.isNone() ? "" : name);
+        ReplyCodec.toProto(graph.account(user)).setName(identity.isNone() ? "" : name);
     if (request.getWithPush()) {
       Phones phones = reads.graph().community().phones();
       for (AccountReply.Token.Builder token : reply.getTokensBuilderList()) {
@@ -343,7 +342,7 @@ final class TimelineQueries {
         .build();
   }
 
-  FolloweesReply followees(FolloweesRequest request) {
+  public FolloweesReply followees(FolloweesRequest request) {
     requireLimit(request.getLimit(), request.getWithNames() ? MAX_NAMES : MAX_FOLLOWEES);
     requireApplied(request.getAppliedIndex());
     FolloweesReply.Builder reply = FolloweesReply.newBuilder().setIndex(reads.appliedIndex());
@@ -406,7 +405,7 @@ final class TimelineQueries {
   }
 
   /** Anybody gets the settings, and the invitation of a link that the caller has. */
-  CommunityReply community(CommunityRequest request) {
+  public CommunityReply community(CommunityRequest request) {
     requireApplied(request.getAppliedIndex());
     SocialGraph graph = reads.graph();
     Community community = graph.community();
@@ -420,7 +419,7 @@ final class TimelineQueries {
     invitations
         .ofLink(link, nowMs)
         .filter(one -> !community.isOnHold(one.deed().by()))
-        .ifPresent(one -> reply.setOfLink(StoreCodec.toProto(one, nowMs)));
+        .ifPresent(one -> reply.setOfLink(ReplyCodec.toProto(one, nowMs)));
     if (reply.hasOfLink() && !visibility.administers()) {
       reply.getOfLinkBuilder().clearFirstLabel();
     }
@@ -474,7 +473,7 @@ final class TimelineQueries {
       Invitations.Invitation invitation, CommunityRequest request, Visibility visibility) {
     SocialGraph graph = reads.graph();
     Invitations invitations = graph.community().invitations();
-    CommunityReply.Invitation.Builder message = StoreCodec.toProto(invitation, request.getNowMs());
+    CommunityReply.Invitation.Builder message = ReplyCodec.toProto(invitation, request.getNowMs());
     int number = 1;
     for (Invitations.Link link : invitations.linksOf(request.getInvitation())) {
       message
@@ -497,14 +496,14 @@ final class TimelineQueries {
         .collect(Collectors.toSet());
   }
 
-  GroupsReply groups(GroupsRequest request) {
+  public GroupsReply groups(GroupsRequest request) {
     requireApplied(request.getAppliedIndex());
     String caller = request.getCaller();
     return new GroupsQuery(reads, caller, admit(caller, caller, request.getNowMs(), true))
         .answer(request);
   }
 
-  GroupMembersReply groupMembers(GroupMembersRequest request) {
+  public GroupMembersReply groupMembers(GroupMembersRequest request) {
     requireApplied(request.getAppliedIndex());
     String caller = request.getCaller();
     Visibility visibility = admit(caller, "", 0, true);
@@ -512,7 +511,7 @@ final class TimelineQueries {
         .answer(request, ids -> profiles(ids, caller, visibility));
   }
 
-  RecordsReply records(RecordsRequest request) {
+  public RecordsReply records(RecordsRequest request) {
     requireApplied(request.getAppliedIndex());
     Visibility visibility = admit(request.getCaller(), request.getOwner(), 0);
     return new RecordsQuery(request, reads.graph().community().records(), visibility).answer();
@@ -526,7 +525,7 @@ final class TimelineQueries {
   private Visibility admit(String caller, String viewer, long nowMs, boolean withGroups) {
     Visibility visibility = Visibility.of(reads.graph(), caller, viewer, nowMs, withGroups);
     if (!visibility.admits()) {
-      throw RpcErrors.notMember();
+      throw QueryException.notMember();
     }
     return visibility;
   }
@@ -534,13 +533,13 @@ final class TimelineQueries {
   private void requireApplied(long index) {
     long appliedIndex = reads.appliedIndex();
     if (index > appliedIndex) {
-      throw RpcErrors.notApplied(host, index, appliedIndex);
+      throw QueryException.notApplied(host, index, appliedIndex);
     }
   }
 
   private static void requireLimit(int limit, int max) {
     if (limit < 1 || limit > max) {
-      throw RpcErrors.invalid("limit is %d; it must be from 1 to %d".formatted(limit, max));
+      throw QueryException.invalid("limit is %d; it must be from 1 to %d".formatted(limit, max));
     }
   }
 }

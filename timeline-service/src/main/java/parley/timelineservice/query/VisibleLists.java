@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import com.google.common.primitives.Longs;
 import java.util.ArrayList;

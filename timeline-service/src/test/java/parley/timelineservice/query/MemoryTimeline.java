@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public final class MemoryTimeline {
   private long strangeWriters;
 
   /** Runs before each read of a run or of posts, and may throw as a disk does. */
-  volatile Runnable onRead = () -> {};
+  public volatile Runnable onRead = () -> {};
 
   /** Applies a batch as the next slot. */
   public synchronized AppliedSlot apply(List<Entry> batch) {

@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import com.google.common.collect.Iterables;
 import java.util.Arrays;

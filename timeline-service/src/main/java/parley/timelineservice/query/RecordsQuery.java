@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import java.util.List;
 import java.util.Set;
@@ -22,7 +22,7 @@ record RecordsQuery(RecordsRequest request, Records records, Visibility visibili
       return owners();
     }
     if (request.getKeysCount() > KEYS_MAX) {
-      throw RpcErrors.invalid(
+      throw QueryException.invalid(
           "the request has %d keys; the limit is %d".formatted(request.getKeysCount(), KEYS_MAX));
     }
     Set<Long> keys = Set.copyOf(request.getKeysList());
@@ -49,13 +49,13 @@ record RecordsQuery(RecordsRequest request, Records records, Visibility visibili
         RecordKind.of(kind)
             .orElseThrow(
                 () ->
-                    RpcErrors.invalid(
+                    QueryException.invalid(
                         "record kind %d is unknown; upgrade this host".formatted(kind))));
   }
 
   private RecordsReply owners() {
     if (request.getKindsCount() != 1 || request.getKeysCount() > 1) {
-      throw RpcErrors.invalid(
+      throw QueryException.invalid(
           "a request without an owner needs exactly one kind and at most one key");
     }
     if (!Deed.isHost(request.getCaller())) {

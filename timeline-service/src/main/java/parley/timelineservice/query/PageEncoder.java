@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -97,7 +97,7 @@ final class PageEncoder {
             .map(boost -> new int[] {author, reads.graph().idEver(boost.name())})
             .orElse(new int[] {author});
     ByteString bytes =
-        StoreCodec.toProto(found)
+        ReplyCodec.toProto(found)
             .setReplies(counts.replies)
             .setLikes(counts.likes)
             .setBoosts(counts.boosts)
@@ -136,7 +136,7 @@ final class PageEncoder {
       return known.bytes;
     }
     Profile.Builder profile =
-        StoreCodec.toProto(id, user, account)
+        ReplyCodec.toProto(id, user, account)
             .setPosts(postCount)
             .setStanding(standing.message())
             .setStaff(staff)

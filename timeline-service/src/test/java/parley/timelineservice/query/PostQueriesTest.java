@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -220,7 +220,7 @@ class PostQueriesTest {
         .allSatisfy(
             refusal ->
                 assertThat(refusal)
-                    .hasMessageContaining("RESOURCE_EXHAUSTED")
+                    .hasFieldOrPropertyWithValue("reason", QueryException.Reason.BUSY)
                     .hasMessageContaining("Host 1 searches for other words now"));
   }
 
@@ -236,13 +236,13 @@ class PostQueriesTest {
                             "ann", "x".repeat(1_000), 0, 0, true, new Command.PostKey(-5, i))))
             .toList();
     TimelineReads.Found found = new TimelineReads.Found(posts, 3);
-    HistoryReply.Builder cut = StoreCodec.toProto(found, false, 2_500);
+    HistoryReply.Builder cut = ReplyCodec.toProto(found, false, 2_500);
     assertThat(cut.getCut()).isTrue();
     assertThat(cut.getPostsList()).extracting(IndexedPost::getIndex).containsExactly(8L, 9L, 10L);
-    HistoryReply.Builder oldest = StoreCodec.toProto(found, true, 2_500);
+    HistoryReply.Builder oldest = ReplyCodec.toProto(found, true, 2_500);
     assertThat(oldest.getCut()).isTrue();
     assertThat(oldest.getPostsList()).extracting(IndexedPost::getIndex).containsExactly(1L, 2L, 3L);
-    HistoryReply.Builder whole = StoreCodec.toProto(found, false, 20_000);
+    HistoryReply.Builder whole = ReplyCodec.toProto(found, false, 20_000);
     assertThat(whole.getCut()).isFalse();
     assertThat(whole.getGoOnAt()).isEqualTo(3);
     assertThat(whole.getPostsList())
@@ -377,12 +377,12 @@ class PostQueriesTest {
     assertThatThrownBy(() -> queries.lookup(many.build()))
         .hasMessageContaining("limit times the number of keys is 17000");
     assertThatThrownBy(() -> queries.lookup(lookup().setUpToIndex(99).build()))
-        .hasMessageContaining("FAILED_PRECONDITION");
+        .hasFieldOrPropertyWithValue("reason", QueryException.Reason.NOT_APPLIED);
     assertThat(commands(queries.lookup(lookup().addIndexes(99).addIndexes(0).build()))).isEmpty();
     assertThatThrownBy(() -> queries.history(annsTimeline().setLimit(0).build()))
         .hasMessageContaining("limit is 0; it must be from 1 to 1024");
     assertThatThrownBy(() -> queries.history(annsTimeline().setUpToIndex(99).build()))
-        .hasMessageContaining("FAILED_PRECONDITION")
+        .hasFieldOrPropertyWithValue("reason", QueryException.Reason.NOT_APPLIED)
         .hasMessageContaining("Host 1 has applied the timeline up to index 46, not yet up to 99");
   }
 }

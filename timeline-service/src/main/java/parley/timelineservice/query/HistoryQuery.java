@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
@@ -131,7 +131,7 @@ final class HistoryQuery {
             sources());
     TimelineReads.Found found = reads.posts(wanted);
     return page.flatMap(details -> details.answer(found))
-        .orElseGet(() -> StoreCodec.toProto(found, request.getOldest(), BYTES_MAX));
+        .orElseGet(() -> ReplyCodec.toProto(found, request.getOldest(), BYTES_MAX));
   }
 
   /**

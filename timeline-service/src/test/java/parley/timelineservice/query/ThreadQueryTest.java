@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

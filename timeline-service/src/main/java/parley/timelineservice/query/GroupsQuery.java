@@ -1,4 +1,4 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Int64Value;
@@ -87,7 +87,7 @@ final class GroupsQuery {
 
   private static int limit(int named, int from, int limit) {
     if (named > PAGE_MAX || limit < 0 || limit > PAGE_MAX || from < 0) {
-      throw RpcErrors.invalid(
+      throw QueryException.invalid(
           "the request has %d names, limit %d and from %d; at most %d fit, and from must be an id"
               .formatted(named, limit, from, PAGE_MAX));
     }

@@ -1,11 +1,11 @@
-package parley.timelineservice.rpc;
+package parley.timelineservice.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static parley.log.GroupRole.MANAGER;
 import static parley.log.GroupRole.MEMBER;
-import static parley.timelineservice.rpc.GroupLog.CLASS;
-import static parley.timelineservice.rpc.GroupLog.post;
+import static parley.timelineservice.query.GroupLog.CLASS;
+import static parley.timelineservice.query.GroupLog.post;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Int64Value;
