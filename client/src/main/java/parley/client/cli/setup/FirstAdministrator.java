@@ -69,7 +69,7 @@ record FirstAdministrator(ParleyClient operator) {
     Optional<String> other = otherUser(name);
     if (other.isPresent()) {
       throw new UserError(
-          "the community has no administrator, but already has the user %1$s; delete that account with parley account %1$s --remove, or see Closing a community in operations.md"
+          "the community has no administrator, but already has the user %1$s; delete that account with parley account %1$s --remove, or see Closing a community in administration.md"
               .formatted(other.get()));
     }
   }

@@ -48,7 +48,7 @@ record SetupFiles(Path conf, Path data) {
     }
     if (!config.hosts().values().stream().allMatch(Host::isExample)) {
       throw new UserError(
-          "%s already describes a cluster, so nothing was changed; see HTTPS and Closing a community in operations.md"
+          "%s already describes a cluster, so nothing was changed; see https.md and administration.md"
               .formatted(files.zooCfg()));
     }
     if (!HostFolder.hosts(data).isEmpty()) {

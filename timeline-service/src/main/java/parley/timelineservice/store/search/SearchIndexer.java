@@ -301,8 +301,7 @@ public final class SearchIndexer implements AutoCloseable {
             || current.longestPurgeNanos() > PURGE_WARNING_NANOS)) {
       notices.add(
           ("the search index (%d MB) is close to the size at which removed texts cannot be purged"
-                  + " in ten minutes, and a large removal forces a rebuild: see Search in"
-                  + " operations.md")
+                  + " in ten minutes, and a large removal forces a rebuild: see search.md")
               .formatted(current.index().bytes() / MB));
     }
     return new TimelineReads.SearchStatus(lag, String.join("; ", notices));
