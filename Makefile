@@ -1,4 +1,5 @@
 # make help lists the targets.
+SHELL := bash
 MVN ?= mvn -B
 JAVA ?= $(if $(JAVA_HOME),$(JAVA_HOME)/bin/)java
 HOME_BUILT := target/parley
@@ -15,20 +16,31 @@ unexport JAVA_TOOL_OPTIONS _JAVA_OPTIONS
 export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m -Xms768m -XX:ReservedCodeCacheSize=160m
 
 .DEFAULT_GOAL := build
-.PHONY: build run test lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages clean help
+.PHONY: build product run test lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages clean help
 
-build: ## Build a runnable Parley in target/parley (the default)
+# Reduces Maven's output to a line for each module, warnings and errors.
+PROGRESS = sed -u -e 's|.*Building Parley: \(.*\) [0-9][^ ]* *\(\[.*\]\)|\2 \1|' -e '/\[INFO\]/d'
+
+# Fills target/parley. The argument has further options for Maven.
+define package
 	@scripts/install_tools.sh
 	@[ -d $(HOME_BUILT) ] || echo 'Building; the first time this downloads libraries and takes some minutes.'
 	@# Maven adds the new version of a library, and leaves the old one on the class path.
 	@[ ! pom.xml -nt $(HOME_BUILT)/lib ] || rm -rf $(HOME_BUILT)/lib target/acceptance/lib
-	$(MVN) -q package -DskipTests
-	mkdir -p $(HOME_BUILT)
-	rm -rf $(HOME_BUILT)/scripts $(HOME_BUILT)/zk-conf $(HOME_BUILT)/design
-	cp -r scripts zk-conf design README.md $(HOME_BUILT)
-	rm -rf $(HOME_BUILT)/zk-conf/state $(HOME_BUILT)/zk-conf/local/state
+	@set -o pipefail; $(MVN) package -DskipTests $(1) | $(PROGRESS)
+	@mkdir -p $(HOME_BUILT)
+	@rm -rf $(HOME_BUILT)/scripts $(HOME_BUILT)/zk-conf $(HOME_BUILT)/design
+	@cp -r scripts zk-conf design README.md $(HOME_BUILT)
+	@rm -rf $(HOME_BUILT)/zk-conf/state $(HOME_BUILT)/zk-conf/local/state
+endef
 
-run: build ## Run three hosts on this machine until Ctrl-C; EMPTY=yes omits the sample users
+build: ## Build a runnable Parley in target/parley, the tests and the laboratory (the default)
+	$(call package)
+
+product: ## Build only target/parley, without any checks
+	$(call package,-Dmaven.test.skip -Dspotless.check.skip -pl '!acceptance')
+
+run: product ## Run three hosts on this machine until Ctrl-C; EMPTY=yes omits the sample users
 	scripts/run_local.sh $(if $(EMPTY),--empty)
 
 test: ## Run the linters, the deterministic tests and one smoke test on three hosts
