@@ -5,6 +5,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -21,8 +22,11 @@ import java.time.ZonedDateTime;
 import java.util.Date;
 import java.util.Set;
 import parley.frontend.call.Principal;
+import parley.frontend.error.AppErrors;
+import parley.frontend.error.ErrorTexts;
 import parley.frontend.loop.Platform;
 import parley.frontend.replicas.Reader;
+import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.proto.v1.ErrorReason;
 import parley.testing.Determinism;
@@ -145,7 +149,7 @@ class ArchitectureTest {
   static final ArchRule appsMadeForMastodonAreServedThroughParleysOwnInterface =
       noClasses()
           .that()
-          .resideInAPackage("parley.frontend.mastodon..")
+          .resideInAnyPackage("parley.frontend.mastodon..", "parley.frontend.oauth..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -157,6 +161,49 @@ class ArchitectureTest {
               "parley.frontend.replicas..",
               "parley.frontend.v1..")
           .because("what it needs, any client may ask of parley.v1");
+
+  @ArchTest
+  static final ArchRule onlyTheAppKnowsMastodon =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("..frontend.mastodon..", "..frontend.app")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("..frontend.mastodon..")
+          .because("what other features share with it belongs in .oauth, .error or .web");
+
+  @ArchTest
+  static final ArchRule mastodonHasLayers =
+      layeredArchitecture()
+          .consideringAllDependencies()
+          .layer("api")
+          .definedBy("..frontend.mastodon")
+          .layer("endpoints")
+          .definedBy("..mastodon.endpoints")
+          .layer("streams")
+          .definedBy("..mastodon.streams")
+          .layer("request")
+          .definedBy("..mastodon.request")
+          .layer("entities")
+          .definedBy("..mastodon.entities")
+          .whereLayer("endpoints")
+          .mayOnlyBeAccessedByLayers("api")
+          .whereLayer("streams")
+          .mayOnlyBeAccessedByLayers("api")
+          .whereLayer("request")
+          .mayOnlyBeAccessedByLayers("api", "endpoints", "streams")
+          .whereLayer("entities")
+          .mayOnlyBeAccessedByLayers("endpoints", "streams", "request")
+          .because("endpoints block, and streams must not: what both need belongs in .request");
+
+  @ArchTest
+  static final ArchRule entitiesMakeNoCalls =
+      noClasses()
+          .that()
+          .resideInAPackage("..mastodon.entities")
+          .should()
+          .dependOnClassesThat(resideInAnyPackage("io.grpc..").or(equivalentTo(Request.class)))
+          .because("they only convert: read in an endpoint or a stream, and pass the answer");
 
   /**
    * A question by the host itself sees posts that the user behind it may not see. So nothing of its
@@ -295,6 +342,8 @@ class ArchitectureTest {
                               && access
                                   .getName()
                                   .matches("(?!OK|CANCELLED)[A-Z_]+|withDescription|fromCode.*")
+                          || access.getTargetOwner().isEquivalentTo(AppErrors.class)
+                          || access.getTargetOwner().isEquivalentTo(ErrorTexts.Translatable.class)
                           || access.getTargetOwner().isEquivalentTo(Response.class)
                               && access.getName().equals("error")))
           .because("clients branch on reasons, and translate them: use ApiError");

@@ -9,9 +9,9 @@ import parley.frontend.background.HostSteps;
 import parley.frontend.i18n.Language;
 import parley.frontend.i18n.Text;
 import parley.frontend.mail.AddressBook;
-import parley.frontend.mastodon.SignInPage;
 import parley.frontend.replicas.UserRecord;
 import parley.frontend.web.BlockingHandlers;
+import parley.frontend.web.PlainPage;
 import parley.frontend.web.Request;
 import parley.frontend.web.Response;
 import parley.frontend.web.Router;
@@ -107,7 +107,7 @@ record UnsubscribePage(HostSteps host) {
 
   private static Response page(Language language, Text text, String controls) {
     Text title = Text.of("Unsubscribe");
-    return SignInPage.page(
+    return PlainPage.of(
         language,
         title,
         "",

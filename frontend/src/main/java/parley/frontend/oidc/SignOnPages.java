@@ -3,8 +3,8 @@ package parley.frontend.oidc;
 import com.google.common.html.HtmlEscapers;
 import java.util.Optional;
 import parley.frontend.i18n.Text;
-import parley.frontend.mastodon.AppAuthorization;
-import parley.frontend.mastodon.SignInPage;
+import parley.frontend.oauth.AppAuthorization;
+import parley.frontend.oauth.SignInPage;
 import parley.frontend.web.Response;
 
 /**

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.TestWebSocket;
+import parley.frontend.oauth.App;
 import parley.log.Command;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.EntryCodec;

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import parley.frontend.fake.Simulation;
+import parley.frontend.oauth.App;
 
 /** Requests that wait do not starve others, and do not wait for ever. */
 class HandlerPoolsTest extends MastodonTest {

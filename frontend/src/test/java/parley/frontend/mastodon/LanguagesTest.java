@@ -5,6 +5,7 @@ import static parley.frontend.fake.Browser.fields;
 
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
+import parley.frontend.oauth.App;
 
 /** The page, the sign-in form and apps get the reader's language. */
 class LanguagesTest extends MastodonTest {

@@ -21,27 +21,28 @@ import org.junit.jupiter.api.AutoClose;
 import parley.frontend.fake.Browser;
 import parley.frontend.fake.FakeCluster;
 import parley.frontend.fake.StreamedBody;
+import parley.frontend.oauth.App;
 import parley.log.Command;
 import parley.log.CommunitySettings;
 import parley.log.CommunitySettings.Joiners;
 
 /** Two users of apps made for Mastodon, and the requests that such apps send. */
-abstract class MastodonTest {
+public abstract class MastodonTest {
   private static final String FORM = "application/x-www-form-urlencoded";
   static final Pattern NEXT = Pattern.compile("^<http://[^/]+(/[^>]+)>; rel=\"next\"");
 
   /** A stream gets one after each 10 s of silence. So many may come before an event. */
   private static final int HEARTBEATS_MAX = 4;
 
-  @AutoClose final FakeCluster cluster;
+  @AutoClose protected final FakeCluster cluster;
   final Browser http;
 
   /** Tokens. */
-  final String alice;
+  protected final String alice;
 
   final String bob;
 
-  MastodonTest() {
+  protected MastodonTest() {
     this(new FakeCluster());
   }
 
@@ -52,7 +53,7 @@ abstract class MastodonTest {
     bob = newUser("bob");
   }
 
-  final String newUser(String name) {
+  protected final String newUser(String name) {
     String token = cluster.store().signUp(name);
     Command.Profile profile = new Command.Profile("", "I am\n" + name);
     cluster.store().commit(new Command.SetProfile(name, profile));
@@ -74,7 +75,7 @@ abstract class MastodonTest {
     return http.send(what, form(fields), "authorization", "Bearer " + token, "content-type", FORM);
   }
 
-  JsonElement json(String token, String what, String... fields) throws Exception {
+  protected JsonElement json(String token, String what, String... fields) throws Exception {
     HttpResponse<String> answer = as(token, what, fields);
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     return JsonParser.parseString(answer.body());
@@ -87,7 +88,7 @@ abstract class MastodonTest {
   }
 
   /** Gives the community a name, a contact and three rules, of which the second was given up. */
-  void setCommunity(boolean isClosed, Joiners joiners) {
+  protected void setCommunity(boolean isClosed, Joiners joiners) {
     List<String> rules = List.of("Be kind", "", "No insults");
     cluster
         .store()
@@ -101,7 +102,7 @@ abstract class MastodonTest {
                 "Alice, alice@example.org"));
   }
 
-  String post(String token, String text) throws Exception {
+  protected String post(String token, String text) throws Exception {
     return fields(json(token, "POST /api/v1/statuses", "status", text), "id");
   }
 
@@ -148,7 +149,7 @@ abstract class MastodonTest {
         .toList();
   }
 
-  static String next(BufferedReader events, String event) throws Exception {
+  protected static String next(BufferedReader events, String event) throws Exception {
     String first = events.readLine();
     for (int beats = 0; beats < HEARTBEATS_MAX && ":".equals(first); beats++) {
       first = events.readLine();
@@ -160,7 +161,7 @@ abstract class MastodonTest {
   }
 
   /** Opens a live stream as browsers do. They cannot send a header with it. */
-  BufferedReader listen(String token, String stream) throws Exception {
+  protected BufferedReader listen(String token, String stream) throws Exception {
     HttpResponse<InputStream> answer =
         http.client()
             .send(

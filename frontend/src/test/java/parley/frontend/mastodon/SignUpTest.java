@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import parley.frontend.oauth.App;
 import parley.log.CommunitySettings.Joiners;
 import parley.log.Standing;
 import parley.proto.v1.ParleyGrpc;

@@ -1,0 +1,78 @@
+package parley.frontend.error;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.rpc.ErrorInfo;
+import io.grpc.Status;
+import io.grpc.protobuf.StatusProto;
+import java.util.Locale;
+import java.util.Optional;
+import parley.frontend.i18n.Text;
+import parley.proto.v1.ErrorReason;
+
+/**
+ * Creates errors for Mastodon's apps and their sign-in, and inspects errors of {@code parley.v1}.
+ * Unlike an {@code ApiError}, an error for apps has no reason, because apps only show its text.
+ */
+public final class AppErrors {
+
+  private AppErrors() {}
+
+  /** Creates the error for a request that Parley cannot fulfil. Apps show its text. */
+  public static RuntimeException impossible(String why) {
+    return Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException();
+  }
+
+  /** Does the same for a mistake of the user, not of the app. */
+  public static RuntimeException impossible(Text why) {
+    return new ErrorTexts.Translatable(Status.INVALID_ARGUMENT, why);
+  }
+
+  public static RuntimeException notFound(String why) {
+    return Status.NOT_FOUND.withDescription(why).asRuntimeException();
+  }
+
+  public static RuntimeException unauthenticated(String why) {
+    return Status.UNAUTHENTICATED.withDescription(why).asRuntimeException();
+  }
+
+  public static ErrorReason reason(Throwable error) {
+    return detail(error, ErrorInfo.class)
+        .map(info -> ErrorReason.valueOf(info.getReason()))
+        .orElse(ErrorReason.ERROR_REASON_UNSPECIFIED);
+  }
+
+  public static boolean hasCode(Throwable error, Status.Code code) {
+    return Status.fromThrowable(error).getCode() == code;
+  }
+
+  /** Returns a detail of an error of {@code parley.v1}. */
+  public static <T extends Message> Optional<T> detail(Throwable why, Class<T> kind) {
+    try {
+      for (Any detail : StatusProto.fromThrowable(why).getDetailsList()) {
+        if (detail.is(kind)) {
+          return Optional.of(detail.unpack(kind));
+        }
+      }
+      return Optional.empty();
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("this frontend's own errors cannot be read", e);
+    }
+  }
+
+  /** Makes the reason for an error a sentence, because apps and pages show it alone. */
+  public static String sentence(String reason) {
+    String begun = reason.substring(0, 1).toUpperCase(Locale.ROOT) + reason.substring(1);
+    return begun.endsWith(".") ? begun : begun + ".";
+  }
+
+  /** Returns the value of a field. Refuses one with a NUL, which no app can show. */
+  public static String requireNoNul(String name, String value) {
+    if (value.indexOf('\0') >= 0) {
+      throw impossible(
+          "the field %s has the character U+0000, which can't be stored".formatted(name));
+    }
+    return value;
+  }
+}

@@ -1,0 +1,183 @@
+package parley.frontend.error;
+
+import com.google.common.base.Throwables;
+import com.google.rpc.ErrorInfo;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.Text;
+import parley.proto.v1.ErrorReason;
+
+/**
+ * Translates the errors that people meet in sign-in forms and apps. The page has its own list,
+ * {@code i18n/errors.js}.
+ */
+public final class ErrorTexts {
+  private ErrorTexts() {}
+
+  /** An error whose text is in the catalogue. */
+  public static final class Translatable extends StatusRuntimeException {
+    private final transient Text text;
+
+    public Translatable(Status status, Text text) {
+      super(status.withDescription(text.in(Language.ENGLISH)));
+      this.text = text;
+    }
+  }
+
+  /**
+   * Returns an error as a sentence in plain text. English readers get the API's own message, as do
+   * all if it has no translation.
+   */
+  public static String explain(Throwable error, Language language) {
+    String message =
+        Objects.requireNonNullElse(Status.fromThrowable(error).getDescription(), "try again");
+    Optional<Text> text = language == Language.ENGLISH ? Optional.empty() : find(error);
+    return text.map(found -> found.in(language)).orElseGet(() -> AppErrors.sentence(message));
+  }
+
+  private static Optional<Text> find(Throwable error) {
+    return Throwables.getRootCause(error) instanceof Translatable own
+        ? Optional.of(own.text)
+        : AppErrors.detail(error, ErrorInfo.class)
+            .map(
+                info ->
+                    ofReason(AppErrors.reason(error), key -> info.getMetadataOrDefault(key, "")));
+  }
+
+  /** Returns null for other reasons. */
+  private static Text ofReason(ErrorReason reason, UnaryOperator<String> value) {
+    return switch (reason) {
+      case ACCOUNT_SUSPENDED -> suspension(value);
+      case TOO_MANY_WRONG_PASSWORDS ->
+          Text.of("Too many wrong passwords. Try again in {seconds} s.", value.apply("seconds"));
+      case PASSWORD_TOO_SHORT ->
+          Text.of(
+              "The password is too short. Its minimum length is {limit}.", value.apply("limit"));
+      case TOO_MANY_BYTES, TOO_MANY_CHARACTERS ->
+          Text.of("This is too long. Shorten it, and try again.");
+      case INVALID_CHARACTER ->
+          value.apply("character").startsWith("U+")
+              ? Text.of("This can’t contain line breaks or invisible characters.")
+              : Text.of(
+                  "A name can’t contain “{character}”. Use a–z, digits, dots, hyphens and"
+                      + " underscores.",
+                  value.apply("character"));
+      case UNKNOWN_FIELD, UNKNOWN_PATH, UPGRADE_PENDING ->
+          Text.of("This isn’t available until the server’s update is complete. Try again later.");
+      case FIELD_EMPTY -> Text.of("This can’t be empty.");
+      case NAME_RESERVED ->
+          Text.of("The name {name} is reserved. Choose another one.", value.apply("name"));
+      case FILE_TOO_LARGE, DOCUMENT_TOO_LARGE ->
+          Text.of("The file must be smaller than {limit} MB.", value.apply("limit"));
+      case PICTURE_UNSUPPORTED ->
+          Text.of(
+              "Parley can’t read this kind of picture. Save it as an ordinary JPEG, PNG or GIF, and"
+                  + " try again.");
+      case PICTURE_DAMAGED ->
+          Text.of("This picture is damaged or incomplete. Save it again, or choose another one.");
+      case PICTURE_TOO_LARGE -> Text.of("This picture is too large. Choose a smaller one.");
+      case GROUP_NAMED_IN_TEXT ->
+          Text.of(
+              "The text names the group {group}, but people outside it could read it. Leave out the"
+                  + " @, or post it in the group if you are a member.",
+              value.apply("group"));
+      case POLL_HAS_VOTES ->
+          Text.of(
+              "People have already voted, so the wording must stay. Add text before or after it, or"
+                  + " start a new poll.");
+      case MEMBER_NOT_FOLLOWED ->
+          value.apply("group").isEmpty()
+              ? Text.of("Follow this person first.")
+              : Text.of(
+                  "@{name} is a group, and has its own list. Add only people.",
+                  value.apply("group"));
+      case FOLLOWERS_POST_NOT_BOOSTABLE -> Text.of("Followers-only posts can’t be boosted.");
+      case REPLY_KEEPS_AUDIENCE ->
+          Text.of("A reply to this post can’t be followers-only. Choose another visibility.");
+      case ACCOUNT_NOT_LOCKED -> Text.of("To post to followers only, lock your account first.");
+      case GROUP_POST_NOT_BOOSTABLE -> Text.of("Posts in groups can’t be boosted.");
+      case TIMED_OUT ->
+          Text.of(
+              "The server didn’t answer in time. Check whether it worked before you try again.");
+      case NAME_TAKEN, NAME_TOO_SIMILAR ->
+          Text.of("The name {name} is already taken.", value.apply("name"));
+      case NAME_OF_DELETED_USER ->
+          Text.of(
+              "The name {name} belonged to a deleted account, and can’t be used again.",
+              value.apply("name"));
+      case AWAITING_APPROVAL ->
+          Text.of("An administrator will look at your request. You can read and post after that.");
+      case INVITATION_REQUIRED ->
+          Text.of("Only people with a link can join. Ask an administrator for one.");
+      case INVITATION_MISTYPED ->
+          Text.of(
+              "This link isn’t valid. Check that it is complete and has no typos, or ask the person"
+                  + " who sent it for a new one.");
+      case INVITATION_ENDED ->
+          Text.of("This link no longer works. Ask the person who sent it for a new one.");
+      case INSECURE_CONNECTION ->
+          Text.of(
+              "This connection isn’t encrypted, so it accepts no passwords. Ask an administrator.");
+      case GROUP_USES_SIGN_ON ->
+          Text.of(
+              "Single sign-on decides who is in {group}. Ask an administrator to change it there.",
+              value.apply("group"));
+      case ACCOUNT_USES_SIGN_ON ->
+          Text.of(
+              "This account uses single sign-on, so it has no password. Ask an administrator if you"
+                  + " need one.");
+      case NOT_GROUP_MEMBER ->
+          Text.of(
+              "Only members of {group} can do this. Join the group first.", value.apply("group"));
+      case NOT_GROUP_MANAGER ->
+          Text.of("Only managers of {group} can do this.", value.apply("group"));
+      case POSTS_RESERVED_FOR_STAFF ->
+          Text.of("Only staff can post to everybody. You can reply, and post in your groups.");
+      case HOST_BUSY, RATE_LIMITED -> Text.of("The server is busy. Try again in a moment.");
+      case TOO_MANY_WAITING_USERS ->
+          Text.of("Many people are waiting already. Try again tomorrow.");
+      case DISK_FULL, MEMORY_FULL ->
+          Text.of("The server has no room for this. Tell an administrator.");
+      case USER_BLOCKED ->
+          Text.of("You have blocked {name}. Unblock this person first.", value.apply("name"));
+      case NO_RECIPIENTS_LEFT ->
+          Text.of("Nobody else in this conversation can get your messages any more.");
+      case LAST_GROUP_MANAGER ->
+          Text.of(
+              "The group would have no manager. Make another member a manager first, or delete the"
+                  + " group.");
+      case LIMIT_REACHED ->
+          Text.of("You have reached the limit of {limit}. Remove one first.", value.apply("limit"));
+      case TOO_MANY_FOLLOW_REQUESTS ->
+          Text.of("Too many follow requests are waiting. Try again later.");
+      case POLL_ENDED -> Text.of("This poll has ended.");
+      case ALREADY_VOTED -> Text.of("You have already voted, and a vote can’t be changed.");
+      case HOSTS_UNAVAILABLE -> Text.of("Can’t reach Parley right now. Please try again.");
+      case SIGN_IN_REQUIRED -> Text.of("Sign in to do this.");
+      case SESSION_ENDED -> Text.of("You were signed out. Please sign in again.");
+      case WRONG_NAME_OR_PASSWORD -> Text.of("Wrong username or password.");
+      default -> null;
+    };
+  }
+
+  private static Text suspension(UnaryOperator<String> value) {
+    Text why =
+        value.apply("rule_text").isEmpty()
+            ? Text.of("Your account is suspended.")
+            : Text.of(
+                "Your account is suspended because of rule {rule}: “{text}”.",
+                value.apply("rule"),
+                value.apply("rule_text"));
+    if (!value.apply("membership_ended").isEmpty()) {
+      why = Text.of("Your membership has ended.");
+    }
+    String contact = value.apply("contact");
+    return contact.isEmpty()
+        ? why
+        : Text.of("{sentence} If you have questions: {contact}", why, contact);
+  }
+}

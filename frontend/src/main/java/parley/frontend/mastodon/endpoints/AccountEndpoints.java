@@ -1,0 +1,185 @@
+package parley.frontend.mastodon.endpoints;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.grpc.Status;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import parley.common.UserHandle;
+import parley.frontend.error.AppErrors;
+import parley.frontend.error.ErrorTexts;
+import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.Entities;
+import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.ForwardPage;
+import parley.frontend.mastodon.request.PageLinks;
+import parley.frontend.web.Response;
+import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.GetUserRequest;
+import parley.proto.v1.ListTokensRequest;
+import parley.proto.v1.ListTokensResponse.Token;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Picture;
+import parley.proto.v1.ProfileFields;
+import parley.proto.v1.Standing;
+import parley.proto.v1.UpdateUserRequest;
+import parley.proto.v1.User;
+
+/** Shows accounts, and updates the profile of the app's user. */
+final class AccountEndpoints {
+  static final int PAGE_MAX = 80;
+
+  private static final String AVATAR = "avatar";
+  private static final String HEADER = "header";
+  private static final String FIELDS = "fields_attributes";
+
+  /** The fields of a profile's form that may have a file. */
+  static final List<String> PICTURES = List.of(AVATAR, HEADER);
+
+  /** An open community lets users read who wait. But apps wait only as long as they get this. */
+  private static final Text WAITING =
+      Text.of("An administrator will look at your request. You can read and post after that.");
+
+  private AccountEndpoints() {}
+
+  /**
+   * Answers with the app's user. Apps call this to learn whose token they have, so check the token.
+   * After signing up, they call it again and again until an administrator has approved the user.
+   */
+  static Response self(AppRequest request) {
+    token(request);
+    return own(request);
+  }
+
+  private static Response own(AppRequest request) {
+    User user = named(request, request.self());
+    if (user.getStanding() == Standing.WAITING) {
+      throw new ErrorTexts.Translatable(Status.PERMISSION_DENIED, WAITING);
+    }
+    return Response.json(
+        request.entities().accounts().ownAccount(user, PreferenceEndpoints.read(request)));
+  }
+
+  /** Returns the token that the app has sent, without its secret. */
+  static Token token(AppRequest request) {
+    ListTokensRequest own = ListTokensRequest.newBuilder().setName(request.self()).build();
+    return request.call(ParleyGrpc.getListTokensMethod(), own).getTokensList().stream()
+        .filter(Token::getCurrent)
+        .findFirst()
+        .orElseThrow(() -> AppErrors.unauthenticated("the access token is invalid or has expired"));
+  }
+
+  static Response update(AppRequest request, Map<String, Picture> pictures) {
+    MissingFeatures.refuseSettings(request);
+    for (String field : PICTURES) {
+      if (request.has(field)) {
+        throw AppErrors.impossible("Send the %s as a file, in a form.".formatted(field));
+      }
+    }
+    PreferenceEndpoints.update(request);
+    return updateProfile(request, Maps.transformValues(pictures, Picture::getId));
+  }
+
+  static Response removeAvatar(AppRequest request) {
+    return updateProfile(request, Map.of(AVATAR, 0L));
+  }
+
+  static Response removeHeader(AppRequest request) {
+    return updateProfile(request, Map.of(HEADER, 0L));
+  }
+
+  /** Changes the fields that the app has sent, and the pictures that have a new id. */
+  private static Response updateProfile(AppRequest request, Map<String, Long> pictures) {
+    User user =
+        request.call(
+            ParleyGrpc.getGetUserMethod(),
+            GetUserRequest.newBuilder().setName(request.self()).build());
+    UpdateUserRequest.Builder change =
+        UpdateUserRequest.newBuilder()
+            .setName(user.getName())
+            .setDisplayName(request.field("display_name").orElse(user.getDisplayName()))
+            .setAbout(request.field("note").orElse(user.getAbout()));
+    Optional.ofNullable(pictures.get(AVATAR)).ifPresent(change::setPicture);
+    Optional.ofNullable(pictures.get(HEADER)).ifPresent(change::setHeader);
+    profileFields(request).ifPresent(change::setFields);
+    request.call(ParleyGrpc.getUpdateUserMethod(), change.build());
+    FollowRequestEndpoints.updateLock(request, user);
+    return own(request);
+  }
+
+  /** Reads the profile fields, if the app has sent any. Apps remove one by sending it blank. */
+  private static Optional<ProfileFields> profileFields(AppRequest request) {
+    Collection<Map<String, String>> rows = request.unevenObjects(FIELDS);
+    if (rows.isEmpty() && request.has(FIELDS)) {
+      throw AppErrors.impossible("Send each of the %s with a name and a value.".formatted(FIELDS));
+    }
+    ProfileFields.Builder fields = ProfileFields.newBuilder();
+    for (Map<String, String> row : rows) {
+      String name = row.getOrDefault("name", "").strip();
+      String value = row.getOrDefault("value", "").strip();
+      if (!name.isEmpty() || !value.isEmpty()) {
+        fields.addItemsBuilder().setName(name).setValue(value);
+      }
+    }
+    return rows.isEmpty() && !request.hasList(FIELDS)
+        ? Optional.empty()
+        : Optional.of(fields.build());
+  }
+
+  static Response one(AppRequest request) {
+    return Response.json(request.entities().accounts().account(request.accountInPath()));
+  }
+
+  static Response named(AppRequest request) {
+    User found = named(request, request.value("acct"));
+    Entities entities = request.entities();
+    return Response.json(
+        request
+            .groups()
+            .withId(found.getId())
+            .map(entities.accounts()::groupAccount)
+            .orElseGet(() -> entities.accounts().account(found)));
+  }
+
+  /** Reads the user or group with a name, which may have a host behind it. */
+  private static User named(AppRequest request, String written) {
+    List<User> found =
+        PageAddress.ofHandle(written)
+            .map(address -> address.users(request))
+            .orElseGet(() -> request.findAccount(UserHandle.name(written)));
+    return AppRequest.first(found, "there is no user " + written);
+  }
+
+  /** Answers with one page of a list of users. */
+  static Response list(AppRequest request, ForwardPage.Source<User> source) {
+    return list(request, request.entities().accounts()::account, source);
+  }
+
+  static Response list(
+      AppRequest request, Function<User, JsonObject> entity, ForwardPage.Source<User> source) {
+    PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
+    ForwardPage<User> page = ForwardPage.read(pageLinks, User::getId, source);
+    return pageLinks.answer(page, User::getId, accounts(request, page.items(), entity));
+  }
+
+  /** Converts users and groups from a list, which lacks some of what apps show. */
+  static JsonArray accounts(
+      AppRequest request, List<User> listed, Function<User, JsonObject> entity) {
+    List<User> users =
+        request.users(
+            BatchGetUsersRequest.newBuilder()
+                .addAllIds(Lists.transform(listed, User::getId))
+                .setViewer(request.viewer()));
+    return request
+        .groups()
+        .fillIn(
+            Lists.transform(listed, User::getId),
+            users.stream().map(entity).toList(),
+            request.entities().accounts()::groupAccount);
+  }
+}

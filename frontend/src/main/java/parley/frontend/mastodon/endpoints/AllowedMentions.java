@@ -1,0 +1,72 @@
+package parley.frontend.mastodon.endpoints;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import parley.frontend.mastodon.entities.AccountEntities;
+import parley.frontend.mastodon.entities.AddressPrefix;
+import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.web.Response;
+import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.CreateGroupPostRequest;
+import parley.proto.v1.Group;
+import parley.proto.v1.User;
+
+/**
+ * Enforces {@code allowed_mentions}, in which an app lists the accounts that a new status may
+ * reach. If it would reach others, nothing is sent, and the error names them. An empty list allows
+ * nobody, and a missing one everybody.
+ */
+final class AllowedMentions {
+  private static final String FIELD = "allowed_mentions";
+
+  private AllowedMentions() {}
+
+  /** Sends a post if all users whom its text mentions are allowed. */
+  static Response forPost(AppRequest request, String text, Supplier<Response> send) {
+    return request.hasList(FIELD)
+        ? forPeople(request, AddressedText.mentions(request, text), send)
+        : send.get();
+  }
+
+  /** Does the same, and also requires that the group is allowed. */
+  static Response forGroupPost(
+      AppRequest request, CreateGroupPostRequest post, Supplier<Response> send) {
+    Optional<Group> group =
+        request.hasList(FIELD) ? request.groups().named(post.getGroup()) : Optional.empty();
+    return group
+        .filter(found -> !request.ids(FIELD).contains(found.getId()))
+        .map(unexpected -> refusal(request, List.of(AccountEntities.asUser(unexpected))))
+        .orElseGet(() -> forPost(request, post.getPost().getText(), send));
+  }
+
+  /** Sends a status if all these people are allowed. The author always is. */
+  static Response forPeople(AppRequest request, List<String> people, Supplier<Response> send) {
+    if (!request.hasList(FIELD) || people.isEmpty()) {
+      return send.get();
+    }
+    Set<Long> allowed = Set.copyOf(request.ids(FIELD));
+    List<User> unexpected =
+        request.users(BatchGetUsersRequest.newBuilder().addAllNames(people)).stream()
+            .filter(user -> !allowed.contains(user.getId()))
+            .filter(user -> !user.getName().equals(request.self()))
+            .toList();
+    return unexpected.isEmpty() ? send.get() : refusal(request, unexpected);
+  }
+
+  private static Response refusal(AppRequest request, List<User> unexpected) {
+    String names = AddressPrefix.withPeople(unexpected.stream().map(User::getName).toList(), "");
+    return Response.json(
+            Json.object(
+                "error",
+                "Nothing was sent, because it would reach unexpected accounts: " + names,
+                "code",
+                "INVALID_ARGUMENT",
+                "unexpected_accounts",
+                AccountEndpoints.accounts(
+                    request, unexpected, request.entities().accounts()::account)))
+        .withStatus(422);
+  }
+}

@@ -1,0 +1,107 @@
+package parley.frontend.mastodon.endpoints;
+
+import com.google.gson.JsonArray;
+import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.ForwardPage;
+import parley.frontend.mastodon.request.PageLinks;
+import parley.frontend.web.Response;
+import parley.proto.v1.AddReactionRequest;
+import parley.proto.v1.AddReactionResponse;
+import parley.proto.v1.ListReactedPostsRequest;
+import parley.proto.v1.ListReactedPostsResponse;
+import parley.proto.v1.ListReactorsRequest;
+import parley.proto.v1.ListReactorsResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+import parley.proto.v1.Reaction;
+import parley.proto.v1.RemoveReactionRequest;
+
+/** Adds, removes and lists favourites, boosts and bookmarks. */
+final class ReactionEndpoints {
+  private static final int PAGE_MAX = 40;
+
+  private ReactionEndpoints() {}
+
+  /** Answers with the post, or with the new boost. */
+  static Response add(AppRequest request, Reaction reaction) {
+    StatusEndpoints.checkVisibility(request);
+    AddReactionRequest wanted =
+        AddReactionRequest.newBuilder()
+            .setUser(request.self())
+            .setReaction(reaction)
+            .setIndex(request.id())
+            .build();
+    AddReactionResponse added =
+        MessageEndpoints.refusingMessage(
+            request,
+            () -> request.call(ParleyGrpc.getAddReactionMethod(), wanted),
+            Text.of("Messages can't be liked, boosted or bookmarked."));
+    boolean hasBoost = reaction == Reaction.BOOST && added.getIndex() > 0;
+    return StatusEndpoints.answer(
+        request, request.post(hasBoost ? added.getIndex() : request.id()));
+  }
+
+  /** Answers with the post, even if the app names the boost that this ends. */
+  static Response remove(AppRequest request, Reaction reaction) {
+    return MessageEndpoints.orMessage(
+        request,
+        request.id(),
+        () -> removeFromPost(request, reaction),
+        found -> Response.json(MessageEndpoints.status(request, found.message())));
+  }
+
+  private static Response removeFromPost(AppRequest request, Reaction reaction) {
+    Post post = request.post(request.id());
+    remove(request, reaction, post);
+    return StatusEndpoints.answer(request, request.post(post.getIndex()));
+  }
+
+  static void remove(AppRequest request, Reaction reaction, Post post) {
+    request.call(
+        ParleyGrpc.getRemoveReactionMethod(),
+        RemoveReactionRequest.newBuilder()
+            .setUser(request.self())
+            .setReaction(reaction)
+            .setIndex(post.getIndex())
+            .build());
+  }
+
+  /** Lists the posts to which the app's user has reacted. */
+  static Response posts(AppRequest request, Reaction reaction) {
+    PageLinks pageLinks = PageLinks.of(request, PAGE_MAX);
+    String self = request.self();
+    ForwardPage.Source<Post> reacted =
+        ForwardPage.source(
+            request,
+            ParleyGrpc.getListReactedPostsMethod(),
+            ListReactedPostsRequest.newBuilder()
+                .setUser(self)
+                .setReaction(reaction)
+                .setViewer(self)
+                .build(),
+            ListReactedPostsResponse::getPostsList);
+    ForwardPage<Post> page = ForwardPage.read(pageLinks, Post::getIndex, reacted);
+    return pageLinks.answer(page, Post::getIndex, request.statuses(page.items()));
+  }
+
+  /** Lists the users who have reacted to a post. A message has none. */
+  static Response users(AppRequest request, Reaction reaction) {
+    return MessageEndpoints.orMessage(
+        request,
+        request.id(),
+        () -> reactors(request, reaction),
+        message -> Response.json(new JsonArray()));
+  }
+
+  private static Response reactors(AppRequest request, Reaction reaction) {
+    long index = request.post(request.id()).getIndex();
+    return AccountEndpoints.list(
+        request,
+        ForwardPage.source(
+            request,
+            ParleyGrpc.getListReactorsMethod(),
+            ListReactorsRequest.newBuilder().setIndex(index).setReaction(reaction).build(),
+            ListReactorsResponse::getUsersList));
+  }
+}

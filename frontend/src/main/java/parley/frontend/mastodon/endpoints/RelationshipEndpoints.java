@@ -1,0 +1,229 @@
+package parley.frontend.mastodon.endpoints;
+
+import com.google.common.collect.Lists;
+import com.google.gson.JsonObject;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BiFunction;
+import parley.frontend.error.AppErrors;
+import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.AccountEntities;
+import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.ForwardPage;
+import parley.frontend.web.Response;
+import parley.proto.v1.BatchGetUsersRequest;
+import parley.proto.v1.BlockUserRequest;
+import parley.proto.v1.FollowUserRequest;
+import parley.proto.v1.ListBlockedRequest;
+import parley.proto.v1.ListBlockedResponse;
+import parley.proto.v1.ListFolloweesRequest;
+import parley.proto.v1.ListFolloweesResponse;
+import parley.proto.v1.ListFollowersRequest;
+import parley.proto.v1.ListFollowersResponse;
+import parley.proto.v1.ListMutedRequest;
+import parley.proto.v1.ListMutedResponse;
+import parley.proto.v1.ListRelationshipsRequest;
+import parley.proto.v1.MuteUserRequest;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Relationship;
+import parley.proto.v1.RemoveFollowerRequest;
+import parley.proto.v1.UnblockUserRequest;
+import parley.proto.v1.UnfollowUserRequest;
+import parley.proto.v1.UnmuteUserRequest;
+import parley.proto.v1.UpdateRelationshipRequest;
+import parley.proto.v1.User;
+
+/** Changes and lists follows, mutes and blocks. */
+final class RelationshipEndpoints {
+
+  private RelationshipEndpoints() {}
+
+  static Response relationships(AppRequest request) {
+    List<User> users =
+        request.users(
+            BatchGetUsersRequest.newBuilder()
+                .setViewer(request.self())
+                .addAllIds(request.ids("id")));
+    return Response.json(
+        request
+            .groups()
+            .fillIn(request.ids("id"), entities(request, users), AccountEntities::membership));
+  }
+
+  private static List<JsonObject> entities(AppRequest request, List<User> users) {
+    Iterator<Relationship> own = ownSettings(request, users).iterator();
+    return users.stream().map(user -> AccountEntities.relationship(user, own.next())).toList();
+  }
+
+  /** Follows are public in an open community, so an app whose token has ended still gets them. */
+  private static List<Relationship> ownSettings(AppRequest request, List<User> users) {
+    var which =
+        ListRelationshipsRequest.newBuilder()
+            .setUser(request.self())
+            .addAllIds(Lists.transform(users, User::getId));
+    try {
+      return request
+          .call(ParleyGrpc.getListRelationshipsMethod(), which.build())
+          .getRelationshipsList();
+    } catch (StatusRuntimeException e) {
+      if (!AppErrors.hasCode(e, Status.Code.UNAUTHENTICATED)) {
+        throw e;
+      }
+      return Collections.nCopies(users.size(), Relationship.getDefaultInstance());
+    }
+  }
+
+  private static JsonObject entity(AppRequest request, User user) {
+    return entities(request, List.of(user)).get(0);
+  }
+
+  static Response note(AppRequest request) {
+    return update(
+        request, UpdateRelationshipRequest.newBuilder().setNote(request.value("comment")));
+  }
+
+  private static Response update(AppRequest request, UpdateRelationshipRequest.Builder change) {
+    User other = request.accountInPath(request.self());
+    change.setUser(request.self()).setOther(other.getName());
+    return Response.json(
+        AccountEntities.relationship(
+            other, request.call(ParleyGrpc.getUpdateRelationshipMethod(), change.build())));
+  }
+
+  /** Answers with the relation between the app's user and another one. */
+  static Response relationship(AppRequest request) {
+    return Response.json(entity(request, request.accountInPath(request.self())));
+  }
+
+  static Response follow(AppRequest request) {
+    MissingFeatures.refuseSettings(request);
+    Response followed =
+        change(
+            request,
+            ParleyGrpc.getFollowUserMethod(),
+            (self, other) ->
+                FollowUserRequest.newBuilder()
+                    .setFollower(self)
+                    .setFollowee(other)
+                    .setAllowRequest(true)
+                    .build());
+    boolean notify = request.flag("notify");
+    // Apps send notify=false with a plain follow, which must work before all hosts know records.
+    boolean differs =
+        request.has("notify")
+            && notify != entity(request, request.accountInPath()).get("notifying").getAsBoolean();
+    // An alert needs a follow. The answer tells the app that a pending request has none.
+    return differs && !request.accountInPath(request.self()).getRequestedByViewer()
+        ? update(request, UpdateRelationshipRequest.newBuilder().setNotify(notify))
+        : followed;
+  }
+
+  static Response unfollow(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getUnfollowUserMethod(),
+        (self, other) ->
+            UnfollowUserRequest.newBuilder().setFollower(self).setFollowee(other).build());
+  }
+
+  static Response removeFollower(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getRemoveFollowerMethod(),
+        (self, other) ->
+            RemoveFollowerRequest.newBuilder().setUser(self).setFollower(other).build());
+  }
+
+  static Response mute(AppRequest request) {
+    MissingFeatures.refuseSettings(request);
+    long seconds = request.number("duration", 0);
+    return change(
+        request,
+        ParleyGrpc.getMuteUserMethod(),
+        (self, other) ->
+            MuteUserRequest.newBuilder().setUser(self).setMuted(other).setSeconds(seconds).build());
+  }
+
+  static Response unmute(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getUnmuteUserMethod(),
+        (self, other) -> UnmuteUserRequest.newBuilder().setUser(self).setMuted(other).build());
+  }
+
+  static Response block(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getBlockUserMethod(),
+        (self, other) -> BlockUserRequest.newBuilder().setUser(self).setBlocked(other).build());
+  }
+
+  static Response unblock(AppRequest request) {
+    return change(
+        request,
+        ParleyGrpc.getUnblockUserMethod(),
+        (self, other) -> UnblockUserRequest.newBuilder().setUser(self).setBlocked(other).build());
+  }
+
+  /**
+   * Changes the relation between the app's user and another one, and answers with the new one. If
+   * both block each other, the other one is hidden after an unblock. There is no relation then.
+   */
+  private static <Q> Response change(
+      AppRequest request, MethodDescriptor<Q, ?> method, BiFunction<String, String, Q> change) {
+    String self = request.self();
+    User other = request.accountInPath();
+    if (other.getName().equals(self)) {
+      throw AppErrors.impossible(Text.of("This is your own account."));
+    }
+    request.call(method, change.apply(self, other.getName()));
+    return Response.json(entity(request, request.accountOrPlaceholder(request.id(), self)));
+  }
+
+  static Response followees(AppRequest request) {
+    return AccountEndpoints.list(request, followeesOf(request, request.accountInPath().getName()));
+  }
+
+  static ForwardPage.Source<User> followeesOf(AppRequest request, String user) {
+    return ForwardPage.source(
+        request,
+        ParleyGrpc.getListFolloweesMethod(),
+        ListFolloweesRequest.newBuilder().setUser(user).build(),
+        ListFolloweesResponse::getUsersList);
+  }
+
+  static Response followers(AppRequest request) {
+    return AccountEndpoints.list(
+        request,
+        ForwardPage.source(
+            request,
+            ParleyGrpc.getListFollowersMethod(),
+            ListFollowersRequest.newBuilder().setUser(request.accountInPath().getName()).build(),
+            ListFollowersResponse::getUsersList));
+  }
+
+  static Response muted(AppRequest request) {
+    return AccountEndpoints.list(
+        request,
+        request.entities().accounts()::mutedAccount,
+        ForwardPage.source(
+            request,
+            ParleyGrpc.getListMutedMethod(),
+            ListMutedRequest.newBuilder().setUser(request.self()).build(),
+            ListMutedResponse::getUsersList));
+  }
+
+  static Response blocked(AppRequest request) {
+    return AccountEndpoints.list(
+        request,
+        ForwardPage.source(
+            request,
+            ParleyGrpc.getListBlockedMethod(),
+            ListBlockedRequest.newBuilder().setUser(request.self()).build(),
+            ListBlockedResponse::getUsersList));
+  }
+}

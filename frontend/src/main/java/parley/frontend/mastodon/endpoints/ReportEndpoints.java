@@ -1,0 +1,81 @@
+package parley.frontend.mastodon.endpoints;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.Map;
+import parley.frontend.error.AppErrors;
+import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.NotificationEntities;
+import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.web.Response;
+import parley.log.Command;
+import parley.log.ReportText;
+import parley.proto.v1.AddReportRequest;
+import parley.proto.v1.Community;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Report;
+
+/**
+ * Tells administrators about a user. A report has only a text. So the category and the rules that
+ * an app sends become its first line, see {@link ReportText}.
+ */
+final class ReportEndpoints {
+  private static final Map<String, String> CATEGORIES =
+      Map.of("spam", "Spam.", "legal", "Illegal content.", "violation", "Breaks the rules.");
+
+  private ReportEndpoints() {}
+
+  static Response create(AppRequest request) {
+    AddReportRequest.Builder report = AddReportRequest.newBuilder().setUser(request.self());
+    if (request.value("account_id").isEmpty()) {
+      throw AppErrors.impossible("name the reported account in account_id");
+    }
+    request.all("status_ids").stream().map(AppRequest::id).distinct().forEach(report::addPosts);
+    long about = AppRequest.id(request.value("account_id"));
+    report.setAboutId(about).setText(text(request, request.community()));
+    Report added = request.call(ParleyGrpc.getAddReportMethod(), report.build());
+    return answer(
+        request,
+        new NotificationEntities(request.entities())
+            .report(added, request.accountOrPlaceholder(about, "")));
+  }
+
+  /** Returns the numbers of the rules that the app names. */
+  private static List<String> rules(AppRequest request) {
+    return request.all("rule_ids").stream().distinct().toList();
+  }
+
+  /** Returns the category. As in Mastodon, rules make each report a violation. */
+  private static String category(AppRequest request) {
+    String category = rules(request).isEmpty() ? request.value("category") : "violation";
+    return CATEGORIES.containsKey(category) ? category : "other";
+  }
+
+  private static String text(AppRequest request, Community community) {
+    List<String> rules = rules(request);
+    for (String rule : rules) {
+      if (!InstanceEndpoints.rulesById(community).containsKey(rule)) {
+        throw AppErrors.impossible("there is no rule " + rule);
+      }
+    }
+    String comment = request.value("comment");
+    String text =
+        rules.isEmpty()
+            ? (CATEGORIES.getOrDefault(category(request), "") + "\n" + comment).strip()
+            : new ReportText(rules.stream().map(Integer::valueOf).toList(), comment).format();
+    int excess = text.length() - Command.Report.TEXT_CHARS_MAX;
+    if (excess > 0) {
+      throw AppErrors.impossible(
+          "the comment is too long: shorten it by %d characters".formatted(excess));
+    }
+    return text;
+  }
+
+  /** Answers with the report in the parts in which the app has sent it. */
+  private static Response answer(AppRequest request, JsonObject report) {
+    report.addProperty("category", category(request));
+    report.addProperty("comment", request.value("comment"));
+    report.add("rule_ids", rules(request).isEmpty() ? null : Json.array(rules(request)));
+    return Response.json(report);
+  }
+}

@@ -1,0 +1,181 @@
+package parley.frontend.mastodon.endpoints;
+
+import com.google.common.collect.Lists;
+import com.google.gson.JsonObject;
+import com.google.protobuf.Timestamp;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import parley.frontend.error.ApiError;
+import parley.frontend.error.AppErrors;
+import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.Entities;
+import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.PageLinks;
+import parley.frontend.web.Response;
+import parley.proto.v1.CancelScheduledPostRequest;
+import parley.proto.v1.ListScheduledPostsRequest;
+import parley.proto.v1.MoveScheduledPostRequest;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Poll;
+import parley.proto.v1.Post;
+import parley.proto.v1.SchedulePostRequest;
+import parley.proto.v1.ScheduledPost;
+
+/** Creates, lists, moves and cancels scheduled statuses. */
+final class ScheduleEndpoints {
+  private static final String TIME = "scheduled_at";
+  private static final int PAGE_MAX = 40;
+
+  private ScheduleEndpoints() {}
+
+  /** Schedules a new status if it has a time, and otherwise posts it now. */
+  static Response scheduleOrPost(
+      AppRequest request, SchedulePostRequest.Builder draft, Supplier<Post> post) {
+    return request.has(TIME)
+        ? Response.json(
+            entity(
+                request,
+                request.call(
+                    ParleyGrpc.getSchedulePostMethod(),
+                    draft.setPublishTime(time(request)).build())))
+        : StatusEndpoints.answer(request, post.get());
+  }
+
+  /** Refuses a time for a direct message or an edit, which would take effect at once. */
+  static void refuseTime(AppRequest request) {
+    if (request.has(TIME)) {
+      throw AppErrors.impossible(Text.of("Direct messages and edits can't be scheduled."));
+    }
+  }
+
+  static Response list(AppRequest request) {
+    List<ScheduledPost> newestFirst =
+        all(request).sorted(Comparator.comparingLong(ScheduledPost::getId).reversed()).toList();
+    return PageLinks.of(request, PAGE_MAX)
+        .slice(
+            newestFirst,
+            ScheduledPost::getId,
+            page -> Json.array(page.stream().map(one -> entity(request, one)).toList()));
+  }
+
+  static Response one(AppRequest request) {
+    long id = request.id();
+    return all(request)
+        .filter(one -> one.getId() == id)
+        .findFirst()
+        .map(one -> Response.json(entity(request, one)))
+        .orElseThrow(() -> AppErrors.notFound("there is no scheduled post " + id));
+  }
+
+  static Response move(AppRequest request) {
+    if (!request.has(TIME)) {
+      return one(request);
+    }
+    var move =
+        MoveScheduledPostRequest.newBuilder()
+            .setUser(request.self())
+            .setId(request.id())
+            .setPublishTime(time(request));
+    return Response.json(
+        entity(request, request.call(ParleyGrpc.getMoveScheduledPostMethod(), move.build())));
+  }
+
+  /** Keeps the pictures, because apps edit a scheduled status by deleting and resending it. */
+  static Response cancel(AppRequest request) {
+    request.call(
+        ParleyGrpc.getCancelScheduledPostMethod(),
+        CancelScheduledPostRequest.newBuilder()
+            .setUser(request.self())
+            .setId(request.id())
+            .setKeepPictures(true)
+            .build());
+    return Response.json(Json.object());
+  }
+
+  private static Stream<ScheduledPost> all(AppRequest request) {
+    var own = ListScheduledPostsRequest.newBuilder().setUser(request.self()).build();
+    return request
+        .call(ParleyGrpc.getListScheduledPostsMethod(), own)
+        .getScheduledPostsList()
+        .stream();
+  }
+
+  /** Reads a time of ISO 8601. One without an offset is UTC. */
+  private static Timestamp time(AppRequest request) {
+    String text = request.value(TIME);
+    try {
+      Instant time =
+          DateTimeFormatter.ISO_DATE_TIME.withZone(ZoneOffset.UTC).parse(text, Instant::from);
+      return Timestamp.newBuilder()
+          .setSeconds(time.getEpochSecond())
+          .setNanos(time.getNano())
+          .build();
+    } catch (DateTimeParseException e) {
+      throw AppErrors.impossible(
+          "The time in scheduled_at must look like 2030-01-31T08:00:00Z, not "
+              + ApiError.quote(text));
+    }
+  }
+
+  private static JsonObject entity(AppRequest request, ScheduledPost scheduled) {
+    return Json.object(
+        "id",
+        Json.id(scheduled.getId()),
+        TIME,
+        Json.time(scheduled.getPublishTime()),
+        "params",
+        parameters(scheduled),
+        "media_attachments",
+        Lists.transform(
+            scheduled.getPost().getPicturesList(), request.entities().media()::attachment));
+  }
+
+  /** Apps edit a scheduled status by sending these again, so the text must address its group. */
+  private static JsonObject parameters(ScheduledPost scheduled) {
+    Post post = scheduled.getPost();
+    return Json.object(
+        "text",
+        post.getGroup().isEmpty() ? post.getText() : "@" + post.getGroup() + " " + post.getText(),
+        "poll",
+        post.hasPoll() ? poll(post.getPoll(), scheduled.getPublishTime()) : null,
+        "media_ids",
+        Lists.transform(post.getPicturesList(), picture -> Json.id(picture.getId())),
+        "sensitive",
+        post.getSensitive(),
+        "spoiler_text",
+        post.getWarning(),
+        "visibility",
+        Entities.visibility(post),
+        "in_reply_to_id",
+        post.getReplyTo() == 0 ? null : Json.id(post.getReplyTo()),
+        "language",
+        post.getLanguage().isEmpty() ? null : post.getLanguage(),
+        "application_id",
+        0,
+        TIME,
+        null,
+        "idempotency",
+        null,
+        "with_rate_limit",
+        false);
+  }
+
+  private static JsonObject poll(Poll poll, Timestamp start) {
+    return Json.object(
+        "options",
+        Lists.transform(poll.getOptionsList(), Poll.Option::getText),
+        "expires_in",
+        poll.getEndTime().getSeconds() - start.getSeconds(),
+        "multiple",
+        poll.getMultiple(),
+        "hide_totals",
+        poll.getHideTotals());
+  }
+}

@@ -1,0 +1,347 @@
+package parley.frontend.mastodon.endpoints;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.util.List;
+import parley.frontend.error.AppErrors;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.Entities;
+import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.entities.MessageEntities;
+import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.web.Response;
+import parley.proto.v1.CreateGroupPostRequest;
+import parley.proto.v1.CreatePostRequest;
+import parley.proto.v1.DeletePostRequest;
+import parley.proto.v1.GetUserRequest;
+import parley.proto.v1.GroupRole;
+import parley.proto.v1.MuteThreadRequest;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.PinPostRequest;
+import parley.proto.v1.Post;
+import parley.proto.v1.Reaction;
+import parley.proto.v1.SchedulePostRequest;
+import parley.proto.v1.Standing;
+
+/** Reads, writes, edits and deletes posts. It hands messages on to {@link MessageEndpoints}. */
+final class StatusEndpoints {
+  private static final int PAGE_MAX = 40;
+
+  private StatusEndpoints() {}
+
+  static Response one(AppRequest request) {
+    return Response.json(inPath(request));
+  }
+
+  static Response mute(AppRequest request) {
+    request.call(ParleyGrpc.getMuteThreadMethod(), thread(request));
+    return one(request);
+  }
+
+  /** Succeeds for a thread that is not muted, even before all hosts know records. */
+  static Response unmute(AppRequest request) {
+    if (inPath(request).get("muted").getAsBoolean()) {
+      request.call(ParleyGrpc.getUnmuteThreadMethod(), thread(request));
+    }
+    return one(request);
+  }
+
+  static Response pin(AppRequest request) {
+    MessageEndpoints.refusingMessage(
+        request,
+        () -> request.call(ParleyGrpc.getPinPostMethod(), pinRequest(request)),
+        Text.of("Messages can't be pinned."));
+    return one(request);
+  }
+
+  /** Succeeds for a status that is not pinned, even before all hosts know pins. */
+  static Response unpin(AppRequest request) {
+    if (inPath(request).get("pinned").getAsBoolean()) {
+      request.call(ParleyGrpc.getUnpinPostMethod(), pinRequest(request));
+    }
+    return one(request);
+  }
+
+  private static PinPostRequest pinRequest(AppRequest request) {
+    return PinPostRequest.newBuilder().setUser(request.self()).setIndex(request.id()).build();
+  }
+
+  private static MuteThreadRequest thread(AppRequest request) {
+    return MuteThreadRequest.newBuilder().setUser(request.self()).setIndex(request.id()).build();
+  }
+
+  /** Reads the post or the message whose id is in the path. */
+  private static JsonObject inPath(AppRequest request) {
+    return MessageEndpoints.orMessage(
+        request,
+        request.id(),
+        () -> status(request, request.post(request.id())),
+        found -> MessageEndpoints.status(request, found.message()));
+  }
+
+  /** Reads some posts by their ids, and leaves out those that do not exist. */
+  static Response some(AppRequest request) {
+    List<Long> ids = request.ids("id");
+    if (ids.size() > PAGE_MAX) {
+      throw AppErrors.impossible("ask for %d posts at most".formatted(PAGE_MAX));
+    }
+    return Response.json(request.statuses(request.findPosts(ids)));
+  }
+
+  /** Answers with one post. */
+  static Response answer(AppRequest request, Post post) {
+    return Response.json(status(request, post));
+  }
+
+  private static JsonObject status(AppRequest request, Post post) {
+    return only(request.statuses(List.of(post)), post.getAuthor());
+  }
+
+  /** Returns the status in a list of one. The list is empty if its author was removed meanwhile. */
+  static JsonObject only(JsonArray statuses, String author) {
+    if (statuses.isEmpty()) {
+      throw AppErrors.notFound("the account %s was deleted".formatted(author));
+    }
+    return statuses.get(0).getAsJsonObject();
+  }
+
+  /**
+   * Refuses a visibility other than public and unlisted, because more people would see the post
+   * than the user wants.
+   */
+  static void checkVisibility(AppRequest request) {
+    String visibility = request.value("visibility");
+    if (!List.of("", "public", "unlisted").contains(visibility)) {
+      throw AppErrors.impossible(
+          Text.of(
+              "Outside a group, a post cannot be {visibility}. To write to a group, begin with its"
+                  + " name, as in @class5b.",
+              visibilityName(visibility)));
+    }
+  }
+
+  /** Refuses an edit with another visibility, because a post keeps its place in all lists. */
+  private static void checkSameVisibility(AppRequest request, Post old) {
+    if (!Entities.visibility(old).equals(Entities.PRIVATE)) {
+      checkVisibility(request);
+    }
+    String present = Entities.visibility(old);
+    if (!List.of("", present).contains(request.value("visibility"))) {
+      throw AppErrors.impossible(
+          Text.of(
+              "This post is {visibility}, and an edit can't change that. Delete it, and post it"
+                  + " again.",
+              visibilityName(present)));
+    }
+  }
+
+  private static Text visibilityName(String visibility) {
+    return switch (visibility) {
+      case "public" -> Text.of("visibility|public");
+      case "unlisted" -> Text.of("unlisted");
+      case "private" -> Text.of("visibility|private");
+      case "direct" -> Text.of("visibility|direct");
+      default -> Text.verbatim(visibility);
+    };
+  }
+
+  /** Answers with the text as its author has written it. */
+  static Response source(AppRequest request) {
+    return Response.json(
+        Json.part(Entities.unboosted(inPath(request)), "id", "text", "spoiler_text"));
+  }
+
+  /**
+   * Answers with the present version. Hosts erase all others, so an edited post has a placeholder
+   * before it. Apps call the first version the original.
+   */
+  static Response history(AppRequest request) {
+    JsonObject status = Entities.unboosted(inPath(request));
+    JsonObject present = Entities.version(status);
+    boolean isEdited = !status.get("edited_at").isJsonNull();
+    return Response.json(
+        Json.array(
+            isEdited
+                ? List.of(erasedVersion(status, request.language()), present)
+                : List.of(present)));
+  }
+
+  private static JsonObject erasedVersion(JsonObject status, Language language) {
+    return Json.object(
+        "content",
+            "<p>"
+                + Text.of("The earlier text was erased when this post was edited.").html(language)
+                + "</p>",
+        "spoiler_text", "",
+        "sensitive", false,
+        "created_at", status.get("created_at"),
+        "account", status.get("account"),
+        "media_attachments", List.of(),
+        "emojis", List.of());
+  }
+
+  /** Edits a post of the app's user. Other users find no such post of their own. */
+  static Response edit(AppRequest request) {
+    request.self();
+    MissingFeatures.refuseSettings(request);
+    long index = request.id();
+    Post old =
+        MessageEndpoints.refusingMessage(
+            request,
+            () -> request.post(index),
+            Text.of("Messages can't be edited. You can delete yours, and write it anew."));
+    checkSameVisibility(request, old);
+    String text = GroupAddress.within(request, old).text();
+    request.call(
+        ParleyGrpc.getUpdatePostMethod(), Draft.edit(request, text, old).setIndex(index).build());
+    // Only a post that is read has its numbers, and the user's own reactions.
+    return answer(request, request.post(index));
+  }
+
+  /**
+   * Writes a post or a message. An answer can only become a post after the answered post was read.
+   * So no failure makes an answer to a message public.
+   */
+  static Response create(AppRequest request) {
+    request.self();
+    MissingFeatures.refuseSettings(request);
+    String answered = request.value("in_reply_to_id");
+    if (answered.isEmpty()) {
+      return write(request, GroupAddress.ofNew(request), 0);
+    }
+    long index = AppRequest.id(answered);
+    return MessageEndpoints.orMessage(
+        request,
+        index,
+        () -> reply(request, request.post(index)),
+        found -> MessageEndpoints.answer(request, found));
+  }
+
+  private static Response reply(AppRequest request, Post parent) {
+    GroupAddress address = GroupAddress.within(request, parent);
+    if (address.isGroup() && request.value("visibility").equals(MessageEntities.DIRECT)) {
+      if (AddressedText.read(request, address.text()).first().isEmpty()) {
+        // Otherwise "@class5b about @dora" would go to Dora.
+        throw AppErrors.impossible(
+            Text.of(
+                "Begin a private reply with the names of its readers. For the group, choose another"
+                    + " visibility."));
+      }
+      // The recipients need not be members, so the message must not reveal the post.
+      return MessageEndpoints.write(request, address.text(), 0);
+    }
+    if (!parent.getFollowersOf().isEmpty()
+        && !request.value("visibility").equals(MessageEntities.DIRECT)) {
+      return writeForFollowers(request, address.text(), parent.getIndex());
+    }
+    return write(request, address, parent.getIndex());
+  }
+
+  /**
+   * @param replyTo the index of a post; 0 for none
+   */
+  private static Response write(AppRequest request, GroupAddress address, long replyTo) {
+    if (address.isGroup()) {
+      CreateGroupPostRequest draft =
+          CreateGroupPostRequest.newBuilder()
+              .setGroup(address.group())
+              .setPost(Draft.post(request, address.text()).setReplyTo(replyTo))
+              .build();
+      return AllowedMentions.forGroupPost(
+          request,
+          draft,
+          () ->
+              ScheduleEndpoints.scheduleOrPost(
+                  request,
+                  SchedulePostRequest.newBuilder()
+                      .setGroup(draft.getGroup())
+                      .setPost(draft.getPost()),
+                  () -> request.call(ParleyGrpc.getCreateGroupPostMethod(), draft)));
+    }
+    if (request.value("visibility").equals(MessageEntities.DIRECT)) {
+      return MessageEndpoints.write(request, address.text(), replyTo);
+    }
+    if (request.value("visibility").equals(Entities.PRIVATE) && isLocked(request)) {
+      return writeForFollowers(request, address.text(), replyTo);
+    }
+    checkVisibility(request);
+    CreatePostRequest draft = Draft.post(request, address.text()).setReplyTo(replyTo).build();
+    return AllowedMentions.forPost(
+        request,
+        draft.getText(),
+        () ->
+            ScheduleEndpoints.scheduleOrPost(
+                request,
+                SchedulePostRequest.newBuilder().setPost(draft),
+                () -> request.call(ParleyGrpc.getCreatePostMethod(), draft)));
+  }
+
+  private static boolean isLocked(AppRequest request) {
+    return request
+        .call(
+            ParleyGrpc.getGetUserMethod(),
+            GetUserRequest.newBuilder().setName(request.self()).build())
+        .getLocked();
+  }
+
+  private static Response writeForFollowers(AppRequest request, String text, long replyTo) {
+    CreatePostRequest draft = Draft.post(request, text).setReplyTo(replyTo).build();
+    return AllowedMentions.forPost(
+        request,
+        draft.getText(),
+        () ->
+            ScheduleEndpoints.scheduleOrPost(
+                request,
+                SchedulePostRequest.newBuilder().setFollowersOnly(true).setPost(draft),
+                () -> request.call(ParleyGrpc.getCreateFollowersPostMethod(), draft)));
+  }
+
+  static Response remove(AppRequest request) {
+    return MessageEndpoints.orMessage(
+        request,
+        request.id(),
+        () -> removePost(request),
+        found -> MessageEndpoints.remove(request, found.message()));
+  }
+
+  /**
+   * Deletes a post, or takes back the user's boost. Answers with the post, so that the app can
+   * offer to write it anew, with the same pictures. A post with documents loses all its files.
+   */
+  private static Response removePost(AppRequest request) {
+    String self = request.self();
+    Post post = request.groups().ownPost(request.id()).orElseGet(() -> request.post(request.id()));
+    boolean losesFiles = post.getDocumentsCount() > 0 && !post.hasBoost();
+    Response status = answer(request, losesFiles ? post.toBuilder().clearPictures().build() : post);
+    if (post.hasBoost() && Entities.bringer(post).equals(self)) {
+      ReactionEndpoints.remove(request, Reaction.BOOST, post);
+    } else {
+      delete(request, post);
+    }
+    return status;
+  }
+
+  /**
+   * Deletes a post of the app's user, or another one for an administrator or the group's manager.
+   * Other users find no such post of their own. They must not name its author, who may have no
+   * password.
+   */
+  private static void delete(AppRequest request, Post post) {
+    boolean moderates =
+        !post.getAuthor().equals(request.self())
+            && (request.community().getStanding() == Standing.ADMINISTRATOR
+                || request
+                    .groups()
+                    .named(post.getGroup())
+                    .filter(group -> group.getRole() == GroupRole.MANAGER)
+                    .isPresent());
+    request.call(
+        ParleyGrpc.getDeletePostMethod(),
+        DeletePostRequest.newBuilder()
+            .setAuthor(moderates ? post.getAuthor() : request.self())
+            .setIndex(request.id())
+            .setKeepPictures(!moderates && !request.flag("delete_media"))
+            .build());
+  }
+}

@@ -1,0 +1,185 @@
+package parley.frontend.mastodon.endpoints;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import parley.frontend.error.AppErrors;
+import parley.frontend.mastodon.entities.Json;
+import parley.frontend.mastodon.request.AppRequest;
+import parley.frontend.mastodon.request.ForwardPage;
+import parley.frontend.mastodon.request.PageLinks;
+import parley.frontend.web.Response;
+import parley.log.TextFolding;
+import parley.log.TextLinks;
+import parley.proto.v1.GetTagHistoryRequest;
+import parley.proto.v1.ListFollowedTagsRequest;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+import parley.proto.v1.SearchPostsRequest;
+import parley.proto.v1.Tag;
+import parley.proto.v1.TagDay;
+import parley.proto.v1.TagHistory;
+import parley.proto.v1.TagRequest;
+
+/** Describes, finds and follows hashtags. */
+final class TagEndpoints {
+  /** How many posts are searched for tags. */
+  private static final int POSTS = 200;
+
+  /** Apps ask after each keystroke, so this search gives up sooner than one for posts. */
+  private static final int PAGES_MAX = 10;
+
+  private static final int FOLLOWED_PAGE_MAX = 200;
+
+  private TagEndpoints() {}
+
+  static Response one(AppRequest request) {
+    String name = inPath(request);
+    return Response.json(entity(request, name, followedNames(request).contains(name)));
+  }
+
+  static Response follow(AppRequest request) {
+    return call(request, ParleyGrpc.getFollowTagMethod());
+  }
+
+  static Response unfollow(AppRequest request) {
+    return call(request, ParleyGrpc.getUnfollowTagMethod());
+  }
+
+  static Response followed(AppRequest request) {
+    return PageLinks.of(request, FOLLOWED_PAGE_MAX)
+        .slice(
+            readFollowed(request),
+            Tag::getSinceIndex,
+            page -> entities(request, page.stream().map(Tag::getName).toList(), name -> true));
+  }
+
+  private static List<Tag> readFollowed(AppRequest request) {
+    return request
+        .call(
+            ParleyGrpc.getListFollowedTagsMethod(),
+            ListFollowedTagsRequest.newBuilder().setUser(request.self()).build())
+        .getTagsList();
+  }
+
+  /** Anybody may look at a tag. A caller without a working token follows none. */
+  private static List<String> followedNames(AppRequest request) {
+    if (request.viewer().isEmpty()) {
+      return List.of();
+    }
+    return emptyIfRefused(() -> readFollowed(request).stream().map(Tag::getName).toList());
+  }
+
+  private static <T> List<T> emptyIfRefused(Supplier<List<T>> read) {
+    try {
+      return read.get();
+    } catch (StatusRuntimeException e) {
+      return switch (e.getStatus().getCode()) {
+        case UNAUTHENTICATED, PERMISSION_DENIED, NOT_FOUND -> List.of();
+        default -> throw e;
+      };
+    }
+  }
+
+  private static Response call(AppRequest request, MethodDescriptor<TagRequest, Tag> method) {
+    Tag tag =
+        request.call(
+            method,
+            TagRequest.newBuilder().setUser(request.self()).setTag(inPath(request)).build());
+    return Response.json(entity(request, tag.getName(), tag.getFollowing()));
+  }
+
+  private static String inPath(AppRequest request) {
+    String written = request.http().part("tag");
+    return TextLinks.asTag(written.strip())
+        .orElseThrow(() -> AppErrors.notFound("%s cannot be a hashtag".formatted(written)));
+  }
+
+  private static JsonObject entity(AppRequest request, String name, boolean following) {
+    return entities(request, List.of(name), any -> following).get(0).getAsJsonObject();
+  }
+
+  /** Converts tags. Their history stays empty for a caller who may not read posts. */
+  private static JsonArray entities(
+      AppRequest request, List<String> names, Predicate<String> isFollowed) {
+    GetTagHistoryRequest question = GetTagHistoryRequest.newBuilder().addAllTags(names).build();
+    List<TagHistory> histories =
+        emptyIfRefused(
+            () -> request.call(ParleyGrpc.getGetTagHistoryMethod(), question).getHistoriesList());
+    JsonArray tags = new JsonArray();
+    for (int i = 0; i < names.size(); i++) {
+      JsonObject tag = request.entities().tag(names.get(i));
+      tag.addProperty("following", isFollowed.test(names.get(i)));
+      if (!histories.isEmpty()) {
+        tag.add(
+            "history",
+            Json.array(histories.get(i).getDaysList().stream().map(TagEndpoints::day).toList()));
+      }
+      tags.add(tag);
+    }
+    return tags;
+  }
+
+  private static JsonObject day(TagDay day) {
+    return Json.object(
+        "day",
+        Long.toString(day.getStartTime().getSeconds()),
+        "uses",
+        Integer.toString(day.getPostCount()),
+        "accounts",
+        Integer.toString(day.getAuthorCount()));
+  }
+
+  /**
+   * Finds hashtags that begin like the query, ignoring accents. The one in the query comes first,
+   * however old its posts are. The others are those of new posts, the most frequent first.
+   */
+  static JsonArray search(AppRequest request, PageLinks pageLinks, SearchBudget budget) {
+    String written = request.value("q").strip();
+    Optional<String> asked = TextLinks.asTagBeginning(written);
+    if (asked.isEmpty()) {
+      return new JsonArray();
+    }
+    String beginning = asked.get();
+    List<String> exact =
+        TextLinks.asTag(written).filter(tag -> isUsed(budget, tag)).stream().toList();
+    List<Post> newest =
+        posts(budget, SearchPostsRequest.newBuilder().setQuery("#" + beginning), POSTS);
+    List<String> tags =
+        pageLinks.results((size, token) -> new ForwardPage<>(found(beginning, exact, newest), ""));
+    return entities(request, tags, followedNames(request)::contains);
+  }
+
+  private static boolean isUsed(SearchBudget budget, String tag) {
+    return !posts(budget, SearchPostsRequest.newBuilder().setTag(tag), 1).isEmpty();
+  }
+
+  private static List<Post> posts(
+      SearchBudget budget, SearchPostsRequest.Builder search, int count) {
+    ForwardPage.Source<Post> source = SearchEndpoints.matches(budget, search, PAGES_MAX);
+    return ForwardPage.find(source, count, "").items();
+  }
+
+  private static List<String> found(String beginning, List<String> exact, List<Post> similar) {
+    String folded = TextFolding.fold(beginning);
+    Map<String, Long> uses =
+        similar.stream()
+            .flatMap(post -> post.getTagsList().stream())
+            .filter(each -> TextFolding.fold(each).startsWith(folded) && !exact.contains(each))
+            .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+    Stream<String> others =
+        uses.entrySet().stream()
+            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+            .map(Map.Entry::getKey);
+    return Stream.concat(exact.stream(), others).toList();
+  }
+}

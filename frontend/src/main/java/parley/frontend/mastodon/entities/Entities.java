@@ -1,0 +1,283 @@
+package parley.frontend.mastodon.entities;
+
+import static parley.frontend.mastodon.entities.Json.id;
+import static parley.frontend.mastodon.entities.Json.object;
+import static parley.frontend.mastodon.entities.Json.time;
+
+import com.google.common.collect.Lists;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import parley.proto.v1.Poll;
+import parley.proto.v1.Post;
+import parley.proto.v1.Reaction;
+import parley.proto.v1.User;
+
+/**
+ * Converts posts into Mastodon's objects, and provides the converters for accounts, media and
+ * messages. All objects have every field, because many apps refuse a whole page if one is missing.
+ *
+ * @param origin the address of this host's page, such as {@code http://host1:8055}
+ * @param users the users in the posts, by name
+ */
+public record Entities(String origin, Map<String, User> users) {
+
+  /** The visibility of group posts. Apps then offer no boost, and keep replies private. */
+  public static final String PRIVATE = "private";
+
+  public AccountEntities accounts() {
+    return new AccountEntities(origin);
+  }
+
+  public MediaEntities media() {
+    return new MediaEntities(origin);
+  }
+
+  public MessageEntities messages() {
+    return new MessageEntities(this);
+  }
+
+  /** Returns the names of all users in some posts. */
+  public static Stream<String> names(List<Post> posts) {
+    return posts.stream()
+        .flatMap(
+            post ->
+                Stream.concat(
+                    Stream.of(post.getAuthor(), post.getBoost().getUser(), post.getReplyToAuthor()),
+                    post.getMentionsList().stream()))
+        .filter(name -> !name.isEmpty());
+  }
+
+  /** Returns the user whom a name means, whichever of its letters are capitals. */
+  Optional<String> user(String name) {
+    return users.containsKey(name)
+        ? Optional.of(name)
+        : users.keySet().stream().filter(name::equalsIgnoreCase).findFirst();
+  }
+
+  /** Returns the index of a post in a list, which may be that of its boost. */
+  public static long index(Post post) {
+    return post.hasBoost() ? post.getBoost().getIndex() : post.getIndex();
+  }
+
+  /** Returns the user who brings a post into a list: its author, or the user who boosts it. */
+  public static String bringer(Post post) {
+    return post.hasBoost() ? post.getBoost().getUser() : post.getAuthor();
+  }
+
+  /** Converts posts, and leaves out those whose users are unknown. */
+  public JsonArray statuses(List<Post> posts) {
+    return Json.array(posts.stream().filter(this::isKnown).map(this::status).toList());
+  }
+
+  boolean isKnown(Post post) {
+    return users.containsKey(post.getAuthor()) && users.containsKey(bringer(post));
+  }
+
+  /**
+   * Converts a post into a Status. A boost is a Status without a text, with the boosted one in it.
+   */
+  JsonObject status(Post post) {
+    return post.hasBoost() ? status(boost(post), status(post, null)) : status(post, null);
+  }
+
+  /** Returns the empty post that stands for the boost of a post. */
+  static Post boost(Post post) {
+    return Post.newBuilder()
+        .setIndex(index(post))
+        .setAuthor(bringer(post))
+        .setCreateTime(post.getBoost().getTime())
+        .addAllViewerReactions(post.getViewerReactionsList())
+        .addAllFiltered(post.getFilteredList())
+        .setThreadMuted(post.getThreadMuted())
+        .build();
+  }
+
+  private JsonObject status(Post post, JsonObject boosted) {
+    JsonObject status = object(statusFields(post));
+    status.add("account", accounts().account(users.get(post.getAuthor())));
+    status.add("reblog", boosted);
+    return status;
+  }
+
+  /**
+   * Returns the names and values of a Status, without {@code account} and {@code reblog}. They
+   * depend only on the post, the origin, and the ids of the answered and mentioned users.
+   */
+  Object[] statusFields(Post post) {
+    String url = origin + "/@" + post.getAuthor() + "/" + post.getIndex();
+    String text = AddressPrefix.withGroup(post, post.getText());
+    List<User> group =
+        post.getGroup().isEmpty()
+            ? List.of()
+            : List.of(User.newBuilder().setId(post.getGroupId()).setName(post.getGroup()).build());
+    List<User> mentioned =
+        Stream.concat(group.stream(), post.getMentionsList().stream().map(users::get))
+            .filter(Objects::nonNull)
+            .toList();
+    User answered = users.get(post.getReplyToAuthor());
+    // The answered author is told of the post, so apps expect a mention, and begin answers with it.
+    Set<User> toldOf = new LinkedHashSet<>(group);
+    if (answered != null && !answered.getName().equals(post.getAuthor())) {
+      toldOf.add(answered);
+    }
+    toldOf.addAll(mentioned);
+    DocumentLinks documents = new DocumentLinks(origin, post);
+    return new Object[] {
+      "id",
+      id(post.getIndex()),
+      "created_at",
+      time(post.getCreateTime()),
+      "content",
+      Html.of(
+              text,
+              origin,
+              name ->
+                  mentioned.stream().map(User::getName).filter(name::equalsIgnoreCase).findFirst())
+          + documents.html(),
+      "text",
+      text,
+      "visibility",
+      visibility(post),
+      "url",
+      url,
+      "uri",
+      url,
+      "sensitive",
+      post.getSensitive() || !post.getWarning().isEmpty(),
+      "spoiler_text",
+      post.getWarning(),
+      "media_attachments",
+      Lists.transform(post.getPicturesList(), media()::attachment),
+      "mentions",
+      Lists.transform(List.copyOf(toldOf), accounts()::mention),
+      "tags",
+      Lists.transform(post.getTagsList(), this::tag),
+      "emojis",
+      List.of(),
+      "reblogs_count",
+      post.getBoostCount(),
+      "favourites_count",
+      post.getLikeCount(),
+      "replies_count",
+      post.getReplyCount(),
+      "in_reply_to_id",
+      post.getReplyTo() == 0 ? null : id(post.getReplyTo()),
+      "in_reply_to_account_id",
+      answered == null ? null : id(answered.getId()),
+      "poll",
+      post.hasPoll() ? poll(post.getIndex(), post.getPoll()) : null,
+      "card",
+      documents.card(),
+      "application",
+      null,
+      "language",
+      post.getLanguage().isEmpty() ? null : post.getLanguage(),
+      "edited_at",
+      post.hasEditTime() ? time(post.getEditTime()) : null,
+      "favourited",
+      post.getViewerReactionsList().contains(Reaction.LIKE),
+      "reblogged",
+      post.getViewerReactionsList().contains(Reaction.BOOST),
+      "bookmarked",
+      post.getViewerReactionsList().contains(Reaction.BOOKMARK),
+      "pinned",
+      post.getPinned(),
+      "muted",
+      post.getThreadMuted(),
+      "filtered",
+      Lists.transform(
+          post.getFilteredList(), match -> FilterEntities.result(match, post.getIndex()))
+    };
+  }
+
+  /**
+   * Converts the poll of the post at an index. While its totals are hidden, each voter counts as
+   * one vote.
+   */
+  public static JsonObject poll(long index, Poll poll) {
+    boolean isHidden = poll.getTotalsHidden();
+    int votes = poll.getOptionsList().stream().mapToInt(Poll.Option::getVoteCount).sum();
+    return object(
+        "id",
+        id(index),
+        "expires_at",
+        time(poll.getEndTime()),
+        "expired",
+        poll.getEnded(),
+        "multiple",
+        poll.getMultiple(),
+        "votes_count",
+        isHidden ? poll.getVoterCount() : votes,
+        "voters_count",
+        poll.getVoterCount(),
+        "voted",
+        poll.getOwnChoicesCount() > 0,
+        "own_votes",
+        poll.getOwnChoicesList(),
+        "options",
+        Lists.transform(
+            poll.getOptionsList(),
+            option ->
+                object(
+                    "title",
+                    option.getText(),
+                    "votes_count",
+                    isHidden ? null : option.getVoteCount())),
+        "emojis",
+        List.of());
+  }
+
+  public static String visibility(Post post) {
+    if (!post.getGroup().isEmpty() || !post.getFollowersOf().isEmpty()) {
+      return PRIVATE;
+    }
+    return post.getUnlisted() ? "unlisted" : "public";
+  }
+
+  /** Returns the boosted Status, or this one if it is no boost. */
+  public static JsonObject unboosted(JsonObject status) {
+    return status.get("reblog") instanceof JsonObject boosted ? boosted : status;
+  }
+
+  /** Converts a Status into the StatusEdit for its present version. */
+  public static JsonObject version(JsonObject found) {
+    JsonObject status = unboosted(found);
+    JsonObject version =
+        Json.part(
+            status,
+            "content",
+            "spoiler_text",
+            "sensitive",
+            "account",
+            "media_attachments",
+            "emojis");
+    boolean isEdited = !status.get("edited_at").isJsonNull();
+    version.add("created_at", status.get(isEdited ? "edited_at" : "created_at"));
+    if (status.get("poll") instanceof JsonObject poll) {
+      version.add("poll", poll);
+    }
+    return version;
+  }
+
+  /**
+   * Converts a hashtag into a Tag that is the same for all readers, and so lacks {@code following}.
+   */
+  public JsonObject tag(String name) {
+    return object(
+        "name",
+        name,
+        "url",
+        origin + "/tags/" + URLEncoder.encode(name, StandardCharsets.UTF_8),
+        "history",
+        List.of());
+  }
+}

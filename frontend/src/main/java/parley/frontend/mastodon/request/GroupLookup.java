@@ -1,0 +1,144 @@
+package parley.frontend.mastodon.request;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import parley.frontend.error.AppErrors;
+import parley.frontend.mastodon.entities.AccountEntities;
+import parley.frontend.mastodon.entities.Json;
+import parley.proto.v1.GetGroupRequest;
+import parley.proto.v1.Group;
+import parley.proto.v1.ListGroupPostsRequest;
+import parley.proto.v1.ListGroupsRequest;
+import parley.proto.v1.ListGroupsResponse;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+
+/**
+ * Reads groups for an app. It finds none if the hosts do not support groups yet, or if the caller
+ * cannot have any, so that such callers can still do everything else.
+ */
+public record GroupLookup(AppRequest request) {
+  private static final String LIST_PREFIX = "group:";
+  private static final Set<Status.Code> NO_GROUP =
+      Set.of(
+          Status.Code.NOT_FOUND,
+          Status.Code.UNAUTHENTICATED,
+          Status.Code.PERMISSION_DENIED,
+          Status.Code.FAILED_PRECONDITION);
+
+  /** Returns the id of the list that stands for a group. */
+  public static String listId(long group) {
+    return LIST_PREFIX + group;
+  }
+
+  public static boolean isListId(String id) {
+    return id.startsWith(LIST_PREFIX);
+  }
+
+  public Optional<Group> named(String name) {
+    return request.mayBeName(name)
+        ? request.await(
+            () ->
+                find(
+                    ParleyGrpc.getGetGroupMethod(),
+                    GetGroupRequest.newBuilder().setGroup(name).build()))
+        : Optional.empty();
+  }
+
+  public Optional<Group> withId(long id) {
+    return request.await(() -> withIdAsync(id));
+  }
+
+  public CompletionStage<Optional<Group>> withIdAsync(long id) {
+    return find(ParleyGrpc.getGetGroupMethod(), GetGroupRequest.newBuilder().setId(id).build());
+  }
+
+  /** Reads the group behind a {@link #listId}. The list exists only for members. */
+  public CompletionStage<Group> ofListAsync(String id) {
+    request.self();
+    return CompletableFuture.completedStage(id.substring(LIST_PREFIX.length()))
+        .thenCompose(number -> withIdAsync(AppRequest.id(number)))
+        .thenApply(
+            found ->
+                found
+                    .filter(AccountEntities::isMember)
+                    .orElseThrow(() -> AppErrors.notFound("you have no list " + id)));
+  }
+
+  /** Reads the groups that the app's user is in, or has asked to join. All fit on one page. */
+  public List<Group> joinedOrRequested() {
+    return list(ListGroupsRequest.newBuilder().setMine(true));
+  }
+
+  public List<Group> joined() {
+    return joinedOrRequested().stream().filter(AccountEntities::isMember).toList();
+  }
+
+  /** Finds a post of the app's user in a group, even in one that the user has left. */
+  public Optional<Post> ownPost(long index) {
+    if (index < 1 || index == Long.MAX_VALUE) {
+      return Optional.empty();
+    }
+    var question = ListGroupPostsRequest.newBuilder().setOwn(true).setViewer(request.self());
+    question.getRangeBuilder().setAfter(index - 1).setBefore(index + 1);
+    return request
+        .await(() -> find(ParleyGrpc.getListGroupPostsMethod(), question.build()))
+        .flatMap(page -> page.getPostsList().stream().findFirst());
+  }
+
+  public List<Group> matching(String query) {
+    return list(ListGroupsRequest.newBuilder().setQuery(query));
+  }
+
+  /**
+   * Returns an entity for each account id, in order. Ids of neither a user nor a group are left
+   * out.
+   *
+   * @param ofUsers the entities for the ids that belong to users
+   */
+  public JsonArray fillIn(
+      List<Long> ids, List<JsonObject> ofUsers, Function<Group, JsonObject> entity) {
+    Map<Long, JsonObject> byId = new HashMap<>();
+    ofUsers.forEach(each -> byId.put(each.get("id").getAsLong(), each));
+    List<Long> missing = ids.stream().filter(id -> !byId.containsKey(id)).toList();
+    if (missing.isEmpty()) {
+      return Json.array(ofUsers);
+    }
+    list(ListGroupsRequest.newBuilder().addAllIds(missing))
+        .forEach(group -> byId.put(group.getId(), entity.apply(group)));
+    return Json.array(ids.stream().distinct().map(byId::get).filter(Objects::nonNull).toList());
+  }
+
+  private List<Group> list(ListGroupsRequest.Builder which) {
+    return request
+        .await(
+            () ->
+                find(
+                    ParleyGrpc.getListGroupsMethod(),
+                    which.setPageSize(ForwardPage.WIDEST).build()))
+        .map(ListGroupsResponse::getGroupsList)
+        .orElse(List.of());
+  }
+
+  private <Q, R> CompletionStage<Optional<R>> find(MethodDescriptor<Q, R> method, Q question) {
+    return request
+        .callAsync(method, question)
+        .thenApply(Optional::of)
+        .exceptionallyCompose(
+            why ->
+                NO_GROUP.contains(Status.fromThrowable(why).getCode())
+                    ? CompletableFuture.completedStage(Optional.empty())
+                    : CompletableFuture.failedStage(why));
+  }
+}

@@ -1,0 +1,153 @@
+package parley.frontend.mastodon.request;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.gson.JsonArray;
+import io.grpc.Status;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import parley.frontend.i18n.Text;
+import parley.frontend.mastodon.entities.Entities;
+import parley.frontend.mastodon.entities.MessageEntities;
+import parley.frontend.mastodon.entities.NotificationEntities;
+import parley.proto.v1.ListNotificationsRequest;
+import parley.proto.v1.ListNotificationsResponse;
+import parley.proto.v1.ListReportsRequest;
+import parley.proto.v1.Notification;
+import parley.proto.v1.ParleyGrpc;
+import parley.proto.v1.Post;
+import parley.proto.v1.Range;
+import parley.proto.v1.Report;
+import parley.proto.v1.TalkMessage;
+
+/** Reads notifications for endpoints and streams. Never blocks. */
+public final class NotificationLookup {
+  public static final int PAGE_MAX = 80;
+
+  /** MODERATED is missing, because Mastodon's notifications need an account that has acted. */
+  public static final List<Notification.Kind> KINDS =
+      List.of(
+          Notification.Kind.REPLY,
+          Notification.Kind.MENTION,
+          Notification.Kind.MESSAGE,
+          Notification.Kind.LIKED,
+          Notification.Kind.POLL_CLOSED,
+          Notification.Kind.SCHEDULE_FAILED,
+          Notification.Kind.BOOSTED,
+          Notification.Kind.FOLLOWED,
+          Notification.Kind.FOLLOW_REQUEST,
+          Notification.Kind.POSTED,
+          Notification.Kind.WAITS,
+          Notification.Kind.REPORTED);
+
+  private NotificationLookup() {}
+
+  /** Reads the newest notifications of a range, or its oldest. */
+  public static CompletionStage<ListNotificationsResponse> readWithoutMessagesAsync(
+      AppRequest request, Range range, int limit) {
+    return readAsync(
+        request,
+        range,
+        limit,
+        KINDS.stream().filter(kind -> kind != Notification.Kind.MESSAGE).toList());
+  }
+
+  public static CompletionStage<ListNotificationsResponse> readAsync(
+      AppRequest request, Range range, int limit, List<Notification.Kind> kinds) {
+    if (kinds.isEmpty()) {
+      return CompletableFuture.completedStage(ListNotificationsResponse.getDefaultInstance());
+    }
+    ListNotificationsRequest.Builder question =
+        ListNotificationsRequest.newBuilder()
+            .setUser(request.self())
+            .setPageSize(limit)
+            .setRange(range)
+            .setWithTimedEvents(
+                kinds.contains(Notification.Kind.POLL_CLOSED)
+                    || kinds.contains(Notification.Kind.SCHEDULE_FAILED))
+            .setWithPostAlerts(kinds.contains(Notification.Kind.POSTED))
+            .addAllKinds(kinds);
+    return withMessagesIfAllowed(
+        allowed ->
+            request.callAsync(
+                ParleyGrpc.getListNotificationsMethod(),
+                question
+                    .setWithMessages(allowed && kinds.contains(Notification.Kind.MESSAGE))
+                    .setWithAnnouncements(kinds.contains(Notification.Kind.MENTION))
+                    .build()));
+  }
+
+  public static CompletionStage<JsonArray> entitiesAsync(
+      AppRequest request, List<Notification> all) {
+    Stream<String> users =
+        all.stream()
+            .flatMap(
+                each ->
+                    Stream.concat(
+                        Stream.of(each.getUser(), each.getAbout()),
+                        MessageEntities.names(each.getMessage())))
+            .filter(name -> !name.isEmpty());
+    List<Post> posts =
+        all.stream().filter(Notification::hasPost).map(Notification::getPost).toList();
+    CompletionStage<Map<Long, Report>> reports =
+        all.stream().anyMatch(each -> each.getKind() == Notification.Kind.REPORTED)
+            ? newestReportsAsync(request, PAGE_MAX)
+            : CompletableFuture.completedStage(Map.of());
+    return request
+        .namingAsync(Stream.concat(users, Entities.names(posts)))
+        .thenCombine(
+            reports,
+            (entities, byIndex) ->
+                new NotificationEntities(entities)
+                    .notifications(
+                        Lists.transform(all, each -> explained(request, each)), byIndex));
+  }
+
+  /**
+   * Asks with messages, and again without them if the user has no password. Anybody may read the
+   * rest in such a name.
+   *
+   * @param question takes whether it should ask for messages
+   */
+  public static <T> CompletionStage<T> withMessagesIfAllowed(
+      Function<Boolean, CompletionStage<T>> question) {
+    return question
+        .apply(true)
+        .exceptionallyCompose(
+            why ->
+                Status.fromThrowable(why).getCode() == Status.Code.FAILED_PRECONDITION
+                    ? question.apply(false)
+                    : CompletableFuture.failedStage(why));
+  }
+
+  /** Reads the newest open reports, by index. For administrators. */
+  private static CompletionStage<Map<Long, Report>> newestReportsAsync(
+      AppRequest request, int count) {
+    return request
+        .callAsync(
+            ParleyGrpc.getListReportsMethod(),
+            ListReportsRequest.newBuilder().setPageSize(count).build())
+        .thenApply(found -> Maps.uniqueIndex(found.getReportsList(), Report::getIndex));
+  }
+
+  /**
+   * Mastodon has no notification for a failed post, so apps get a direct status from its author.
+   */
+  private static Notification explained(AppRequest request, Notification notification) {
+    if (notification.getKind() != Notification.Kind.SCHEDULE_FAILED) {
+      return notification;
+    }
+    return notification.toBuilder()
+        .setMessage(
+            TalkMessage.newBuilder()
+                .setIndex(notification.getIndex())
+                .setAuthor(notification.getUser())
+                .setCreateTime(notification.getTime())
+                .setText(Text.of("A scheduled post was not published").in(request.language())))
+        .build();
+  }
+}

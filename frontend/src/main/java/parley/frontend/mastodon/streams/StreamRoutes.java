@@ -1,0 +1,43 @@
+package parley.frontend.mastodon.streams;
+
+import java.util.List;
+import java.util.function.BiPredicate;
+import parley.frontend.mastodon.request.Routes;
+import parley.frontend.web.Response;
+import parley.proto.v1.User;
+
+/** Connects the paths of Mastodon's streaming API with {@link LiveTimelines}. */
+public final class StreamRoutes {
+  private static final List<String> STREAM_PATHS =
+      List.of(
+          "user",
+          "user/notification",
+          "public",
+          "public/local",
+          "public/remote",
+          "hashtag",
+          "hashtag/local",
+          "list",
+          "direct");
+
+  private StreamRoutes() {}
+
+  /**
+   * Adds the streams.
+   *
+   * @param mayBeBlocked see {@code MastodonApi.addTo}
+   */
+  public static void addTo(Routes routes, BiPredicate<String, User> mayBeBlocked) {
+    SharedStatuses statuses = new SharedStatuses(mayBeBlocked);
+    routes.addAsync(
+        "GET /api/v1/streaming",
+        request -> LiveTimelines.open(request, statuses, request.value("stream")));
+    STREAM_PATHS.forEach(
+        path ->
+            routes.addAsync(
+                "GET /api/v1/streaming/" + path,
+                request -> LiveTimelines.open(request, statuses, path.replace('/', ':'))));
+    routes.addImmediate(
+        "GET /api/v1/streaming/health", request -> Response.text("text/plain", "OK"));
+  }
+}

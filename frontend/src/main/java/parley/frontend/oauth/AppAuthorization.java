@@ -1,0 +1,113 @@
+package parley.frontend.oauth;
+
+import com.google.common.collect.Maps;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import parley.frontend.error.AppErrors;
+import parley.frontend.web.Request;
+import parley.frontend.web.Response;
+
+/**
+ * An app's validated request that a user signs in for it, by password or single sign-on. Immutable.
+ */
+public final class AppAuthorization {
+  private static final long CODE_MS = TimeUnit.MINUTES.toMillis(10);
+  private static final List<String> PARAMETERS =
+      List.of(
+          "client_id",
+          "redirect_uri",
+          "response_type",
+          "scope",
+          "state",
+          "code_challenge",
+          "code_challenge_method",
+          "force_login");
+
+  private final Map<String, String> parameters;
+  private final App app;
+
+  /**
+   * Checks the {@link #parameters}. An app may only send users to addresses that it has registered.
+   *
+   * @throws io.grpc.StatusRuntimeException if they are invalid
+   */
+  public AppAuthorization(Map<String, String> sent) {
+    parameters = Maps.toMap(PARAMETERS, name -> sent.getOrDefault(name, ""));
+    app = App.of(parameters.get("client_id"));
+    String redirect = parameters.get("redirect_uri");
+    if (!app.redirects().contains(redirect)) {
+      throw AppErrors.impossible(
+          "%s may not send its users to '%s'".formatted(app.name(), redirect));
+    }
+    if (!parameters.get("response_type").equals("code")) {
+      throw AppErrors.impossible("the only response_type is code");
+    }
+    if (!parameters.get("code_challenge").isEmpty()
+        && !parameters.get("code_challenge_method").equals("S256")) {
+      throw AppErrors.impossible("the only code_challenge_method is S256");
+    }
+  }
+
+  /** Reads and checks the parameters of a request. */
+  public static AppAuthorization of(Request request) {
+    return new AppAuthorization(
+        Maps.toMap(
+            PARAMETERS, name -> AppErrors.requireNoNul(name, request.value(name).orElse(""))));
+  }
+
+  /** Returns the parameters that must accompany the user until the sign-in ends. */
+  public Map<String, String> parameters() {
+    return parameters;
+  }
+
+  /** Returns the name that the app has chosen, which nobody has checked. */
+  public String appName() {
+    return app.name();
+  }
+
+  /** Returns whether the app wants the user to choose an account, even if one is signed in. */
+  public boolean forcesLogin() {
+    return !parameters.get("force_login").matches("(?i)|0|f|false|off");
+  }
+
+  /** Returns the address at which single sign-on begins for this request. */
+  public String signOnAddress() {
+    return parameters.entrySet().stream()
+        .map(
+            each ->
+                each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
+        .collect(Collectors.joining("&", "/oidc/start?", ""));
+  }
+
+  /**
+   * Sends the user back to the app with a code. The user must have accepted {@link
+   * SignInPage#consent}.
+   */
+  public Response handOver(SignInPage page, String token, long nowMs) {
+    String code =
+        new AuthorizationCode(
+                nowMs + CODE_MS,
+                parameters.get("redirect_uri"),
+                parameters.get("code_challenge"),
+                Scopes.normalize(parameters.get("scope")),
+                token)
+            .sealFor(app);
+    String redirect = parameters.get("redirect_uri");
+    if (redirect.equals(App.BY_HAND)) {
+      return page.code(app, code);
+    }
+    String state = parameters.get("state");
+    return Response.redirect(
+        redirect
+            + (redirect.contains("?") ? "&" : "?")
+            + "code="
+            + code
+            + (state.isEmpty()
+                ? ""
+                : "&state=" + URLEncoder.encode(state, StandardCharsets.UTF_8)));
+  }
+}

@@ -1,0 +1,154 @@
+package parley.frontend.oauth;
+
+import com.google.common.html.HtmlEscapers;
+import io.grpc.StatusRuntimeException;
+import java.util.stream.Collectors;
+import parley.frontend.error.ErrorTexts;
+import parley.frontend.i18n.Language;
+import parley.frontend.i18n.Text;
+import parley.frontend.web.PlainPage;
+import parley.frontend.web.Response;
+import parley.proto.v1.Community;
+
+/** Renders the sign-in pages outside the web UI. Their title is the community's name. */
+public record SignInPage(Community community, Language language) {
+
+  private static final String SIGN_ON =
+      """
+      <div class="sign-on narrow">
+      <a class="button primary" href="%s">%s</a>
+      <p class="muted">%s</p></div>
+      """;
+  private static final String FORM =
+      """
+      <form method="post" action="/oauth/authorize" class="narrow">
+        %s
+        <label class="field"><span>%s</span>
+          <input name="username" value="%s" autocomplete="username" autocapitalize="none" required autofocus></label>
+        <label class="field"><span>%s</span>
+          <input name="password" type="password" autocomplete="current-password" required></label>
+        <p class="problem" role="alert">%s</p>
+        <button class="primary">%s</button>
+      </form>
+      """;
+
+  /** Shows the code to a user who must copy it to the app. */
+  Response code(App app, String code) {
+    return page(
+        "",
+        "<h1>%s</h1><p>%s</p><p class=\"text\" dir=\"ltr\"><code translate=\"no\">%s</code></p>"
+            .formatted(
+                html(Text.of("Almost done")),
+                html(Text.of("Copy this code to {app}:", app.name())),
+                code));
+  }
+
+  /** Shows why an app's request is invalid. */
+  public Response refusal(StatusRuntimeException error) {
+    String content =
+        "<h1>%s</h1><p class=\"problem\" dir=\"auto\">%s</p>"
+            .formatted(html(Text.of("This app can’t sign in")), escape(reason(error)));
+    return page("", content).withStatus(400);
+  }
+
+  /** Returns an error as a sentence in plain text. */
+  public String reason(StatusRuntimeException error) {
+    return ErrorTexts.explain(error, language);
+  }
+
+  /** Translates a text into HTML. */
+  public String html(Text text) {
+    return text.html(language);
+  }
+
+  /** Asks for a name and a password. The username and the problem are plain text, or empty. */
+  public Response form(AppAuthorization app, String username, String problem) {
+    String hidden =
+        app.parameters().entrySet().stream()
+            .map(
+                each ->
+                    "<input type=\"hidden\" name=\"%s\" value=\"%s\">"
+                        .formatted(each.getKey(), escape(each.getValue())))
+            .collect(Collectors.joining());
+    String provider = community.getSignOnProvider();
+    String signOn =
+        provider.isEmpty()
+            ? ""
+            : SIGN_ON.formatted(
+                escape(app.signOnAddress()),
+                html(Text.of("Sign in with {provider}", provider)),
+                html(Text.of("or")));
+    return page(
+        "",
+        heading()
+            + consent(app)
+            + signOn
+            + FORM.formatted(
+                hidden,
+                html(Text.of("Username")),
+                escape(username),
+                html(Text.of("Password")),
+                escape(problem),
+                html(Text.of("Sign in")))
+            + resetLink());
+  }
+
+  private String resetLink() {
+    return community.getSendsEmail()
+        ? "<div class=\"narrow\"><p class=\"muted\"><a href=\"/forgot-password\">%s</a></p></div>"
+            .formatted(html(Text.of("Forgot your password?")))
+        : "";
+  }
+
+  /** Returns the heading of a form as HTML. */
+  public String heading() {
+    return "<h1>" + html(title()) + "</h1>\n";
+  }
+
+  private Text title() {
+    return Text.of("Sign in to {community}", communityName(community));
+  }
+
+  /** Returns HTML that tells a user which app gets access, and to what. */
+  public String consent(AppAuthorization app) {
+    Text access =
+        Text.of(
+            "<b>{app}</b> wants to access your account: it can read your timeline, post and follow"
+                + " people as you.",
+            app.appName());
+    Text destination = destination(app.parameters().get("redirect_uri"));
+    // Mastodon's API has no place for this notice, except in the announcement's own text.
+    Text receipts = Text.of("If the app marks an announcement as read, its author can see that.");
+    return "<p>"
+        + html(access)
+        + " "
+        + escape(destination.in(language))
+        + "</p>\n<p>"
+        + html(receipts)
+        + "</p>\n";
+  }
+
+  /**
+   * Names the address to which users will return. An app can choose its name freely, but not this.
+   */
+  private static Text destination(String redirect) {
+    return redirect.equals(App.BY_HAND)
+        ? Text.of("You will get a code to enter there.")
+        : Text.of(
+            "You will return to {address}.", redirect.replaceFirst("(^[^:]+:(//[^/?]*)?).*", "$1"));
+  }
+
+  /** Creates a {@link PlainPage} with the title of all sign-in pages. Both texts are HTML. */
+  public Response page(String head, String content) {
+    return PlainPage.of(language, title(), head, content);
+  }
+
+  /** Returns the name by which apps and these pages call a community. */
+  public static String communityName(Community community) {
+    return community.getName().isEmpty() ? "Parley" : community.getName();
+  }
+
+  private static String escape(String text) {
+    return HtmlEscapers.htmlEscaper().escape(text);
+  }
+}
