@@ -16,8 +16,9 @@ import parley.testing.Determinism;
 /** The laboratory sees hosts only from outside, and its checks see only a history. */
 @AnalyzeClasses(packages = "parley.acceptance")
 class PackageRulesTest {
-  /** These play a foreign service and its phones, which see hosts only from outside, too. */
-  private static final String PUSH_SERVICE = "parley\\.frontend\\.fake\\.Fake(PushService|Phone).*";
+  /** These play foreign services and phones, which see hosts only from outside, too. */
+  private static final String FOREIGN_SERVICES =
+      "parley\\.frontend\\.fake\\.(FakePushService|FakePhone|LoopbackMailServer).*";
 
   @ArchTest
   static final ArchRule TESTS_SEE_CLIENTS_AND_PROCESSES_ONLY =
@@ -28,7 +29,7 @@ class PackageRulesTest {
           .dependOnClassesThat(
               resideInAnyPackage(
                       "parley.coordinator..", "parley.timelineservice..", "parley.frontend..")
-                  .and(not(nameMatching(PUSH_SERVICE))))
+                  .and(not(nameMatching(FOREIGN_SERVICES))))
           .because("what is accepted must be visible from outside; ask a service or a script");
 
   @ArchTest

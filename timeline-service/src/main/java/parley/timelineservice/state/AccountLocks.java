@@ -1,6 +1,5 @@
 package parley.timelineservice.state;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +25,10 @@ public final class AccountLocks {
 
   private static final Setting NEVER_LOCKED = new Setting(false, 0);
 
-  private final Map<String, Setting> settings = new HashMap<>();
-  private final Map<String, Map<String, Request>> sent = new HashMap<>();
-  private final Map<String, Map<String, Request>> received = new HashMap<>();
-  private final Map<Follow, Long> approvals = new HashMap<>();
+  private final Map<String, Setting> settings = new LinkedHashMap<>();
+  private final Map<String, Map<String, Request>> sent = new LinkedHashMap<>();
+  private final Map<String, Map<String, Request>> received = new LinkedHashMap<>();
+  private final Map<Follow, Long> approvals = new LinkedHashMap<>();
 
   AccountLocks() {}
 

@@ -313,6 +313,7 @@ class CommunityQueriesTest {
         .setPeople(1)
         .setUntilMs(LINKS_END_MS)
         .setUsed(1)
+        .setLinksLeft(1)
         .setCluster(7);
     assertThat(community("ann", 0, 0)).isEqualTo(all.build());
   }
