@@ -65,6 +65,7 @@
           <protocVersion>${protobuf.version}</protocVersion>
           <!-- A message that was renamed would stay, and not compile. -->
           <cleanOutputDirectories>true</cleanOutputDirectories>
+          <incrementalCompilation>false</incrementalCompilation>
           <!-- With the comments, which are the documentation of the HTTP interface, too. -->
           <outputDescriptorFile>${project.build.outputDirectory}/parley/proto/descriptors.binpb</outputDescriptorFile>
           <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>

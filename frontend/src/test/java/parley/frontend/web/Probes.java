@@ -201,6 +201,10 @@ record Probes(
       return Optional.of(POLL)
           .filter(it -> isSet.test(NewPoll.getDescriptor().findFieldByName("multiple")));
     }
+    if (field.getName().equals("publish_time")) {
+      // The fake cluster's clock starts at 0.
+      return Optional.of(Timestamp.newBuilder().setSeconds(86_400).build());
+    }
     return switch (field.getJavaType()) {
       case INT -> Optional.ofNullable(Map.of("choices", 0, "number", 1).get(field.getName()));
       case STRING -> text(field, name);
