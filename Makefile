@@ -18,8 +18,10 @@ export MAVEN_OPTS ?= -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:ReservedCode
 .DEFAULT_GOAL := build
 .PHONY: build product run test lint verify system operations evaluation chaos simulate bench replay faults fuzz crash classes dist packages clean help
 
-# Reduces Maven's output to a line for each module, warnings and errors.
-PROGRESS = sed -u -e 's|.*Building Parley: \(.*\) [0-9][^ ]* *\(\[.*\]\)|\2 \1|' -e '/\[INFO\]/d'
+# Reduces Maven's output to a line for each module, warnings and errors. Without tests, their jars are rightly empty.
+PROGRESS = sed -u -e 's|.*Building Parley: \(.*\) [0-9][^ ]* *\(\[.*\]\)|\2 \1|' -e '/\[INFO\]/d' -e '/JAR will be empty/d'
+
+PRODUCT := -Dmaven.test.skip -Dspotless.check.skip -pl '!acceptance'
 
 # Fills target/parley. The argument has further options for Maven.
 define package
@@ -38,7 +40,7 @@ build: ## Build a runnable Parley in target/parley, the tests and the laboratory
 	$(call package)
 
 product: ## Build only target/parley, without any checks
-	$(call package,-Dmaven.test.skip -Dspotless.check.skip -pl '!acceptance')
+	$(call package,$(PRODUCT))
 
 run: product ## Run three hosts on this machine until Ctrl-C; EMPTY=yes omits the sample users
 	scripts/run_local.sh $(if $(EMPTY),--empty)
@@ -117,7 +119,8 @@ classes: build
 # An earlier build may have left other versions of libraries.
 dist: ## Build target/parley-VERSION.tar.gz and .deb, for hosts and clients
 	rm -rf $(HOME_BUILT)/lib
-	@$(MAKE) --no-print-directory build packages
+	$(call package,$(PRODUCT) license:aggregate-add-third-party)
+	@$(MAKE) --no-print-directory packages
 
 # Everybody may read what is unpacked, whatever the umask of the build was.
 packages: PACKAGE = $(dir $(HOME_BUILT))parley-$(VERSION)

@@ -532,6 +532,19 @@
             </execution>
           </executions>
         </plugin>
+        <!-- For make dist. Later versions need a newer Maven. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.7.1</version>
+          <configuration>
+            <outputDirectory>${parley.home}/lib</outputDirectory>
+            <includedScopes>compile,runtime</includedScopes>
+            <excludedGroups>parley</excludedGroups>
+            <failOnMissing>true</failOnMissing>
+            <force>true</force>
+          </configuration>
+        </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>

@@ -21,7 +21,7 @@ cp -r "$home/lib" "$home/scripts" "$share"
 rm -rf "$share"/scripts/{debian,install_tools.sh,run_local.sh,start_host?.sh}
 # parley setup edits these files, so they must not be conffiles: dpkg would offer to replace them. postinst copies them.
 cp "$home"/zk-conf/{zoo.cfg,parley.conf} "$share/defaults"
-cp "$home/README.md" "$here"/../../design/*.md "$root/usr/share/doc/parley"
+cp -r "$home/README.md" "$here/../../design" "$root/usr/share/doc/parley"
 cp "$here/parley.service" "$root/lib/systemd/system"
 ln -s ../share/parley/scripts/parley "$root/usr/bin/parley"
 ln -s /etc/parley "$share/zk-conf"

@@ -148,6 +148,7 @@ class DebianPackageIT {
         dpkg-deb --contents '%2$s'/parley-*.deb
         """;
     String modes = bash(lines.formatted(RealHosts.home(), packages)).orThrow().output();
+    assertThat(modes).contains("/usr/share/doc/parley/design/page/pictures.png");
     assertThat(modes.lines().filter(line -> line.matches("[-dl]r.*")))
         .hasSizeGreaterThan(50)
         // visudo demands this mode.
